@@ -22,6 +22,9 @@ const NAMES_HEIGHT_MAX: i32 = 160;
 /// In a card narrower than this, cells take priority over names.
 const NAMES_WIDTH_MIN: i32 = 130;
 const BOTTOM_INSET: i32 = 6;
+const NOTE_LINES_MAX: usize = 5;
+/// The distance from the line above the notes to the middle of the first.
+const NOTES_DROP: i32 = 9;
 
 pub(super) struct Card<'a> {
     /// `None` for the groups that are on no broker's card.
@@ -127,7 +130,7 @@ impl<'a> Card<'a> {
                 notes.extend(exchange::of(context, broker).map(|exchange| exchange.text(context)));
             }
         }
-        let wrapped = |note: Text| note.wrap(form.width - 2 * INSET - 2, 5);
+        let wrapped = |note: Text| note.wrap(form.width - 2 * INSET - 2, NOTE_LINES_MAX);
         notes.into_iter().map(wrapped).collect()
     }
 
@@ -243,7 +246,7 @@ pub(super) fn draw(
                 y = part.as_ref().map_or(y, |part| part.area.bottom());
                 figure.parts.extend(part);
             }
-            y = body.bottom() + 9;
+            y = body.bottom() + NOTES_DROP;
             if !notes.is_empty() {
                 figure.add(
                     Shape::rect(Area::new(body.x, body.bottom(), body.width, 1), 0)

@@ -15,6 +15,8 @@ use crate::route::{Route, naming};
 use crate::{Figure, Subject, keys};
 
 const HEIGHT: i32 = 30;
+/// An entry is at most this many times as wide as its text size.
+const WIDTH_EM_MAX: i32 = 11;
 /// How far an entry stands below the top of its row.
 const DROP: i32 = 6;
 /// The room on each side of an entry, for the arrows that pass it.
@@ -45,7 +47,7 @@ impl Entry {
 
 /// The place of a row's entry above a card.
 pub(super) fn place(layout: &Layout, row: Area, card: Area) -> Area {
-    let width = (card.width - 2 * PASSAGE).min(11 * layout.form.size);
+    let width = (card.width - 2 * PASSAGE).min(WIDTH_EM_MAX * layout.form.size);
     Area::new(card.centre_x() - width / 2, row.y + DROP, width, HEIGHT)
 }
 

@@ -22,6 +22,16 @@ const TAG_DROP: i32 = 18;
 const TAG_HEIGHT: i32 = 22;
 const HEARTBEAT_DROP: i32 = 16;
 const HEARTBEAT_LABEL_DROP: i32 = 29;
+/// The place of the arrow between a card and `assignment.json`, from the card's left side.
+const FILE_ARROW_X: i32 = 11;
+/// The place of its label: to the right of the arrow, and above the card.
+const FILE_LABEL_GAP: i32 = 7;
+const FILE_LABEL_RISE: i32 = 21;
+/// The corner of the FindCoordinator arrow: from the card's left side, and below the card.
+const FIND_X: i32 = 24;
+const FIND_DROP: i32 = 14;
+/// The distance between that arrow and its label.
+const FIND_LABEL_GAP: i32 = 6;
 
 /// What one broker sends or receives.
 pub(super) struct Exchange {
@@ -169,7 +179,9 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
         else {
             continue;
         };
-        let text = exchange.text(context).wrap(right - left - 16, 1);
+        let text = exchange
+            .text(context)
+            .wrap(right - left - 2 * TAG_PADDING, 1);
         let colour = exchange.colour;
         let x = card.centre_x();
         let y = card.bottom();
@@ -184,7 +196,7 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
         };
         match exchange.kind {
             Kind::Assignment { is_write } => {
-                let x = card.x + 11;
+                let x = card.x + FILE_ARROW_X;
                 let key = if is_write {
                     keys::FIGURE_WRITES
                 } else {
@@ -195,7 +207,7 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
                     .shapes
                     .extend(directed((x, card.y - 2), (x, top), is_write));
                 let text = Text::new(context.frame.say(key)).colour(colour);
-                figure.add(text.at(x + 7, card.y - 21));
+                figure.add(text.at(x + FILE_LABEL_GAP, card.y - FILE_LABEL_RISE));
             }
             Kind::Offsets { is_write } => {
                 let tag = Area::new(within(x) - half, y + TAG_DROP, 2 * half, TAG_HEIGHT);
@@ -232,11 +244,15 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
     }
     if let Some(card) = found_coordinator(context).and_then(|id| layout.card(context, id)) {
         let text = Text::new(context.frame.say(keys::FIGURE_FINDS)).colour(Colour::ACCENT);
-        let (x, y) = (card.x + 24, card.bottom() + 14);
-        let path = format!("M{} {y}H{x}V{}", labels.x + text.width() + 6, y - 4);
+        let (x, y) = (card.x + FIND_X, card.bottom() + FIND_DROP);
+        let path = format!(
+            "M{} {y}H{x}V{}",
+            labels.x + text.width() + FIND_LABEL_GAP,
+            y - 4
+        );
         figure.add(text.at(labels.x, y - 1));
         figure.add(Shape::path(path).stroke(Colour::ACCENT, 2));
-        let head = Line::straight((x, y), (x, y - 12)).style(Colour::ACCENT, 2);
+        let head = Line::straight((x, y), (x, card.bottom() + 2)).style(Colour::ACCENT, 2);
         figure.shapes.extend(head.arrow("find"));
     }
 }

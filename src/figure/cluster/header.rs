@@ -26,6 +26,20 @@ const HEIGHT_FOR_COUNT: i32 = 44;
 const MEDIUM_CARD: i32 = 90;
 const NARROW_CARD: i32 = 100;
 const GAP: i32 = 6;
+/// The distance of the texts from the card's sides.
+const INSET: i32 = 10;
+const NARROW_INSET: i32 = 5;
+/// The buttons, and a text that barely fits, may come this close to the card's right side.
+const EDGE: i32 = 4;
+/// The distance from the top of the card to the middle of the name, by the height of the card.
+const TALL_NAME_Y: i32 = 22;
+const MEDIUM_NAME_Y: i32 = 19;
+const LOW_NAME_Y: i32 = 14;
+/// The distance from the middle of the count's line to the bottom of the header.
+const COUNT_RISE: i32 = 12;
+/// The distance from the middle of the name to buttons that stand below it, or over the count.
+const BUTTONS_BELOW_DROP: i32 = 13;
+const BUTTONS_OVER_DROP: i32 = 12;
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 enum Buttons {
@@ -65,9 +79,9 @@ impl Header {
         let longest = widths.max().unwrap_or_default();
         let buttons = if !context.options.has_controls {
             Buttons::None
-        } else if longest + BUTTONS_WIDTH + 16 <= width && height >= HEIGHT_FOR_BUTTONS {
+        } else if INSET + longest + GAP + BUTTONS_WIDTH <= width && height >= HEIGHT_FOR_BUTTONS {
             Buttons::Beside
-        } else if width >= BUTTONS_WIDTH + 20 && height >= TALL_CARD {
+        } else if width >= BUTTONS_WIDTH + 2 * INSET && height >= TALL_CARD {
             Buttons::Below
         } else if width >= BUTTONS_WIDTH && height >= BUTTON_HEIGHT {
             Buttons::Over
@@ -76,15 +90,19 @@ impl Header {
         };
         let has_count_line = context.has_counts() && height >= HEIGHT_FOR_COUNT;
         let middle = match height {
-            TALL_CARD.. => 22,
-            _ if height >= MEDIUM_CARD || buttons == Buttons::Beside => 19,
-            _ => 14.min(height / 2),
+            TALL_CARD.. => TALL_NAME_Y,
+            _ if height >= MEDIUM_CARD || buttons == Buttons::Beside => MEDIUM_NAME_Y,
+            _ => LOW_NAME_Y.min(height / 2),
         };
         let below = i32::from(buttons == Buttons::Below) * BUTTON_HEIGHT;
         Self {
             height: 2 * middle - 1 + below + if has_count_line { LINE_HEIGHT } else { 0 },
             name_size,
-            inset: if width < NARROW_CARD { 5 } else { 10 },
+            inset: if width < NARROW_CARD {
+                NARROW_INSET
+            } else {
+                INSET
+            },
             middle,
             buttons,
             has_count_line,
@@ -107,7 +125,7 @@ impl Header {
             - self.inset
             - match self.buttons {
                 Buttons::Beside if !card.is_removed => buttons_width(broker) + GAP,
-                _ => 4,
+                _ => EDGE,
             };
         let name_of = |broker: &SceneBroker| context.state.broker_name(&broker.id);
         let name = Text::name(&name_of(broker)).size(self.name_size).bold();
@@ -133,7 +151,8 @@ impl Header {
         let (x, middle) = (area.x + self.inset, area.y + self.middle);
         let mut end = x + name.width() + GAP;
         let mut figure = Figure::new(Subject::Broker(index), area);
-        figure.add(outline(context, card, area, area.height < self.height + 24));
+        let is_tile = area.height < self.height + TARGET_SIZE;
+        figure.add(outline(context, card, area, is_tile));
         if let Some(state) = state {
             let width = state.width();
             figure.add(state.at(end, middle + 1));
@@ -145,8 +164,8 @@ impl Header {
             let forms = [context.frame.say(count), number].map(Text::new);
             let text = forms
                 .into_iter()
-                .find(|text| x + text.width() <= area.right() - 4);
-            let y = area.y + self.height - 12;
+                .find(|text| x + text.width() <= area.right() - EDGE);
+            let y = area.y + self.height - COUNT_RISE;
             let text = text.map(|text| text.dim().at(x, y).class("count"));
             figure.shapes.extend(text);
         } else if context.has_counts() && end + Text::new(&number).width() <= right {
@@ -173,11 +192,11 @@ impl Header {
         let width = buttons_width(broker);
         let (left, top) = match self.buttons {
             Buttons::None => return figure,
-            Buttons::Beside => (area.right() - width - 4, middle - BUTTON_HEIGHT / 2),
-            Buttons::Below => (x - 2, middle + 13),
+            Buttons::Beside => (area.right() - width - EDGE, middle - BUTTON_HEIGHT / 2),
+            Buttons::Below => (x - 2, middle + BUTTONS_BELOW_DROP),
             Buttons::Over => (
                 area.right() - width,
-                (middle + 12).min(area.bottom() - BUTTON_HEIGHT),
+                (middle + BUTTONS_OVER_DROP).min(area.bottom() - BUTTON_HEIGHT),
             ),
         };
         if self.buttons == Buttons::Over {

@@ -44,6 +44,25 @@ const LARGE_TEXT_WIDTH_MIN: i32 = 1400;
 const LARGE_TEXT_HEIGHT_MIN: i32 = 700;
 const MEDIUM_TEXT_WIDTH_MIN: i32 = 1000;
 const MEDIUM_TEXT_HEIGHT_MIN: i32 = 540;
+const LARGE_TEXT_SIZE: i32 = 16;
+const MEDIUM_TEXT_SIZE: i32 = 14;
+/// The labels of the rows are this many times as wide as their text size, plus their padding.
+const LABELS_WIDTH_EM: i32 = 17;
+const LABELS_PADDING: i32 = 11;
+/// The distance between parts that stand one below the other, such as the cards and the legend.
+const PART_GAP: i32 = 4;
+/// The room below the cards if there is no lane.
+const CARDS_MARGIN: i32 = 6;
+/// The lines of text in the label of each of the route's rows.
+const PINS_LINES: i32 = 3;
+const SET_LINES: i32 = 4;
+/// The least distance below the row of pins, and below that of the broker set.
+const PINS_GAP: i32 = 8;
+const BROKER_SET_GAP: i32 = 2;
+/// A slide with at most this many groups gives its spare height to the route.
+const FEW_GROUPS: usize = 3;
+/// The proportions that a card in a grid should have.
+const CARD_ASPECT: (i32, i32) = (18, 13);
 
 /// What all cards have in common.
 #[derive(Clone, Copy)]
@@ -89,17 +108,18 @@ const fn content_area(width: i32) -> Area {
 
 const fn text_size(frame: Frame) -> i32 {
     match (frame.width, frame.height) {
-        (LARGE_TEXT_WIDTH_MIN.., LARGE_TEXT_HEIGHT_MIN..) => 16,
-        (MEDIUM_TEXT_WIDTH_MIN.., MEDIUM_TEXT_HEIGHT_MIN.. | 0) => 14,
+        (LARGE_TEXT_WIDTH_MIN.., LARGE_TEXT_HEIGHT_MIN..) => LARGE_TEXT_SIZE,
+        (MEDIUM_TEXT_WIDTH_MIN.., MEDIUM_TEXT_HEIGHT_MIN.. | 0) => MEDIUM_TEXT_SIZE,
         _ => TEXT_SIZE,
     }
 }
 
 /// The width of the rows' labels.
 const fn labels_width(size: i32) -> i32 {
-    17 * size + 11
+    LABELS_WIDTH_EM * size + LABELS_PADDING
 }
 
+/// The distance between cards, which shrinks as their number grows.
 const fn gap(cards: usize) -> i32 {
     match cards {
         ..=3 => 20,
@@ -156,11 +176,11 @@ impl Layout {
             layout.place_grid(context, cards)
         };
         if !is_full || footer.is_some() {
-            layout.legend.y = bottom + 4;
+            layout.legend.y = bottom + PART_GAP;
         }
         layout.height = match frame.height {
             1.. => frame.height,
-            _ => bottom.max(layout.legend.bottom()) + 4,
+            _ => bottom.max(layout.legend.bottom()) + PART_GAP,
         };
         layout
     }
@@ -170,20 +190,17 @@ impl Layout {
         let (inner, line) = (self.heading, self.form.size + LEADING);
         let labels = labels_width(self.form.size);
         let label = |y, lines| Area::new(inner.x, y, labels - MARGIN, lines * line);
-        let air = match context.frame.height {
-            0 => 8,
-            // On a slide with few groups, the route takes the room that the cards do not need.
-            height if !context.options.has_controls && context.scene.groups.len() <= 3 => {
-                ((height - self.caption.height - footer - FULL_HEIGHT_MIN) / 5).clamp(0, 40)
-            }
-            height => ((height - self.caption.height - AIRY_HEIGHT_MIN) / 8).clamp(0, 12),
-        };
-        self.heading.y += air / 2;
-        let first = label(self.heading.bottom() + 4 + air / 2, 3);
-        let second = label(first.bottom() + 8 + air, 4);
-        let third = label(second.bottom() + 2 + air, 4);
+        let extra = self.extra_row_gap(context, footer);
+        self.heading.y += extra / 2;
+        let first = label(self.heading.bottom() + PART_GAP + extra / 2, PINS_LINES);
+        let second = label(first.bottom() + PINS_GAP + extra, SET_LINES);
+        let third = label(second.bottom() + BROKER_SET_GAP + extra, SET_LINES);
         self.rows = Some([first, second, third]);
-        let lane = if self.form.has_lane { LANE_HEIGHT } else { 6 };
+        let lane = if self.form.has_lane {
+            LANE_HEIGHT
+        } else {
+            CARDS_MARGIN
+        };
         self.place_frame(inner, inner, third.bottom());
         let top = self.cards_top();
         let height = context.frame.height - MARGIN - footer - lane - top;
@@ -202,6 +219,25 @@ impl Layout {
             };
         }
         bottom + lane
+    }
+
+    /// How much of the frame's spare height goes between two rows of the route.
+    fn extra_row_gap(&self, context: &Context<'_>, footer: i32) -> i32 {
+        const WITHOUT_HEIGHT: i32 = 8;
+        /// A gap gets one of this many parts of the spare height, up to its maximum.
+        const USUAL_PARTS: i32 = 8;
+        const USUAL_MAX: i32 = 12;
+        const SLIDE_PARTS: i32 = 5;
+        const SLIDE_MAX: i32 = 40;
+
+        let height = context.frame.height - self.caption.height;
+        if context.frame.height == 0 {
+            WITHOUT_HEIGHT
+        } else if !context.options.has_controls && context.scene.groups.len() <= FEW_GROUPS {
+            ((height - footer - FULL_HEIGHT_MIN) / SLIDE_PARTS).clamp(0, SLIDE_MAX)
+        } else {
+            ((height - AIRY_HEIGHT_MIN) / USUAL_PARTS).clamp(0, USUAL_MAX)
+        }
     }
 
     /// Returns the bottom of the cards, or of the boxes if they are below.
@@ -239,7 +275,7 @@ impl Layout {
             return bottom;
         }
         if context.is_phone() {
-            self.heading.y = bottom + 4;
+            self.heading.y = bottom + PART_GAP;
         }
         let boxes = Area::new(
             inner.x,
@@ -292,7 +328,8 @@ impl Layout {
         let usual = room.height + self.legend.height - ROW_HEIGHT;
         let fitting = (1..=count).rev();
         let fitting = fitting.filter(|n| width(*n) >= TILE.0 && height(*n, room.height) >= TILE.1);
-        let best = fitting.max_by_key(|n| (width(*n) * 13).min(height(*n, usual) * 18));
+        let best = fitting
+            .max_by_key(|n| (width(*n) * CARD_ASPECT.1).min(height(*n, usual) * CARD_ASPECT.0));
         best.unwrap_or_else(|| slots(room.width + gap, TILE.0 + gap))
     }
 

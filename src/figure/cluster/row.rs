@@ -14,7 +14,14 @@ use crate::draw::{Area, CHIP_RADIUS, Colour, LABEL_GAP, Point, Shape, TEXT_SIZE,
 use crate::{Figure, Mark, Subject, keys};
 
 const INSET: i32 = 7;
+const RIGHT_INSET: i32 = 4;
 const SYMBOL_WIDTH: i32 = 14;
+/// The least distance between a name and a symbol, and between a pin and the other symbols.
+const SYMBOL_GAP: i32 = 2;
+/// A name leaves room for this many symbols, unless one stands for all.
+const SYMBOLS_RESERVED: i32 = 3;
+/// More consumers than this are counted by their activity, and do not get a symbol each.
+const SYMBOLS_MAX: i32 = 6;
 
 /// How all rows of a figure are drawn.
 #[derive(Clone, Copy)]
@@ -27,7 +34,7 @@ pub(super) struct Style {
 impl Style {
     /// `longest` is the width of the longest name at the smallest size.
     pub(super) fn of(size: i32, longest: i32, width: i32) -> Self {
-        let room = width - INSET - 3 * SYMBOL_WIDTH - 6;
+        let room = width - INSET - SYMBOLS_RESERVED * SYMBOL_WIDTH - SYMBOL_GAP - RIGHT_INSET;
         Self {
             size: (TEXT_SIZE * room / longest.max(1)).clamp(TEXT_SIZE, size.max(TEXT_SIZE)),
             is_brief: longest > room,
@@ -71,22 +78,30 @@ pub(super) fn draw(
     if is_own && context.state.is_at_risk(group) {
         row.shapes.extend(risk::corners([area], risk::ROW_SIZE));
     }
-    let (left, middle, mut right) = (area.x + INSET, area.centre_y(), area.right() - 4);
+    let (left, middle, mut right) = (area.x + INSET, area.centre_y(), area.right() - RIGHT_INSET);
     let plain = Text::name(&group.id).size(size).colour(colour);
-    let symbols = SYMBOL_WIDTH * if is_brief { 1 } else { 3 };
-    let is_bold = is_traced && left + plain.clone().bold().width() + symbols + 2 <= right;
+    let symbols = SYMBOL_WIDTH * if is_brief { 1 } else { SYMBOLS_RESERVED };
+    let is_bold = is_traced && left + plain.clone().bold().width() + symbols + SYMBOL_GAP <= right;
     let forms = [
         plain.clone().bold_if(is_bold),
         plain.clone().size(TEXT_SIZE),
     ];
     let whole = forms.into_iter().find(|name| left + name.width() <= right);
-    let name = whole.unwrap_or_else(|| plain.size(TEXT_SIZE).fit(right - left - SYMBOL_WIDTH - 2));
+    let name = whole.unwrap_or_else(|| {
+        plain
+            .size(TEXT_SIZE)
+            .fit(right - left - SYMBOL_WIDTH - SYMBOL_GAP)
+    });
     let end = left + name.width();
     row.add(name.at(left, middle).class("name"));
     if is_own {
         // A pin that only repeats the hash has no effect to show.
         let pin = Some(Mark::of_placement(group)).filter(|pin| *pin == Mark::OffHash);
-        let reserved = if pin.is_some() { SYMBOL_WIDTH + 2 } else { 0 };
+        let reserved = if pin.is_some() {
+            SYMBOL_WIDTH + SYMBOL_GAP
+        } else {
+            0
+        };
         let room = (right - end - reserved).max(SYMBOL_WIDTH.min(right - end));
         let room = if is_brief {
             room.min(SYMBOL_WIDTH)
@@ -98,13 +113,14 @@ pub(super) fn draw(
             && right - SYMBOL_WIDTH >= end
         {
             marks.insert(pin);
-            row.shapes.extend(pin.symbol((right - 8, middle)));
+            row.shapes
+                .extend(pin.symbol((right - reserved / 2, middle)));
             right -= reserved;
         }
         if let Some(state) = memory_state(context, group).or(harm.map(|(_, label)| label))
             && end + state.width() + LABEL_GAP <= right
         {
-            row.add(state.right().at(right - 4, middle));
+            row.add(state.right().at(right - RIGHT_INSET, middle));
         }
     } else if let Some(mark) = mark.filter(|mark| *mark != Mark::Left) {
         let coordinator = group.coordinator.as_deref().unwrap_or("–");
@@ -162,7 +178,7 @@ fn consumers(
     if counts.keys().eq([&Mark::Consumer(Activity::Reading)]) {
         return right;
     }
-    let is_counted = counts.values().sum::<i32>() > (room / SYMBOL_WIDTH).min(6);
+    let is_counted = counts.values().sum::<i32>() > (room / SYMBOL_WIDTH).min(SYMBOLS_MAX);
     for (mark, count) in counts.into_iter().rev() {
         let text = Text::new(count.to_string()).dim().right();
         let width = text.width() + 1;

@@ -27,6 +27,23 @@ const COLUMN_GAP: i32 = 4;
 const HEADINGS_HEIGHT: i32 = 66;
 const HEADING_Y: i32 = 9;
 const TEXT_INSET: i32 = 2;
+/// The distance between a heading's text and the first row below it.
+const HEADING_GAP: i32 = 3;
+const HEADING_LINES_MAX: usize = 4;
+/// Rows are spaced so that a card holds this many, besides the height that it keeps for a heading.
+const ROWS_MIN: i32 = 7;
+const SPARE_HEIGHT: i32 = 28;
+/// Rows that are further apart than this have the wider gap between them.
+const TIGHT_PITCH_MAX: i32 = 26;
+const ROW_GAP: i32 = 4;
+const TIGHT_ROW_GAP: i32 = 2;
+/// The width that a row needs besides its name.
+const NAME_PADDING: i32 = 12;
+/// The count of the groups without a row needs this height, and must leave this width to their cells.
+const COUNT_HEIGHT_MIN: i32 = 20;
+const CELLS_WIDTH_MIN: i32 = 24;
+/// The distance between the last row and those cells.
+const CELLS_GAP: i32 = 3;
 
 /// What has happened to a group, in the order of the sections of a card.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -107,7 +124,7 @@ impl Spacing {
         } else {
             least
         };
-        let pitches = (least..=((room.height - 28) / 7).clamp(least, most)).rev();
+        let pitches = (least..=((room.height - SPARE_HEIGHT) / ROWS_MIN).clamp(least, most)).rev();
         let single = pitches.map(|pitch| of(pitch, 1));
         let mut all = single.chain((2..=columns).map(|columns| of(least, columns)));
         // Compared runs get one spacing, because each leaves room for the fullest card of all.
@@ -261,8 +278,8 @@ impl Section<'_> {
     fn heading(&self, is_first: bool, width: i32) -> (Option<Text>, i32) {
         let stayed = (!is_first).then_some(&self.stayed);
         let text = self.heading.as_ref().or(stayed);
-        let text = text.map(|text| text.clone().wrap(width - 2, 4));
-        let height = text.as_ref().map_or(0, |text| text.height() + 3);
+        let text = text.map(|text| text.clone().wrap(width - TEXT_INSET, HEADING_LINES_MAX));
+        let height = text.as_ref().map_or(0, |text| text.height() + HEADING_GAP);
         (text, height)
     }
 
@@ -335,7 +352,7 @@ pub(super) fn draw(
     let width = (body.width + COLUMN_GAP) / px(spacing.columns);
     let style = row::Style::of(spacing.size, spacing.longest, width - COLUMN_GAP);
     // Beside cells, names are listed only if the longest fits uncut.
-    if !context.has_names() && spacing.longest + 12 > body.width {
+    if !context.has_names() && spacing.longest + NAME_PADDING > body.width {
         listed.clear();
     }
     for section in listed {
@@ -357,7 +374,11 @@ pub(super) fn draw(
         y += above;
         for line in groups.chunks(spacing.columns) {
             for (column, group) in line.iter().enumerate() {
-                let gap = if spacing.pitch > 26 { 4 } else { 2 };
+                let gap = if spacing.pitch > TIGHT_PITCH_MAX {
+                    ROW_GAP
+                } else {
+                    TIGHT_ROW_GAP
+                };
                 let area = Area::new(
                     body.x + px(column) * width,
                     y,
@@ -402,14 +423,22 @@ fn draw_rest(context: &Context<'_>, rest: &[usize], room: Area, card: &mut Figur
     let more = Message::new(keys::FIGURE_MORE).with("count", u64_of(rest.len()));
     let more = Text::new(context.frame.say(more)).dim();
     let has_rows = (card.parts.iter()).any(|part| matches!(part.subject, Subject::Group(_)));
-    let fits = more.width() + 24 <= room.width && room.height >= 20;
+    let fits = more.width() + CELLS_WIDTH_MIN <= room.width && room.height >= COUNT_HEIGHT_MIN;
     let mut indent = 0;
     if fits && (has_rows || !context.has_counts()) {
         indent = more.width() + LABEL_GAP;
-        card.add(more.at(room.x + TEXT_INSET, room.y + 10).class("more"));
+        card.add(
+            more.at(room.x + TEXT_INSET, room.y + COUNT_HEIGHT_MIN / 2)
+                .class("more"),
+        );
     }
-    let height = (room.height - 3).min(MORE_HEIGHT - 3);
-    let area = Area::new(room.x + indent, room.y + 3, room.width - indent, height);
+    let height = room.height.min(MORE_HEIGHT) - CELLS_GAP;
+    let area = Area::new(
+        room.x + indent,
+        room.y + CELLS_GAP,
+        room.width - indent,
+        height,
+    );
     let mut sides = [cells::MEDIUM, cells::SMALL].into_iter();
     let side = sides.find(|side| slots(area.width, *side) * slots(height, *side) >= rest.len());
     let side = side.unwrap_or(cells::PIXEL);
