@@ -4,6 +4,7 @@ use orrery_analysis::answer::Answer;
 use orrery_analysis::ownership::impact::RunImpact;
 use orrery_model::base::limits::within;
 use orrery_model::base::messages::{Message, grouped};
+use orrery_model::protocol::Timer;
 use orrery_scenario::{Scenario, run_to_end};
 use orrery_session::ScenarioAnswer;
 use orrery_testing::{Tally, files, parse};
@@ -360,9 +361,10 @@ fn only_a_classic_group_waits_for_its_metadata_when_it_gets_new_partitions() {
             "{changes:?} {reason}"
         );
         let phases = (0..session.actions().len()).flat_map(|action| session.phases_of(action));
-        let titles = phases.filter_map(|phase| Some(session.phase_title(phase)?.text()));
-        let refreshes = Vec::from_iter(titles.filter(|title| title.contains("refreshes")));
-        let leader = (is_classic && changes.len() == 1).then_some("a refreshes its metadata");
+        let events = phases.filter_map(|phase| phase.event.as_ref());
+        let refreshes = events.filter(|event| event.because.timer() == Some(Timer::Metadata));
+        let refreshes = Vec::from_iter(refreshes.filter_map(|event| event.client.as_deref()));
+        let leader = (is_classic && changes.len() == 1).then_some("a");
         assert_eq!(refreshes, Vec::from_iter(leader), "{changes:?}");
     }
 }

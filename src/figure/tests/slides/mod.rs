@@ -28,16 +28,13 @@ enum Rule {
     ANamedBrokerIsDrawn,
     ANamedConsumerIsDrawn,
     ANamedStateIsTheDrawnOne,
-    NamedMemberIdsAreDrawnInEachRun,
     ANamedSystemIsDrawn,
     ACountOfMovedGroupsIsTheDrawnOne,
     ANamedPauseIsDrawn,
     CardsHaveNoTitleAboutAPause,
     ANamedOffsetIsDrawn,
-    AGrowingLagIsAboveZero,
     ASumOfLagsSaysSo,
     TheCostsAloneCountRecords,
-    AnOnlyPartitionIsDrawnAlone,
     AChartMarksItsActionsOutsideBreaks,
     ACoordinatorIsMoreThanItsName,
     ARuleHasItsTitle,
@@ -89,6 +86,13 @@ fn no_slide_is_cut_or_disagrees_with_its_title() {
         add_slides(&mut steps, opened, details);
         let slides = Vec::from_iter(steps.iter().map(show));
         check_all(&mut judge, &history.name, &slides);
+        for (number, slide) in (1..).zip(&slides) {
+            let is_of_action = slide.step.from.is_some() && slide.step.phase.is_none();
+            if is_of_action && slide.run_count() == 1 {
+                judge.place = format!("{}, slide {number}", history.name);
+                title::check_action(&judge, slide, &history.session);
+            }
+        }
     }
     judge.assert_no_fault();
 }

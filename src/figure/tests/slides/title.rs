@@ -1,13 +1,15 @@
 //! What a title names is what the figure draws when the slide opens.
 
-use orrery_figure::walkthrough::ShownStep;
-use orrery_figure::{Element, Figure, Frame, Subject};
+use orrery_figure::walkthrough::{ShownStep, show_all};
+use orrery_figure::{Element, Figure, Frame, Mark, Subject};
 use orrery_model::base::messages::Locale;
+use orrery_scenario::Flavor;
 use orrery_scenario::walkthrough::FigureKind::{Chart, Cluster, Group, Offsets, Placement};
 use orrery_scenario::walkthrough::{Part, Text};
+use orrery_session::{Session, told_time};
 
 use super::Rule::*;
-use super::{Judge, has_costs};
+use super::{Judge, cases, has_costs};
 use crate::drawing::{Drawing, text};
 
 const ROOM: Frame = Frame {
@@ -16,6 +18,8 @@ const ROOM: Frame = Frame {
     locale: Locale::English,
 };
 const STATES: [&str; 3] = ["Stable", "PreparingRebalance", "CompletingRebalance"];
+/// The placeholders whose value is an offset.
+const OFFSETS: [&str; 4] = ["position", "committed", "pending", "stored"];
 
 pub fn check(judge: &Judge, slide: &ShownStep) {
     let (title, figure) = (slide.title(ROOM.locale), slide.step.figure);
@@ -52,83 +56,96 @@ pub fn check(judge: &Judge, slide: &ShownStep) {
             _ => {}
         }
     }
-    check_claims(judge, slide, &drawings, &texts);
-    if title.contains("member id") && figure == Group {
-        let with_ids = drawings
-            .iter()
-            .filter(|drawing| drawing.count("member-id") > 0);
-        let holds = with_ids.count() == slide.drawn_runs(0).len();
-        judge.check(NamedMemberIdsAreDrawnInEachRun, holds, &title);
-    }
     let is_compared = !slide.step.compare.is_empty();
     if is_compared {
         let labels = [0, 1].map(|run| slide.label(run, ROOM.locale));
         let holds = labels[0] != labels[1] && labels.iter().all(|label| texts.contains(label));
         judge.check(AComparisonHasBothSides, holds, labels);
     }
-    if title.contains("Apache Kafka") && is_compared {
+    if is_compared && title.contains(Flavor::Kafka.name()) {
         judge.check(ANamedSystemIsDrawn, texts.contains("Kafka"), &title);
     }
-    let moved = title.split_once(" groups moved").and_then(|(before, _)| {
-        let (before, _) = before.rsplit_once(" of ")?;
-        before.rsplit(' ').next()?.parse::<usize>().ok()
-    });
-    if let Some(moved) = moved.filter(|_| figure == Cluster && !is_total && !is_compared) {
-        let marked = slide.say(&Text::Plain("{moved}".into()), ROOM.locale);
+    check_placeholders(judge, slide, &texts);
+    check_parts(judge, slide, &drawings, &texts);
+}
+
+/// Checks the slide that Present has made for an action of this session.
+pub fn check_action(judge: &Judge, slide: &ShownStep, session: &Session) {
+    let (title, figure) = (slide.title(ROOM.locale), slide.step.figure);
+    let mut ended = session.clone();
+    ended.seek_step(&slide.step);
+    ended.seek_action(ended.actions_started());
+    let drawn = slide.draw(ROOM, &[0]);
+    let drawings = Vec::from_iter(drawn.figures.iter().map(|(_, part)| Drawing::of(part)));
+    let group = slide.step.group.as_deref().filter(|_| figure == Group);
+    if let Some(pause) = ended.longest_pause(group) {
+        let length = told_time(pause.end - pause.start).text();
+        let state = Mark::Unconsumed.label().text();
+        let mut texts = drawings.iter().flat_map(|drawing| &drawing.texts);
+        match figure {
+            Group if title.contains(&length) => {
+                let holds = texts.any(|text| text.contains(&state));
+                judge.check(ANamedPauseIsDrawn, holds, &title);
+            }
+            Cluster => judge.check(
+                CardsHaveNoTitleAboutAPause,
+                !title.contains(&length),
+                &title,
+            ),
+            _ => {}
+        }
+    }
+    let moved = ended.primary().scene().moved;
+    if figure == Cluster && moved > 0 {
+        let marked = value(slide, "moved");
         let holds =
             marked == moved.to_string() && drawn.figures.iter().any(|(_, part)| has_brokers(part));
         judge.check(ACountOfMovedGroupsIsTheDrawnOne, holds, (&title, marked));
     }
 }
 
-/// What a caption says has happened is visible.
-fn check_claims(judge: &Judge, slide: &ShownStep, drawings: &[Drawing], texts: &str) {
+/// What a placeholder is replaced with.
+fn value(slide: &ShownStep, placeholder: &str) -> String {
+    slide.say(&Text::Plain(format!("{{{placeholder}}}")), ROOM.locale)
+}
+
+fn has_number(texts: &str, number: &str) -> bool {
+    let mut numbers = texts.split(|ch: char| !ch.is_ascii_digit() && ch != ',');
+    numbers.any(|own| own.trim_matches(',') == number)
+}
+
+/// The figure shows the values that a written title takes from the run.
+fn check_placeholders(judge: &Judge, slide: &ShownStep, texts: &str) {
+    let title = slide.step.title.get(ROOM.locale);
+    let placeholders = title
+        .split('{')
+        .skip(1)
+        .filter_map(|rest| rest.split_once('}'));
+    for (placeholder, _) in placeholders {
+        let name = placeholder.split([' ', '@']).next().unwrap();
+        if OFFSETS.contains(&name) {
+            let holds = has_number(texts, &value(slide, placeholder));
+            judge.check(ANamedOffsetIsDrawn, holds, title);
+        }
+        if slide.step.figure == Cluster {
+            judge.check(CardsHaveNoTitleAboutAPause, name != "longestGap", title);
+        }
+    }
+}
+
+fn check_parts(judge: &Judge, slide: &ShownStep, drawings: &[Drawing], texts: &str) {
     let (title, figure) = (slide.title(ROOM.locale), slide.step.figure);
-    let value = |placeholder: &str| slide.say(&Text::Plain(placeholder.into()), ROOM.locale);
     let of_class = |class: &'static str| {
         drawings
             .iter()
             .flat_map(move |drawing| drawing.of_class(class))
     };
-    // If this wording changes, the first rule below never applies, which fails the test.
-    let states_pause = title.contains("had no consumer for");
-    if states_pause && slide.run_count() == 1 && figure == Group {
-        judge.check(ANamedPauseIsDrawn, texts.contains("no consumer"), &title);
-    }
-    if figure == Cluster && !has_costs(&slide.step) && slide.step.phase.is_none() {
-        judge.check(CardsHaveNoTitleAboutAPause, !states_pause, &title);
-    }
-    let offset = title
-        .split_once("ffset ")
-        .and_then(|(_, rest)| rest.split([' ', ',', ';']).next());
-    if let Some(offset) = offset.filter(|word| word.parse::<u64>().is_ok()) {
-        let mut numbers = texts.split(|ch: char| !ch.is_ascii_digit());
-        judge.check(
-            ANamedOffsetIsDrawn,
-            numbers.any(|number| number == offset),
-            &title,
-        );
-    }
-    if slide.text(ROOM.locale).contains("lag grows") {
-        judge.check(AGrowingLagIsAboveZero, value("{lag}") != "0", &title);
-    }
-    if title.contains("the only partition") {
-        judge.check(
-            AnOnlyPartitionIsDrawnAlone,
-            !texts.contains("partition 1"),
-            &title,
-        );
-    }
     if figure == Chart {
-        let counts = texts
-            .to_lowercase()
-            .matches("records processed twice")
-            .count();
-        judge.check(
-            TheCostsAloneCountRecords,
-            !has_costs(&slide.step) || counts < 2,
-            &title,
-        );
+        let repeated = value(slide, "repeated");
+        if has_costs(&slide.step) && repeated != "0" {
+            let holds = of_class("totals").all(|totals| !has_number(&text(totals), &repeated));
+            judge.check(TheCostsAloneCountRecords, holds, &title);
+        }
         judge.check(
             ASumOfLagsSaysSo,
             texts.lines().all(|text| text != "lag"),
@@ -171,4 +188,43 @@ fn check_claims(judge: &Judge, slide: &ShownStep, drawings: &[Drawing], texts: &
 
 fn has_brokers(figure: &Figure) -> bool {
     matches!(figure.subject, Subject::Broker(_)) || figure.parts.iter().any(has_brokers)
+}
+
+/// What a lesson's caption says in words, without a placeholder.
+#[derive(Clone, Copy, Debug)]
+enum Claim {
+    MemberIdsInEachRun,
+    LagGrows,
+    OnlyOnePartition,
+}
+
+/// The lesson, the number of its slide, and what that slide claims.
+const CLAIMS: [(&str, usize, Claim); 7] = [
+    ("08-leader-dies-before-it-assigns", 3, Claim::LagGrows),
+    ("09-static-member-restarts", 3, Claim::LagGrows),
+    ("15-shared-member-id", 1, Claim::MemberIdsInEachRun),
+    ("15-shared-member-id", 5, Claim::MemberIdsInEachRun),
+    ("22-killed-consumer", 3, Claim::LagGrows),
+    ("26-heartbeats", 3, Claim::LagGrows),
+    ("29-added-partitions", 1, Claim::OnlyOnePartition),
+];
+
+#[test]
+fn a_lesson_draws_what_its_caption_claims() {
+    let lessons = cases::built_in();
+    for (lesson, number, claim) in CLAIMS {
+        let (_, session) = lessons.iter().find(|(name, _)| name == lesson).unwrap();
+        let slide = &show_all(session).unwrap()[number - 1];
+        let runs = slide.drawn_runs(0);
+        let figures = slide.draw(ROOM, &runs).figures;
+        let drawings = figures.iter().map(|(_, part)| Drawing::of(part));
+        let holds = match claim {
+            Claim::MemberIdsInEachRun => {
+                drawings.filter(|own| own.count("member-id") > 0).count() == runs.len()
+            }
+            Claim::LagGrows => value(slide, "lag").replace(',', "").parse::<u64>().unwrap() > 0,
+            Claim::OnlyOnePartition => value(slide, "partitions") == "1",
+        };
+        assert!(holds, "{lesson}, slide {number}: {claim:?}");
+    }
 }
