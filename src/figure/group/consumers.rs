@@ -25,6 +25,19 @@ const CARD_GAP: i32 = 8;
 const MENU_WIDTH: i32 = 30;
 /// 2π in hundredths, rounded up.
 const TAU_HUNDREDTHS: i32 = 629;
+const RING_INSET: i32 = 7;
+/// The space on both sides of the ring together.
+const RING_MARGINS_WIDTH: i32 = 15;
+const TEXT_RIGHT_MARGIN: i32 = 4;
+const TEXT_MARGINS_HEIGHT: i32 = 6;
+const ROLE_GAP: i32 = 6;
+const MENU_INSET: i32 = 3;
+/// The distance from the top of the menu button to the middle of the consumer's name.
+const MENU_LIFT: i32 = 15;
+/// The ring of the poll interval lies this far outside the ring of the session.
+const POLL_RING_OFFSET: i32 = 4;
+/// From this many seconds on, the countdown also shows minutes.
+const CLOCK_SECONDS_MIN: u64 = 100;
 
 /// Returns each member's card. Without a lane to the `coordinator`, a card names its held request.
 pub(super) fn draw<'s>(
@@ -103,10 +116,10 @@ fn card(canvas: &Canvas<'_>, member: &Member, area: Area, names_held: bool) -> F
         Activity::Stopped | Activity::Fenced => shape.stroke(Colour::ERROR_LINE, 1).dashed(),
         _ => shape,
     });
-    let centre = (area.x + pen.px(RING_RADIUS + 7), area.centre_y());
+    let centre = (area.x + pen.px(RING_RADIUS + RING_INSET), area.centre_y());
     let left = ring(canvas, member, centre, &mut card);
-    let x = area.x + pen.px(2 * RING_RADIUS + 15);
-    let (room, line) = (area.right() - x - 4, pen.px(LINE_HEIGHT));
+    let x = area.x + pen.px(2 * RING_RADIUS + RING_MARGINS_WIDTH);
+    let (room, line) = (area.right() - x - TEXT_RIGHT_MARGIN, pen.px(LINE_HEIGHT));
     let has_menu = canvas.options.has_controls && member.is_simulated;
     let beside_menu = room - if has_menu { MENU_WIDTH } else { 0 };
     let name = pen.name(&member.id).size(pen.px(HEADING_SIZE)).bold();
@@ -130,14 +143,14 @@ fn card(canvas: &Canvas<'_>, member: &Member, area: Area, names_held: bool) -> F
     };
     lines.retain(|text| text.width() <= room);
     let mut lines = Vec::from_iter(lines.into_iter().map(|text| (text.colour(ink), "activity")));
-    let mut capacity = slots(area.height - 6, line).max(2) - 1;
+    let mut capacity = slots(area.height - TEXT_MARGINS_HEIGHT, line).max(2) - 1;
     let member_id = member_id(canvas, member);
     if let Some(id) = &member_id {
         lines.insert(0, (id.clone().fit(room), "member-id"));
         capacity = capacity.min(2);
     }
     let role = pen.text(roles.join(", ")).dim();
-    let role_x = x + name.width() + pen.px(6);
+    let role_x = x + name.width() + pen.px(ROLE_GAP);
     let is_beside = role_x + role.width() <= x + beside_menu;
     if !is_beside && role.width() <= room && !roles.is_empty() {
         lines.push((role.clone(), ""));
@@ -159,8 +172,8 @@ fn card(canvas: &Canvas<'_>, member: &Member, area: Area, names_held: bool) -> F
     let all = all.chain(member_id.map(|id| id.plain())).chain(left);
     card.description = Vec::from_iter(all).join(", ");
     if has_menu {
-        let left = area.right() - MENU_WIDTH - 3;
-        let menu = Area::new(left, (top - 15).max(area.y), MENU_WIDTH, TARGET_SIZE);
+        let left = area.right() - MENU_WIDTH - MENU_INSET;
+        let menu = Area::new(left, (top - MENU_LIFT).max(area.y), MENU_WIDTH, TARGET_SIZE);
         let subject = Subject::ConsumerActions(member.id.clone());
         card.parts.push(Figure::new(subject, menu));
     }
@@ -236,7 +249,16 @@ fn ring(canvas: &Canvas<'_>, member: &Member, (x, y): Point, card: &mut Figure) 
     };
     if let Some((end, interval)) = member.poll_deadline {
         let left = end.saturating_sub(now);
-        card.add(arc(radius + pen.px(4), left, interval, Colour::WARNING_LINE, 2).class("poll"));
+        card.add(
+            arc(
+                radius + pen.px(POLL_RING_OFFSET),
+                left,
+                interval,
+                Colour::WARNING_LINE,
+                2,
+            )
+            .class("poll"),
+        );
     }
     let session = session?;
     let left = session.left(now);
@@ -252,7 +274,7 @@ fn ring(canvas: &Canvas<'_>, member: &Member, (x, y): Point, card: &mut Figure) 
     card.shapes.extend(session.timeout.map(remaining));
     let seconds = duration::seconds_left(left);
     let text = match seconds {
-        ..100 => format!("{seconds} s"),
+        ..CLOCK_SECONDS_MIN => format!("{seconds} s"),
         _ => Clock::Seconds.format(seconds * 1000),
     };
     // While heartbeats renew the session, a pulse replaces the countdown.

@@ -21,6 +21,16 @@ const BUTTON_WIDTH: i32 = 64;
 const MARGIN: i32 = 12;
 pub(super) const SENTENCE_HEIGHT: i32 = 62;
 pub(super) const HEIGHT_MIN: i32 = 40;
+const BUTTON_GAP: i32 = 4;
+/// The distance from the top of the button to the middle of the heading.
+const BUTTON_LIFT: i32 = 15;
+const DIAGRAM_WIDTH_PERCENT: i32 = 62;
+/// The font sizes of the broker's name where no diagram is drawn.
+const TALL_NAME_SIZE: i32 = 24;
+const NAME_SIZE: i32 = 16;
+const TALL_STATUS_Y: i32 = 15;
+const STATUS_Y: i32 = 20;
+const SENTENCE_MARGINS_HEIGHT: i32 = 4;
 
 /// Draws the coordinator in `area`, and its heading above `headed`.
 pub(super) fn draw(canvas: &Canvas<'_>, area: Area, headed: Area, figure: &mut Figure) {
@@ -40,9 +50,14 @@ pub(super) fn draw(canvas: &Canvas<'_>, area: Area, headed: Area, figure: &mut F
     if let Some((broker, _)) = coordinator
         && canvas.options.has_controls
     {
-        right -= BUTTON_WIDTH + 4;
+        right -= BUTTON_WIDTH + BUTTON_GAP;
         let subject = Subject::CoordinatorActions(broker.clone());
-        let button = Area::new(right + 4, y - 15, BUTTON_WIDTH, BUTTON_HEIGHT);
+        let button = Area::new(
+            right + BUTTON_GAP,
+            y - BUTTON_LIFT,
+            BUTTON_WIDTH,
+            BUTTON_HEIGHT,
+        );
         figure.parts.push(Figure::new(subject, button));
     }
     let name = match coordinator {
@@ -61,7 +76,7 @@ pub(super) fn draw(canvas: &Canvas<'_>, area: Area, headed: Area, figure: &mut F
     let is_wide = has_states && is_tall && area.width >= pen.px(WIDE);
     let upper = match (has_states && is_tall, is_wide) {
         (true, true) => Area {
-            width: area.width * 62 / 100,
+            width: area.width * DIAGRAM_WIDTH_PERCENT / 100,
             ..area
         },
         (true, false) => Area {
@@ -81,7 +96,9 @@ pub(super) fn draw(canvas: &Canvas<'_>, area: Area, headed: Area, figure: &mut F
         figure.add(name.fit(right - x).at(x, y));
         figure.parts.push(diagram::draw(state, pen, upper));
     } else {
-        let name = name.size(pen.px(if is_tall { 24 } else { 16 })).centred();
+        let name = name
+            .size(pen.px(if is_tall { TALL_NAME_SIZE } else { NAME_SIZE }))
+            .centred();
         let y = if is_tall {
             area.centre_y()
         } else {
@@ -89,7 +106,7 @@ pub(super) fn draw(canvas: &Canvas<'_>, area: Area, headed: Area, figure: &mut F
         };
         figure.add(name.fit(area.width - 2 * margin).at(area.centre_x(), y));
     }
-    let y = area.y + pen.px(if is_tall { 15 } else { 20 });
+    let y = area.y + pen.px(if is_tall { TALL_STATUS_Y } else { STATUS_Y });
     let room = if is_wide {
         Area::new(
             upper.right(),
@@ -105,7 +122,10 @@ pub(super) fn draw(canvas: &Canvas<'_>, area: Area, headed: Area, figure: &mut F
             area.height - upper.height,
         )
     };
-    let lines = slots(room.height - 4, pen.px(TEXT_SIZE) + LEADING);
+    let lines = slots(
+        room.height - SENTENCE_MARGINS_HEIGHT,
+        pen.px(TEXT_SIZE) + LEADING,
+    );
     let waiting =
         waiting(canvas, is_running).and_then(|text| whole(text, room.width - 2 * margin, lines));
     // The sentence about a stable classic group already states its generation.

@@ -23,6 +23,30 @@ const HEIGHT_MAX: i32 = 520;
 const DEAD_PILL_WIDTH: i32 = 46;
 const PILL_WIDTH: i32 = 62;
 const TWO_LINES_HEIGHT: i32 = 38;
+/// The position of the current state's pill where it is drawn without the diagram.
+const LONE_PILL_X: i32 = 8;
+const LONE_PILL_Y: i32 = 7;
+/// The left and the right margin together.
+const MARGINS_WIDTH: i32 = 22;
+/// The top and the bottom margin together.
+const MARGINS_HEIGHT: i32 = 40;
+const LEFT_MARGIN: i32 = 10;
+const TOP_MARGIN: i32 = 28;
+/// The position of the pills' centre, as a share of the diagram's width.
+const CENTRE_PERCENT: i32 = 45;
+/// A pill's height is the diagram's height divided by this number.
+const PILL_HEIGHT_DIVISOR: i32 = 8;
+/// The index of Dead in [`states`].
+const DEAD_INDEX: i32 = 4;
+/// The index of Stable, the lowest pill, in [`states`].
+const STABLE_INDEX: i32 = 3;
+/// The radius of the corners of a transition along the right edge.
+const RAIL_RADIUS: i32 = 8;
+/// The distance from an arrow to its label, and from each arrow of a pair to the centre.
+const ARROW_GAP: i32 = 7;
+const LABEL_MARGIN: i32 = 4;
+const RAIL_LABEL_INSET: i32 = 10;
+const RAIL_LABEL_LIFT: i32 = 10;
 
 /// The states from the top to the bottom. Dead stands beside Empty.
 const fn states(group_type: GroupType) -> [State; 5] {
@@ -62,8 +86,8 @@ pub(super) fn draw(state: &GroupState, pen: Pen, area: Area) -> Figure {
     let [previous, current] = state.states;
     if area.height < pen.px(HEIGHT) {
         let place = Area::new(
-            area.x + pen.px(8),
-            area.y + pen.px(7),
+            area.x + pen.px(LONE_PILL_X),
+            area.y + pen.px(LONE_PILL_Y),
             pen.px(WIDE_PILL_WIDTH),
             pen.px(PILL_HEIGHT_MIN),
         );
@@ -80,10 +104,10 @@ pub(super) fn draw(state: &GroupState, pen: Pen, area: Area) -> Figure {
         next => index(current).zip(index(next)),
     };
     let taken = taken.map(|((from, _), (to, _))| (from, to));
-    let is_far = |(from, to): &(i32, i32)| (from - to).abs() > 1 && *to < 4;
+    let is_far = |(from, to): &(i32, i32)| (from - to).abs() > 1 && *to < DEAD_INDEX;
     let mut arrows = vec![(0, 4), (0, 1), (1, 0), (1, 2), (2, 3)];
     arrows.push(taken.filter(is_far).unwrap_or((3, 1)));
-    arrows.extend(taken.filter(|(from, to)| from - to == 1 && *to > 0 && *from < 4));
+    arrows.extend(taken.filter(|(from, to)| from - to == 1 && *to > 0 && *from < DEAD_INDEX));
     for shortcut in shortcuts(state).iter().filter(|one| !arrows.contains(one)) {
         figure.shapes.extend(diagram.rail(*shortcut, false));
     }
@@ -147,11 +171,14 @@ struct Diagram<'s> {
 
 impl<'s> Diagram<'s> {
     fn new(state: &'s GroupState, pen: Pen, room: Area) -> Self {
-        let (width, height) = (room.width - pen.px(22), room.height - pen.px(40));
+        let (width, height) = (
+            room.width - pen.px(MARGINS_WIDTH),
+            room.height - pen.px(MARGINS_HEIGHT),
+        );
         let (used, tall) = (width.min(pen.px(WIDTH_MAX)), height.min(pen.px(HEIGHT_MAX)));
         let area = Area::new(
-            room.x + pen.px(10) + (width - used) / 2,
-            room.y + pen.px(28) + (height - tall) / 2,
+            room.x + pen.px(LEFT_MARGIN) + (width - used) / 2,
+            room.y + pen.px(TOP_MARGIN) + (height - tall) / 2,
             used,
             tall,
         );
@@ -159,22 +186,23 @@ impl<'s> Diagram<'s> {
             state,
             pen,
             area,
-            centre: area.x + used * 45 / 100,
-            pill_height: (tall / 8).clamp(pen.px(PILL_HEIGHT_MIN), pen.px(PILL_HEIGHT_MAX)),
+            centre: area.x + used * CENTRE_PERCENT / 100,
+            pill_height: (tall / PILL_HEIGHT_DIVISOR)
+                .clamp(pen.px(PILL_HEIGHT_MIN), pen.px(PILL_HEIGHT_MAX)),
         }
     }
 
     fn place(&self, index: i32) -> Area {
         let (pen, area, height) = (self.pen, self.area, self.pill_height);
         let width = match index {
-            4 => {
+            DEAD_INDEX => {
                 let width = (area.width / 5).max(pen.px(DEAD_PILL_WIDTH));
                 return Area::new(area.x, area.y, width, height);
             }
             1 | 2 => (area.width * 2 / 3).max(pen.px(WIDE_PILL_WIDTH)),
             _ => (area.width / 4).max(pen.px(PILL_WIDTH)),
         };
-        let y = area.y + (area.height - height) * index / 3;
+        let y = area.y + (area.height - height) * index / STABLE_INDEX;
         Area::new(self.centre - width / 2, y, width, height)
     }
 
@@ -183,7 +211,7 @@ impl<'s> Diagram<'s> {
         let is_classic = self.state.group_type == GroupType::Classic;
         let kind = match (from, to, is_classic) {
             (_, 0, _) => "empty",
-            (_, 4, _) => "deleted",
+            (_, DEAD_INDEX, _) => "deleted",
             (0, ..) => "first",
             (_, 1, _) => "change",
             (_, 2, true) => "joined",
@@ -194,7 +222,7 @@ impl<'s> Diagram<'s> {
         let usual = Message::new(keys::GROUP_FIGURE_TRANSITION).with("kind", kind);
         let trigger = self.state.trigger.as_ref().filter(|trigger| match trigger {
             Trigger::Request { api, .. } => to < 2 && *api != ApiKey::ConsumerGroupHeartbeat,
-            Trigger::Timer(_) => to < 4,
+            Trigger::Timer(_) => to < DEAD_INDEX,
         });
         let cause = trigger.filter(|_| is_taken).map(Trigger::label);
         [cause.unwrap_or_else(|| usual.clone()), usual].map(|label| {
@@ -211,12 +239,14 @@ impl<'s> Diagram<'s> {
         let ((colour, width, class), start, end) =
             (style(is_taken), self.place(from), self.place(to));
         let (x, y, turn) = (
-            self.area.right() - 8,
+            self.area.right() - RAIL_RADIUS,
             end.centre_y(),
-            8 * (to - from).signum(),
+            RAIL_RADIUS * (to - from).signum(),
         );
         let (left, first, last) = (start.right(), start.centre_y(), y - turn);
-        let path = format!("M{left} {first}H{x}q8 0 8 {turn}V{last}q0 {turn} -8 {turn}");
+        let path = format!(
+            "M{left} {first}H{x}q{RAIL_RADIUS} 0 {RAIL_RADIUS} {turn}V{last}q0 {turn} -{RAIL_RADIUS} {turn}"
+        );
         let head = Line::straight((x, y), (end.right() + 2, y)).style(colour, width);
         [Shape::path(path).stroke(colour, width)]
             .into_iter()
@@ -234,9 +264,9 @@ impl<'s> Diagram<'s> {
             let found = fitting(&cause).or_else(|| fitting(&usual));
             found.unwrap_or_else(|| usual.clone())
         };
-        let (y, gap) = (start.centre_y(), pen.px(7));
+        let (y, gap) = (start.centre_y(), pen.px(ARROW_GAP));
         let mut shapes = Vec::new();
-        if to == 4 {
+        if to == DEAD_INDEX {
             shapes.extend(arrow((start.x, y), (end.right() + 2, y)));
             let x = start.x.midpoint(end.right());
             if is_taken {
@@ -254,7 +284,7 @@ impl<'s> Diagram<'s> {
             shapes.push(if from < to {
                 around(label(x - area.x, lines).right(), x - gap, y1.midpoint(y2))
             } else {
-                let room = area.right() - x - gap - 4;
+                let room = area.right() - x - gap - LABEL_MARGIN;
                 around(label(room, lines), x + gap, y1.midpoint(y2))
             });
         } else {
@@ -262,10 +292,10 @@ impl<'s> Diagram<'s> {
             shapes.extend(self.rail((from, to), is_taken));
             // The label lies on the line at Stable or Empty, where the line is longest.
             let (near, outside) = match from.max(to) {
-                3 => (self.place(3), 1),
+                STABLE_INDEX => (self.place(STABLE_INDEX), 1),
                 _ => (self.place(0), -1),
             };
-            let left = near.right() + pen.px(10);
+            let left = near.right() + pen.px(RAIL_LABEL_INSET);
             let lines = label(x - left, 2).centred().split();
             let sides = if lines.len() > 1 {
                 [-1, 1]
@@ -273,7 +303,10 @@ impl<'s> Diagram<'s> {
                 [outside; 2]
             };
             shapes.extend(lines.into_iter().zip(sides).map(|(line, side)| {
-                line.at(left.midpoint(x) - 2, near.centre_y() + side * pen.px(10))
+                line.at(
+                    left.midpoint(x) - 2,
+                    near.centre_y() + side * pen.px(RAIL_LABEL_LIFT),
+                )
             }));
         }
         shapes

@@ -43,6 +43,13 @@ const BAR_NAME_WIDTH: i32 = 100;
 const TARGET_WIDTH: i32 = 14;
 const COORDINATOR_SPARE_HEIGHT: i32 = 80;
 const SENTENCE_ONLY_HEIGHT: i32 = 96;
+/// The columns' shares of the spare width.
+const PARTITIONS_SHARE: i32 = 38;
+const LINES_SHARE: i32 = 20;
+const CARD_SHARE: i32 = 10;
+const REQUESTS_SHARE: i32 = 12;
+const COORDINATOR_SHARE: i32 = 20;
+const ROW_GAP_MIN: i32 = 3;
 /// The coordinator's heights: with diagram and sentence, with the diagram, with the sentence, and with neither.
 const COORDINATOR: [i32; 4] = [
     diagram::HEIGHT + coordinator::SENTENCE_HEIGHT,
@@ -195,16 +202,20 @@ fn columns(state: &GroupState, options: GroupOptions<'_>, has_three: bool) -> [C
     };
     let three = |column| if has_three { column } else { (0, 0, 0) };
     [
-        (PARTITIONS_WIDTH + target, (bar - BAR_NAME_WIDTH).max(0), 38),
-        (LINES_WIDTH - target, 0, 20),
-        (CARD_WIDTH, (card - CARD_WIDTH).max(0), 10),
+        (
+            PARTITIONS_WIDTH + target,
+            (bar - BAR_NAME_WIDTH).max(0),
+            PARTITIONS_SHARE,
+        ),
+        (LINES_WIDTH - target, 0, LINES_SHARE),
+        (CARD_WIDTH, (card - CARD_WIDTH).max(0), CARD_SHARE),
         // Tables show no requests.
         three(if state.is_described() {
             (COLUMN_GAP, 0, 0)
         } else {
-            (REQUESTS_WIDTH, 0, 12)
+            (REQUESTS_WIDTH, 0, REQUESTS_SHARE)
         }),
-        three((COORDINATOR_WIDTH_MIN, 0, 20)),
+        three((COORDINATOR_WIDTH_MIN, 0, COORDINATOR_SHARE)),
     ]
 }
 
@@ -231,7 +242,7 @@ pub(super) fn spread(
 ) -> (Vec<Area>, i32) {
     let room = area.height - if has_rest { pen.px(REST) } else { 0 };
     let pitch = room / px(count).max(1);
-    let height = height(pitch).min(pitch - 3);
+    let height = height(pitch).min(pitch - ROW_GAP_MIN);
     let row = |index| {
         let y = area.y + px(index) * pitch + (pitch - height) / 2;
         Area::new(area.x, y, area.width, height)

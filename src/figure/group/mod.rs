@@ -31,6 +31,10 @@ use super::{Figure, Frame, Mark, Subject};
 const COORDINATOR_WIDTH: i32 = 400;
 const LEGEND_GAP: i32 = 4;
 const HEADING_LIFT: i32 = 18;
+/// The place of the coordinator's heading where it stands inside the coordinator's box.
+const INNER_HEADING_X: i32 = 110;
+const INNER_HEADING_Y: i32 = 33;
+const INNER_HEADING_MARGINS_WIDTH: i32 = 210;
 
 /// What to show of a group.
 #[derive(Clone, Copy, Debug)]
@@ -122,7 +126,12 @@ pub fn draw_coordinator(state: &GroupState, frame: Frame, now: Millis) -> Figure
         colours: Vec::new(),
     };
     // The heading stands inside, between the first label and the generation.
-    let headed = Area::new(110, 33, area.width - 210, 0);
+    let headed = Area::new(
+        INNER_HEADING_X,
+        INNER_HEADING_Y,
+        area.width - INNER_HEADING_MARGINS_WIDTH,
+        0,
+    );
     coordinator::draw(&canvas, area, headed, &mut figure);
     figure
 }

@@ -23,6 +23,21 @@ const BAR_HEIGHT_MAX: i32 = 56;
 const TWO_LINE_BAR_HEIGHT: i32 = 38;
 /// A shorter gap in a partition's consumption gets no outline and no duration.
 const MARKED_GAP_MS_MIN: Millis = 100;
+const BAR_INSET: i32 = 8;
+const TARGET_GAP: i32 = 3;
+/// The padding of the plate behind the names of several owners.
+const PLATE_PADDING: i32 = 5;
+const NOTE_GAP: i32 = 5;
+/// In a bar with two lines, the note is this far below the middle.
+const NOTE_DROP: i32 = 9;
+/// In a bar with two lines, the owner is this far above the middle.
+const OWNER_LIFT: i32 = 8;
+const TARGET_WIDTH_PERCENT_MAX: i32 = 55;
+const TARGET_EXTRA_WIDTH: i32 = 6;
+/// The space between a partition's row and the line to its consumer.
+const CONNECTOR_GAP: i32 = 7;
+const CONNECTOR_OPACITY: u8 = 70;
+const PLATE_EXTRA_WIDTH: i32 = 2 * PLATE_PADDING;
 
 /// A partition with what its history adds.
 struct Row<'s> {
@@ -189,7 +204,7 @@ fn is_unconsumed(canvas: &Canvas<'_>, partition: &PartitionState) -> bool {
 /// Returns who consumes the partition, in words.
 fn draw_bar(canvas: &Canvas<'_>, row: &Row<'_>, bar: Area, part: &mut Figure) -> String {
     let (pen, partition) = (canvas.pen, row.state);
-    let (shape, margin) = (Shape::rect(bar, pen.px(CHIP_RADIUS)), pen.px(8));
+    let (shape, margin) = (Shape::rect(bar, pen.px(CHIP_RADIUS)), pen.px(BAR_INSET));
     let owners = Vec::from_iter(partition.owners.iter().map(|id| shown(id))).join(" + ");
     let unconsumed = pen.say(Mark::Unconsumed.label()).bold();
     let (ground, text, short) = match partition.owners.as_slice() {
@@ -227,7 +242,7 @@ fn draw_bar(canvas: &Canvas<'_>, row: &Row<'_>, bar: Area, part: &mut Figure) ->
     let (mut words, mut right) = (text.plain(), bar.right() - margin);
     if let Some(target) = &partition.target {
         words += &format!(" → {}", shown(target));
-        right = draw_target(canvas, target, bar, part) - 3;
+        right = draw_target(canvas, target, bar, part) - TARGET_GAP;
     }
     let (x, y) = (bar.x + margin, bar.centre_y());
     let others = canvas.state.members.iter().map(|member| &*member.id);
@@ -239,9 +254,9 @@ fn draw_bar(canvas: &Canvas<'_>, row: &Row<'_>, bar: Area, part: &mut Figure) ->
     };
     if partition.owners.len() > 1 {
         let plate = Area::new(
-            x - 5,
+            x - PLATE_PADDING,
             y - text.height() / 2,
-            text.width() + 10,
+            text.width() + PLATE_EXTRA_WIDTH,
             text.height(),
         );
         part.add(Shape::rect(plate, LABEL_RADIUS).fill(Colour::SURFACE));
@@ -254,18 +269,22 @@ fn draw_bar(canvas: &Canvas<'_>, row: &Row<'_>, bar: Area, part: &mut Figure) ->
         words += &format!(", {}", note.plain());
     }
 
-    let is_beside = |note: &&Text| x + text.width() + 5 + note.width() <= right;
+    let is_beside = |note: &&Text| x + text.width() + NOTE_GAP + note.width() <= right;
     let below = notes.first().filter(|note| {
         !is_beside(note)
             && bar.height >= pen.px(TWO_LINE_BAR_HEIGHT)
             && x + note.width() < bar.right()
     });
     if let Some(note) = below {
-        part.add(note.clone().at(x, y + pen.px(9)));
+        part.add(note.clone().at(x, y + pen.px(NOTE_DROP)));
     } else if let Some(note) = notes.iter().find(is_beside) {
         part.add(note.clone().right().at(right, y));
     }
-    let lift = if below.is_some() { pen.px(8) } else { 0 };
+    let lift = if below.is_some() {
+        pen.px(OWNER_LIFT)
+    } else {
+        0
+    };
     part.add(around(text, x, y - lift));
     words
 }
@@ -275,8 +294,8 @@ fn draw_target(canvas: &Canvas<'_>, target: &str, bar: Area, part: &mut Figure) 
     let (pen, colour) = (canvas.pen, canvas.colour_of(target));
     let text = pen
         .text(format!("→ {}", shown(target)))
-        .fit(bar.width * 55 / 100);
-    let width = text.width() + pen.px(6);
+        .fit(bar.width * TARGET_WIDTH_PERCENT_MAX / 100);
+    let width = text.width() + pen.px(TARGET_EXTRA_WIDTH);
     let chip = Area::new(bar.right() - width, bar.y, width, bar.height);
     let shape = Shape::rect(chip, pen.px(CHIP_RADIUS)).fill(Colour::owner(colour));
     part.add(
@@ -323,7 +342,10 @@ fn connect(
     cards: &[(&Member, Area)],
     figure: &mut Figure,
 ) {
-    let from = (place.right() + canvas.pen.px(7), place.centre_y());
+    let from = (
+        place.right() + canvas.pen.px(CONNECTOR_GAP),
+        place.centre_y(),
+    );
     for (member, card) in cards.iter().filter(|(_, card)| card.x > from.0) {
         // The coordinator keeps the partitions of a member that has ended without leaving.
         let is_reserved =
@@ -337,6 +359,6 @@ fn connect(
         };
         let line = Line::across(from, (card.x, card.centre_y())).style(colour, 1);
         let line = line.dashed_if(member.activity >= Activity::Stalled);
-        figure.add(line.shape().opacity(70).class(class));
+        figure.add(line.shape().opacity(CONNECTOR_OPACITY).class(class));
     }
 }

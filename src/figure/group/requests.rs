@@ -25,6 +25,15 @@ const BADGE_RADIUS: i32 = 8;
 const DOT_RADIUS: i32 = 3;
 const LABEL_LIFT: i32 = 12;
 const CHIP_HEIGHT: i32 = 18;
+const DOT_INSET: i32 = 8;
+/// The part of the lane that the dot does not travel, at both ends together.
+const DOT_MARGINS_WIDTH: i32 = 24;
+const API_NAME_MARGINS_WIDTH: i32 = 8;
+const LABEL_MARGINS_WIDTH: i32 = 4;
+const CHIP_EXTRA_WIDTH: i32 = 12;
+const CHIP_INSET: i32 = 10;
+const CHIP_DROP: i32 = 4;
+const LOOKUP_LABEL_LIFT: i32 = 14;
 
 /// What passes between one consumer and the coordinator.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -168,10 +177,10 @@ fn draw_traffic(canvas: &Canvas<'_>, traffic: Traffic, y: i32, figure: &mut Figu
         Traffic::Routine(api, age) => {
             figure.shapes.extend(line(Colour::OUTLINE, 1).arrow(""));
             if let Some(age) = age {
-                let x = lane.x + 8 + scaled(age, TRAVEL_MS, lane.width - 24);
+                let x = lane.x + DOT_INSET + scaled(age, TRAVEL_MS, lane.width - DOT_MARGINS_WIDTH);
                 figure.add(Shape::circle((x, y), pen.px(DOT_RADIUS)).fill(Colour::OUTLINE));
             }
-            let is_long = pen.text(api.as_str()).width() > lane.width - 8;
+            let is_long = pen.text(api.as_str()).width() > lane.width - API_NAME_MARGINS_WIDTH;
             let name = match api {
                 ApiKey::ConsumerGroupHeartbeat if is_long => pen.frame.say(keys::FIGURE_HEARTBEAT),
                 _ => api.as_str().to_owned(),
@@ -218,7 +227,7 @@ fn draw_traffic(canvas: &Canvas<'_>, traffic: Traffic, y: i32, figure: &mut Figu
         .chain(breaks)
         .chain(label.find("Heartbeat"));
     let mut halves = breaks.filter_map(|index| label.split_at_checked(index));
-    let fits = |half: &str| text(half).width() <= lane.width - 4;
+    let fits = |half: &str| text(half).width() <= lane.width - LABEL_MARGINS_WIDTH;
     let fallback = match traffic {
         Traffic::Error(_) => &pen.frame.say(keys::GROUP_FIGURE_ERROR),
         _ => &label,
@@ -239,10 +248,10 @@ fn draw_lookup(canvas: &Canvas<'_>, broker: &str, y: i32, figure: &mut Figure) {
     let (pen, lane) = (canvas.pen, figure.area);
     let name = pen.name(&canvas.state.source.broker_name(broker));
     let name = name.centred().fit(lane.width * 2 / 3);
-    let (width, height) = (name.width() + pen.px(12), pen.px(CHIP_HEIGHT));
+    let (width, height) = (name.width() + pen.px(CHIP_EXTRA_WIDTH), pen.px(CHIP_HEIGHT));
     let chip = Area::new(
-        lane.right() - width - pen.px(10),
-        y + pen.px(4) - height / 2,
+        lane.right() - width - pen.px(CHIP_INSET),
+        y + pen.px(CHIP_DROP) - height / 2,
         width,
         height,
     );
@@ -255,5 +264,9 @@ fn draw_lookup(canvas: &Canvas<'_>, broker: &str, y: i32, figure: &mut Figure) {
     let label = pen
         .text(ApiKey::FindCoordinator.as_str())
         .colour(Colour::ACCENT);
-    figure.add(label.centred().at(lane.centre_x(), y - pen.px(14)));
+    figure.add(
+        label
+            .centred()
+            .at(lane.centre_x(), y - pen.px(LOOKUP_LABEL_LIFT)),
+    );
 }
