@@ -22,6 +22,13 @@ const DESIGN_WIDTH: i32 = 440;
 const WIDE_DESIGN_WIDTH: i32 = 640;
 const ZOOM_MAX: i32 = 190;
 const STRETCH_MAX: i32 = 64;
+/// The height that each optional part usually adds to a row.
+const CONSUMERS_HEIGHT: i32 = 40;
+const COMMITS_HEIGHT: i32 = 90;
+const LAG_HEIGHT: i32 = 30;
+const ZOOM_STEP: usize = 15;
+const NOTE_LINES_MAX: usize = 6;
+const TITLE_Y: i32 = 22;
 
 /// What to show of a group's records.
 #[derive(Clone, Copy, Debug)]
@@ -80,7 +87,11 @@ pub fn draw(ownership: &Ownership, options: RecordOptions<'_>) -> Figure {
     };
     // The usual height of a row sets the size, so that it stays the same as labels come and go.
     let mut usual = CELLS_HEIGHT;
-    for (part, height) in [(Part::Consumers, 40), (Part::Commits, 90), (Part::Lag, 30)] {
+    for (part, height) in [
+        (Part::Consumers, CONSUMERS_HEIGHT),
+        (Part::Commits, COMMITS_HEIGHT),
+        (Part::Lag, LAG_HEIGHT),
+    ] {
         if parts.has(part) {
             usual += height;
         }
@@ -92,7 +103,7 @@ pub fn draw(ownership: &Ownership, options: RecordOptions<'_>) -> Figure {
     };
     let large = Pen::new(frame, (width, px(rows.len()) * usual + top), ZOOM_MAX);
     let pen = Pen { zoom: 100, ..large };
-    let zooms = (101..=large.zoom).rev().step_by(15);
+    let zooms = (101..=large.zoom).rev().step_by(ZOOM_STEP);
     let all = zooms.map(|zoom| (rows.len(), Pen { zoom, ..large }, parts));
     let fewer = (1..=rows.len()).rev().map(|count| (count, pen, parts));
     let least = (rows.len().min(1), pen, Parts(Some(&[Part::Commits])));
@@ -106,7 +117,11 @@ pub fn draw(ownership: &Ownership, options: RecordOptions<'_>) -> Figure {
         0 => None,
         more => Some(Message::new(keys::OFFSETS_FIGURE_MORE).with("count", u64_of(more))),
     };
-    let note = note.map(|note| pen.say(note).dim().wrap(frame.width - 2 * PADDING, 6));
+    let note = note.map(|note| {
+        pen.say(note)
+            .dim()
+            .wrap(frame.width - 2 * PADDING, NOTE_LINES_MAX)
+    });
     let note_height = note.as_ref().map_or(0, Text::height);
     let natural =
         top + used + note_height + PADDING / 2 + if rows.is_empty() { PADDING } else { 0 };
@@ -129,7 +144,7 @@ pub fn draw(ownership: &Ownership, options: RecordOptions<'_>) -> Figure {
 /// The name of a run beside others, in the top left corner of its figure.
 pub(crate) fn title(title: &str, frame: Frame) -> Shape {
     let text = Text::new(title).size(RUN_TITLE_SIZE).bold();
-    text.wrap(frame.width - 2 * PADDING, 1).at(PADDING, 22)
+    text.wrap(frame.width - 2 * PADDING, 1).at(PADDING, TITLE_Y)
 }
 
 /// The partition that the figure draws first.

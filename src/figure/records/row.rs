@@ -29,6 +29,32 @@ const CELL_RADIUS: i32 = 5;
 const BRACKET_DROP: i32 = 12;
 const BRACKET_TICK: i32 = 6;
 const TAG_HEIGHT: i32 = 24;
+const NAME_GAP: i32 = 14;
+/// The width that a cell and its gap need besides the digits of the offset.
+const CELL_EXTRA_WIDTH: i32 = 12;
+const NUMBER_GAP: i32 = 6;
+/// The line of the partition's name is this much lower than other lines of labels.
+const NAME_LANE_TRIM: i32 = 4;
+const CELLS_LIFT: i32 = 6;
+const NAME_LIFT: i32 = 9;
+const NUMBER_DROP: i32 = 10;
+const GAP_AFTER_CELLS: i32 = 5;
+/// How many of the run's consumers are measured to find the longest name.
+const MEASURED_NAMES_MAX: usize = 8;
+const BESIDE_EXTRA_WIDTH: i32 = 16;
+const GAP_AFTER_EARLIER_READER: i32 = 4;
+const BESIDE_GAP: i32 = 4;
+const LAG_BRACKET_LIFT: i32 = 8;
+const LAG_BRACKET_TICK: i32 = 5;
+const LAG_LABEL_DROP: i32 = 4;
+const TAG_EXTRA_WIDTH: i32 = 12;
+const TAG_DROP: i32 = 4;
+const RESUMED_ARROW_LENGTH_MIN: i32 = 12;
+const GAP_AFTER_TAG: i32 = 6;
+/// The line of the committed offset begins this far above the cells.
+const COMMIT_LINE_LIFT: i32 = 5;
+/// That line ends this far below the middle of its label.
+const COMMIT_LINE_DROP: i32 = 9;
 
 pub(super) struct RecordRow<'a> {
     pub(super) pen: Pen,
@@ -86,7 +112,7 @@ impl RecordRow<'_> {
             .dim();
         let left = PADDING
             + if is_wide {
-                (name.width().max(number.width()).max(pen.px(NAME_WIDTH_MIN)) + pen.px(14))
+                (name.width().max(number.width()).max(pen.px(NAME_WIDTH_MIN)) + pen.px(NAME_GAP))
                     .min(width / 4)
             } else {
                 0
@@ -95,7 +121,7 @@ impl RecordRow<'_> {
             .size(self.size())
             .bold()
             .width();
-        let pitch = (digits + pen.px(12)).max(pen.px(CELL_PITCH_MIN));
+        let pitch = (digits + pen.px(CELL_EXTRA_WIDTH)).max(pen.px(CELL_PITCH_MIN));
         let room = width - left - PADDING - if is_wide { self.beside() } else { 0 };
         let mut canvas = Canvas {
             cells: cells::choose(self.records, slots(room, pitch).max(2) - 1),
@@ -111,28 +137,30 @@ impl RecordRow<'_> {
             width / 2
         });
         if !is_wide {
-            canvas
-                .figure
-                .add(number.clone().at(PADDING + name.width() + 6, canvas.y));
+            canvas.figure.add(
+                number
+                    .clone()
+                    .at(PADDING + name.width() + NUMBER_GAP, canvas.y),
+            );
             canvas.figure.add(name.clone().at(PADDING, canvas.y));
-            canvas.y += pen.px(LANE - 4);
+            canvas.y += pen.px(LANE - NAME_LANE_TRIM);
         }
         if self.parts.has(Part::Consumers) {
             self.earlier_reader(&mut canvas);
             self.faults(&mut canvas);
         }
         let height = pen.px(CELL_HEIGHT) + self.stretch;
-        let cells = Area::new(left, canvas.y - pen.px(6), room, height);
+        let cells = Area::new(left, canvas.y - pen.px(CELLS_LIFT), room, height);
         if is_wide {
             canvas
                 .figure
-                .add(name.at(PADDING, cells.centre_y() - pen.px(9)));
+                .add(name.at(PADDING, cells.centre_y() - pen.px(NAME_LIFT)));
             canvas
                 .figure
-                .add(number.at(PADDING, cells.centre_y() + pen.px(10)));
+                .add(number.at(PADDING, cells.centre_y() + pen.px(NUMBER_DROP)));
         }
         self.cells(&mut canvas, cells);
-        canvas.y = cells.bottom() + pen.px(LANE) / 2 + pen.px(5);
+        canvas.y = cells.bottom() + pen.px(LANE) / 2 + pen.px(GAP_AFTER_CELLS);
         self.offsets(&mut canvas, cells, is_wide);
         let area = Area::new(0, top, width, canvas.y - pen.px(LANE) / 2 - top);
         Figure {
@@ -153,11 +181,11 @@ impl RecordRow<'_> {
         let width = |text: Text| text.size(self.size()).bold().width();
         let mut widest = width(self.pen.say(end));
         if !self.parts.has(Part::Commits) {
-            for id in self.ownership.consumers.iter().take(8) {
+            for id in self.ownership.consumers.iter().take(MEASURED_NAMES_MAX) {
                 widest = widest.max(width(self.pen.name(id)));
             }
         }
-        widest.min(self.pen.px(BESIDE_WIDTH_MAX)) + self.pen.px(16)
+        widest.min(self.pen.px(BESIDE_WIDTH_MAX)) + self.pen.px(BESIDE_EXTRA_WIDTH)
     }
 
     fn text(&self, canvas: &mut Canvas, message: Message) -> Text {
@@ -208,7 +236,7 @@ impl RecordRow<'_> {
         canvas.figure.add(text.at(x, canvas.y));
         let y = canvas.y + self.pen.px(BRACKET_DROP);
         canvas.bracket(&read.offsets, y, BRACKET_TICK, Colour::owner_line(colour));
-        canvas.y += self.pen.px(LANE + 4);
+        canvas.y += self.pen.px(LANE + GAP_AFTER_EARLIER_READER);
     }
 
     /// Labels the last range of records that was repeated, will be repeated, or was skipped.
@@ -274,7 +302,10 @@ impl RecordRow<'_> {
 
     /// The end offset, the positions, the committed offset and the lag.
     fn offsets(&self, canvas: &mut Canvas, cells: Area, is_wide: bool) {
-        let (records, beside) = (self.records, canvas.x(self.records.end) + canvas.pitch + 4);
+        let (records, beside) = (
+            self.records,
+            canvas.x(self.records.end) + canvas.pitch + BESIDE_GAP,
+        );
         let has_end = self.parts.has(Part::Lag);
         let readers = records
             .reads
@@ -311,15 +342,16 @@ impl RecordRow<'_> {
             if committed < records.end {
                 canvas.bracket(
                     &(committed..records.end),
-                    canvas.y - self.pen.px(8),
-                    -5,
+                    canvas.y - self.pen.px(LAG_BRACKET_LIFT),
+                    -LAG_BRACKET_TICK,
                     Colour::OUTLINE,
                 );
             }
             let x = canvas.x(committed).midpoint(canvas.x(records.end)) - text.width() / 2;
-            canvas
-                .figure
-                .add(text.clone().at(self.within(x, text.width()), canvas.y + 4));
+            canvas.figure.add(
+                text.clone()
+                    .at(self.within(x, text.width()), canvas.y + LAG_LABEL_DROP),
+            );
             canvas.y += self.pen.px(LANE);
         }
     }
@@ -334,9 +366,9 @@ impl RecordRow<'_> {
         };
         let text = self.text(canvas, message.with("consumer", name)).bold();
         let x = canvas.x(read.offsets.end);
-        let width = text.width() + self.pen.px(12);
+        let width = text.width() + self.pen.px(TAG_EXTRA_WIDTH);
         let line = Colour::owner_line(colour);
-        let middle = beside.map_or(canvas.y + self.pen.px(4), |_| cells.centre_y());
+        let middle = beside.map_or(canvas.y + self.pen.px(TAG_DROP), |_| cells.centre_y());
         let tag = Area::new(
             self.within(beside.unwrap_or(x), width),
             middle - self.pen.px(TAG_HEIGHT / 2),
@@ -353,7 +385,7 @@ impl RecordRow<'_> {
             let from = canvas.x(read.offsets.start);
             if self.records.reads.len() > 1
                 && canvas.is_in_view(&(0..read.offsets.start + 1))
-                && from + 12 < tag.x
+                && from + RESUMED_ARROW_LENGTH_MIN < tag.x
             {
                 canvas.figure.shapes.extend(
                     Line::straight((from, middle), (tag.x - 2, middle))
@@ -361,7 +393,7 @@ impl RecordRow<'_> {
                         .arrow("resumed"),
                 );
             }
-            canvas.y += self.pen.px(LANE + 6);
+            canvas.y += self.pen.px(LANE + GAP_AFTER_TAG);
         }
         canvas.figure.add(
             Shape::rect(tag, BOX_RADIUS)
@@ -388,7 +420,11 @@ impl RecordRow<'_> {
             .bold()
             .colour(colour);
         let x = canvas.x(offset) - 2;
-        let line = Line::straight((x, cells.y - 5), (x, canvas.y + 9)).style(colour, 3);
+        let line = Line::straight(
+            (x, cells.y - COMMIT_LINE_LIFT),
+            (x, canvas.y + COMMIT_LINE_DROP),
+        )
+        .style(colour, 3);
         canvas.figure.shapes.insert(
             below,
             line.dashed_if(self.records.committed.is_none())
