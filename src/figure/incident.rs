@@ -45,6 +45,27 @@ const STATED_DURATION_MS_MIN: i64 = 1_000;
 const DATED_STEP_MS_MIN: u64 = 21_600_000;
 const MINUTE_MS: u64 = 60_000;
 const LEGEND_HEIGHT_MAX: i32 = 400;
+/// The width that the column of partitions needs besides their names.
+const PARTITION_EXTRA_WIDTH: i32 = 12;
+const TOP_MARGIN: i32 = 10;
+const LABEL_MARGINS_WIDTH: i32 = 8;
+const HEADING_GAP: i32 = 12;
+const TIMER_LINES_MAX: usize = 3;
+const TIMER_TEXT_Y: i32 = 8;
+/// The height that a timer needs besides its text, which includes its bracket.
+const TIMER_EXTRA_HEIGHT: i32 = 10;
+const ROW_GAP: i32 = 4;
+const PARTITION_GAP: i32 = 8;
+/// If the bands leave more of a row uncovered, the legend explains the unknown state.
+const UNCOVERED_WIDTH_MAX: i32 = 4;
+const ARROWHEAD_LENGTH: i32 = 10;
+const BADGE_GAP: i32 = 4;
+/// The line to a badge ends this far above the badge's centre.
+const BADGE_LINE_LIFT: i32 = 8;
+const GAP_AFTER_AXIS: i32 = 10;
+const REPEAT_MARK_INSET: i32 = 5;
+const BOTTOM_MARGIN: i32 = 8;
+const REPEAT_MARK_MARGINS_HEIGHT: i32 = 2 * REPEAT_MARK_INSET;
 
 /// Draws the events of a diagnosis' group. Its lines of evidence have letters in their order.
 ///
@@ -84,7 +105,9 @@ pub fn draw_activity(frame: Frame, activity: &Activity) -> Option<Figure> {
     let is_split = lists.all(|(count, names)| *count == names.len())
         && named.len() <= PARTITION_ROWS_MAX
         && lanes.len() <= SPLIT_LANES_MAX;
-    let widths = named.iter().map(|(_, name)| Text::name(name).width() + 12);
+    let widths = named
+        .iter()
+        .map(|(_, name)| Text::name(name).width() + PARTITION_EXTRA_WIDTH);
     let indent = widths
         .max()
         .filter(|_| is_split)
@@ -100,7 +123,7 @@ pub fn draw_activity(frame: Frame, activity: &Activity) -> Option<Figure> {
         activity,
         scale: TimeScale::new(time, (INSET + indent, right), Vec::new()),
         midnight,
-        y: 10,
+        y: TOP_MARGIN,
         figure: Figure::default(),
         rows: Vec::new(),
         states: BTreeMap::new(),
@@ -228,7 +251,7 @@ impl Chart<'_> {
         let text = texts
             .iter()
             .map(Text::new)
-            .find(|text| text.width() + 8 <= right - left);
+            .find(|text| text.width() + LABEL_MARGINS_WIDTH <= right - left);
         let shape = text.map(|text| text.centred().at(left.midpoint(right), area.centre_y()));
         shape.map(|shape| self.figure.add(shape)).is_some()
     }
@@ -255,7 +278,7 @@ impl Chart<'_> {
         self.figure.description += &format!("{name}: {}. ", told.join(", "));
         let room = self.frame.width - 2 * INSET;
         let name = Text::new(name).bold().fit(room);
-        let (x, y) = (INSET + name.width() + 12, self.y + ROW / 2);
+        let (x, y) = (INSET + name.width() + HEADING_GAP, self.y + ROW / 2);
         if let Some(held) = held.filter(|_| {
             x < room - PARTITIONS_WIDTH_MIN
                 && (!is_split || partitions(self.frame, periods).is_empty())
@@ -286,9 +309,11 @@ impl Chart<'_> {
         let name = say(keys::FIGURE_LOG_TIMER, timer.ms).with("setting", timer.setting);
         let name = frame.say(name.with("basis", <&str>::from(timer.basis)));
         self.figure.description += &format!("{name}. ");
-        let text = Text::new(name).dim().wrap(frame.width - 2 * INSET, 3);
-        let top = self.y + 8;
-        self.y += text.height() + 10;
+        let text = Text::new(name)
+            .dim()
+            .wrap(frame.width - 2 * INSET, TIMER_LINES_MAX);
+        let top = self.y + TIMER_TEXT_Y;
+        self.y += text.height() + TIMER_EXTRA_HEIGHT;
         let area = self.band(end.saturating_sub_unsigned(timer.ms), end);
         let left = (area.centre_x() - text.width() / 2).min(frame.width - INSET - text.width());
         self.figure.add(text.at(left.max(INSET), top));
@@ -314,7 +339,7 @@ impl Chart<'_> {
             self.label(area, &[frame.say(say(keys::FIGURE_LOG_OVER, over))]);
         }
         self.rows.push(self.y);
-        self.y += ROW + 4;
+        self.y += ROW + ROW_GAP;
     }
 
     /// Worse states lie on top, so that none is lost in a pixel. An arrowhead continues the last one.
@@ -323,7 +348,7 @@ impl Chart<'_> {
         let track = Shape::rect(Area::new(left, y + 1, right - left, ROW - 2), 0);
         self.figure.add(paint(State::Unknown, track));
         if let Some((_, name)) = partition {
-            let name = Text::name(name).dim().fit(left - INSET - 8);
+            let name = Text::name(name).dim().fit(left - INSET - PARTITION_GAP);
             self.figure
                 .add(name.at(INSET, y + ROW / 2).class("partition"));
         }
@@ -341,7 +366,9 @@ impl Chart<'_> {
         );
         bands.sort_by_key(|(_, one)| one.state);
         bands.dedup_by_key(|(area, one)| (*area, one.state));
-        if bands.iter().map(|(area, _)| area.width).sum::<i32>() < right - left - 4 {
+        if bands.iter().map(|(area, _)| area.width).sum::<i32>()
+            < right - left - UNCOVERED_WIDTH_MAX
+        {
             self.states.insert(State::Unknown, false);
         }
         let mut labelled = BTreeSet::new();
@@ -373,19 +400,22 @@ impl Chart<'_> {
         if let Some(last) = periods.last().filter(has) {
             let (x, is_fault) = (self.x(last.to), last.state >= State::Failing);
             let length = if is_fault { OPEN_END } else { INSET };
-            let shaft = length.min(self.frame.width - INSET - x) - 10;
-            let arrow = Shape::icon((x, y), format!("M0 0h{shaft}l10 12l-10 12h-{shaft}z"));
+            let shaft = length.min(self.frame.width - INSET - x) - ARROWHEAD_LENGTH;
+            let arrow = Shape::icon(
+                (x, y),
+                format!("M0 0h{shaft}l{ARROWHEAD_LENGTH} 12l-{ARROWHEAD_LENGTH} 12h-{shaft}z"),
+            );
             self.figure.add(paint(last.state, arrow).dashes(3, 3));
             let is_labelled = self.label(Area::new(x, y, shaft, ROW), &[self.word(last.state)]);
             self.states.entry(last.state).or_insert(is_labelled);
         }
         self.rows.push(y);
-        self.y += ROW + 4;
+        self.y += ROW + ROW_GAP;
     }
 
     /// The marks have letters, because steps have numbers. Those that would overlap move to the right, or to the left at the end of the axis.
     fn axis(&mut self) {
-        let (evidence, mut free, y) = (&self.activity.evidence, 0, self.y + BADGE / 2 + 4);
+        let (evidence, mut free, y) = (&self.activity.evidence, 0, self.y + BADGE / 2 + BADGE_GAP);
         let mut taken = Vec::from_iter(Some(i32::MIN..2));
         for ((index, (at, ..)), letter) in evidence.iter().enumerate().zip('A'..='Z') {
             let x = self.x(*at);
@@ -393,8 +423,11 @@ impl Chart<'_> {
             let centre = x.max(free).min(last);
             free = centre + BADGE_PITCH;
             taken.push(centre - BADGE / 2 - 2..centre + BADGE / 2 + 2);
-            let lines = self.rows.iter().map(|top| ((x, *top), (x, top + ROW + 4)));
-            for (from, to) in lines.chain([((x, self.y), (centre, y - 8))]) {
+            let lines = self
+                .rows
+                .iter()
+                .map(|top| ((x, *top), (x, top + ROW + ROW_GAP)));
+            for (from, to) in lines.chain([((x, self.y), (centre, y - BADGE_LINE_LIFT))]) {
                 let line = Line::straight(from, to).style(Colour::INK, 1);
                 self.figure.add(line.shape());
             }
@@ -417,7 +450,7 @@ impl Chart<'_> {
             let (frame, figure) = (self.frame, &mut self.figure);
             self.scale.draw_ticks(frame, self.y, taken, clock, figure);
         }
-        self.y += AXIS_HEIGHT + 10;
+        self.y += AXIS_HEIGHT + GAP_AFTER_AXIS;
     }
 
     /// The occurrences in the whole log, on a scale of their own.
@@ -430,12 +463,20 @@ impl Chart<'_> {
         let left = text.width() + 2 * INSET;
         let x = |at: &i64| left + scaled(at.abs_diff(first), span, self.frame.width - INSET - left);
         for x in BTreeSet::from_iter(times.iter().map(x)) {
-            let mark = Shape::rect(Area::new(x, self.y + 5, 2, ROW - 10), 0);
+            let mark = Shape::rect(
+                Area::new(
+                    x,
+                    self.y + REPEAT_MARK_INSET,
+                    2,
+                    ROW - REPEAT_MARK_MARGINS_HEIGHT,
+                ),
+                0,
+            );
             self.figure
                 .add(mark.fill(Colour::ERROR_LINE).class("repeat"));
         }
         self.figure.add(text.at(INSET, self.y + ROW / 2));
-        self.y += ROW + 4;
+        self.y += ROW + ROW_GAP;
     }
 
     fn finish(mut self, omitted: usize) -> Figure {
@@ -461,7 +502,7 @@ impl Chart<'_> {
             &entries,
             Area::new(INSET, self.y, frame.width - 2 * INSET, LEGEND_HEIGHT_MAX),
         );
-        let area = Area::new(0, 0, frame.width, legend.area.bottom() + 8);
+        let area = Area::new(0, 0, frame.width, legend.area.bottom() + BOTTOM_MARGIN);
         self.figure.area = Area::new(0, 0, frame.width, self.y);
         Figure {
             shapes: vec![Shape::panel(area)],
