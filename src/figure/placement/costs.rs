@@ -20,6 +20,9 @@ const LABEL_LIFT: i32 = 15;
 const PAUSE_LABEL_LIFT: i32 = 21;
 /// A shorter outage or pause gets no label.
 const LABELLED_MS_MIN: Millis = 50;
+const LABEL_EXTRA_WIDTH: i32 = 6;
+/// A label may reach this far above its room.
+const LABEL_OVERHANG_MAX: i32 = 3;
 
 /// An outage or the pauses after one move, with its label.
 struct Cost {
@@ -117,7 +120,7 @@ pub(super) fn costs(frame: Frame, plot: &Plot<'_>) -> Vec<(Kind, Area, Text, &'s
                 && !labels.iter().any(|(_, placed, ..)| overlap(*placed, *area))
                 && is_empty(plot, *area)
         };
-        if let Some(area) = places(plot, cost, text.width() + 6).find(is_free) {
+        if let Some(area) = places(plot, cost, text.width() + LABEL_EXTRA_WIDTH).find(is_free) {
             labels.push((cost.kind, area, text, class));
         }
     }
@@ -185,7 +188,7 @@ fn is_empty(plot: &Plot<'_>, area: Area) -> bool {
         .filter(|step| step.start < area.right() && area.x < step.next);
     let is_within = room.x <= area.x
         && area.right() <= room.right()
-        && room.y - 3 <= area.y
+        && room.y - LABEL_OVERHANG_MAX <= area.y
         && area.bottom() <= room.bottom();
     is_within
         && !plot.scale.gaps(room).any(|gap| overlap(gap, area))

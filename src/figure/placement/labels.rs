@@ -18,6 +18,11 @@ use crate::{Figure, Frame, Mark, keys};
 
 const TITLE_Y: i32 = 18;
 const TRACED_NAME_WIDTH_MAX: i32 = 220;
+const NAME_GAP: i32 = 6;
+const COST_INSET: i32 = 3;
+const STRIP_LABEL_LIFT: i32 = 10;
+/// With more brokers, the column of names leaves room for the label of a shared row.
+const UNSHARED_BROKERS_MAX: usize = 3;
 
 pub(super) fn title(frame: Frame, track: &Track) -> Text {
     let title = track.title.clone();
@@ -79,7 +84,7 @@ pub(super) fn name_width(frame: Frame, tracks: &[Track]) -> i32 {
         let (placement, lane) = (&track.placement, track.placement.unplaced_lane());
         let unplaced = (placement.peak(lane, 0..placement.states.len()) > 0)
             .then(|| frame.say(keys::PLACEMENT_UNPLACED));
-        let shared = (lane > 3).then(|| others(frame, lane));
+        let shared = (lane > UNSHARED_BROKERS_MAX).then(|| others(frame, lane));
         placement
             .brokers
             .iter()
@@ -116,7 +121,7 @@ pub(super) fn draw(frame: Frame, plot: &Plot<'_>, figure: &mut Figure) {
         let brokers = placement.brokers.iter().map(|id| track.broker_name(id));
         let (y, name) = (rows.centre(row), Text::new(name(row)).dim());
         figure.add(
-            name.fit_among(plot.area.x - PADDING - 6, brokers)
+            name.fit_among(plot.area.x - PADDING - NAME_GAP, brokers)
                 .at(PADDING, y),
         );
     }
@@ -138,7 +143,7 @@ pub(super) fn draw(frame: Frame, plot: &Plot<'_>, figure: &mut Figure) {
         if kind == Kind::Outage {
             figure.add(Shape::rect(area, LABEL_RADIUS).fill(Colour::SURFACE));
         }
-        figure.add(text.at(area.x + 3, area.centre_y()).class(class));
+        figure.add(text.at(area.x + COST_INSET, area.centre_y()).class(class));
     }
 }
 
@@ -146,7 +151,7 @@ pub(super) fn draw(frame: Frame, plot: &Plot<'_>, figure: &mut Figure) {
 fn draw_strip(frame: Frame, plot: &Plot<'_>, figure: &mut Figure) -> Message {
     let placement = &plot.track.placement;
     let most = plot.track.most_paused();
-    let y = plot.strip.bottom() - 10;
+    let y = plot.strip.bottom() - STRIP_LABEL_LIFT;
     let style = |text: Text| match most {
         0 => text.dim(),
         _ => text.bold().colour(Colour::ERROR),

@@ -10,6 +10,9 @@ use super::{END_OVERHANG, Plot};
 use crate::Figure;
 use crate::draw::{Area, Colour, Shape};
 
+/// A row's background is at most this much taller than its groups.
+const OUTLINE_EXTRA_HEIGHT: i32 = 16;
+
 impl Plot<'_> {
     /// The edges of a period. One that has not ended runs to the end of the lines.
     pub(super) fn edges(&self, time: &Range<Millis>, is_open: bool) -> (i32, i32) {
@@ -38,7 +41,7 @@ impl Plot<'_> {
 /// The top and the height of a row's background.
 pub(super) fn outline(plot: &Plot<'_>, row: usize) -> (i32, i32) {
     let rows = &plot.rows;
-    let height = (rows.row_height - 2).clamp(2, rows.thickness(usize::MAX) + 16);
+    let height = (rows.row_height - 2).clamp(2, rows.thickness(usize::MAX) + OUTLINE_EXTRA_HEIGHT);
     (rows.centre(row) - height / 2, height)
 }
 

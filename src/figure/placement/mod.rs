@@ -53,6 +53,15 @@ const SPACIOUS_ROWS_MAX: i32 = 24;
 const ROWS_HEIGHT_MIN: i32 = 72;
 /// The most height that a run's spacious rows take in total beyond their compact height.
 const ROWS_GROWTH_MAX: i32 = 140;
+/// The height that `height_range` adds to the runs, the axis and the legend.
+const BOTTOM_EXTRA_HEIGHT: i32 = 6;
+const BOTTOM_MARGIN: i32 = 4;
+/// The top of a legend that stands beside the heading.
+const LEGEND_BESIDE_Y: i32 = 9;
+const LEGEND_BESIDE_GAP: i32 = 24;
+/// The gap between two runs is the height of all runs divided by this number.
+const RUN_GAP_DIVISOR: i32 = 50;
+const STRIP_MARGINS_HEIGHT: i32 = 5;
 
 /// The charts of some runs, on the same scales.
 #[derive(Clone, Debug)]
@@ -96,7 +105,7 @@ pub fn height_range(frame: Frame, placements: &[&Placement]) -> (i32, i32) {
         let runs = placements
             .iter()
             .map(|placement| HEADING_HEIGHT + of_rows(px(rows::used(placement).len())));
-        runs.sum::<i32>() + AXIS_HEIGHT + legend + 6
+        runs.sum::<i32>() + AXIS_HEIGHT + legend + BOTTOM_EXTRA_HEIGHT
     };
     (
         height(|rows| {
@@ -152,16 +161,23 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
     };
     let arrange = |bottom: i32| arrange(tracks, &steps, &scale, bottom - axis_height, has_strip);
     let whole = Area::new(0, 0, frame.width, frame.height);
-    let mut plots = arrange(frame.height - 4);
+    let mut plots = arrange(frame.height - BOTTOM_MARGIN);
     let traced = if is_quiet { None } else { traced };
     let entries = |plots: &[Plot<'_>]| labels::key(frame, plots, traced);
     // The legend of one run stands beside its heading, if its labels leave little to explain.
     let beside = match (tracks, entries(&plots)) {
         ([only], entries) => {
-            let room = |x| Area::new(x, 9, right - LEGEND_MARGIN - x, key::ROW_HEIGHT);
+            let room = |x| {
+                Area::new(
+                    x,
+                    LEGEND_BESIDE_Y,
+                    right - LEGEND_MARGIN - x,
+                    key::ROW_HEIGHT,
+                )
+            };
             let key = key::draw(
                 &entries,
-                room(PADDING + labels::title(frame, only).width() + 24),
+                room(PADDING + labels::title(frame, only).width() + LEGEND_BESIDE_GAP),
             );
             (key.parts.len() == entries.len())
                 .then(|| key::draw(&entries, room(right - LEGEND_MARGIN - key.area.width)))
@@ -228,7 +244,7 @@ fn arrange<'t>(
     has_strip: bool,
 ) -> Vec<Plot<'t>> {
     let count = px(tracks.len()).max(1);
-    let gap = (bottom / 50).min(RUN_GAP_MAX);
+    let gap = (bottom / RUN_GAP_DIVISOR).min(RUN_GAP_MAX);
     let room = (bottom + gap) / count - HEADING_HEIGHT - gap;
     let strip = if has_strip && room >= PLOT_WITH_STRIP_HEIGHT_MIN {
         (room / 5).clamp(STRIP_HEIGHT_MIN, STRIP_HEIGHT_MAX)
@@ -299,7 +315,10 @@ impl Plot<'_> {
         }
         if self.strip.height > 0 {
             let mut strokes = Strokes::new(preview);
-            let (bottom, height) = (self.strip.bottom() - 1, self.strip.height - 5);
+            let (bottom, height) = (
+                self.strip.bottom() - 1,
+                self.strip.height - STRIP_MARGINS_HEIGHT,
+            );
             for (edges, count) in bands::columns(self.scale, self.track.placement.pauses.iter()) {
                 let bar_height = scaled(u64_of(count), u64_of(most_paused), height).max(2);
                 strokes.band(Kind::Strip, edges, bottom - bar_height, bar_height);

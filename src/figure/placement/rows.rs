@@ -12,6 +12,10 @@ use crate::draw::{LABELLED_HEIGHT, px, scaled, slots};
 const LINE_PITCH_MIN: i32 = 3;
 const LINE_PITCH_MAX: i32 = 14;
 const ROW_HEIGHT_MIN: i32 = 4;
+/// Rows within this distance of the plot's top or bottom get no label.
+const LABEL_MARGIN: i32 = 6;
+/// The distance between lines grows by at most a pixel for this many pixels of a row's height.
+const LINE_PITCH_DIVISOR: i32 = 8;
 
 /// The rows of one run, from the top.
 #[derive(Clone, Debug, Default)]
@@ -78,7 +82,7 @@ impl Rows {
     /// The rows that have room for a name and numbers.
     pub(super) fn labelled(&self) -> impl Iterator<Item = usize> {
         let step = slots(LABELLED_HEIGHT + self.row_height - 1, self.row_height).max(1);
-        let margin = slots(6, self.row_height);
+        let margin = slots(LABEL_MARGIN, self.row_height);
         (margin..self.len().saturating_sub(margin)).step_by(step)
     }
 
@@ -123,7 +127,7 @@ impl Rows {
         let pitch = (self.row_height - 2) / px(self.peaks.1).max(1);
         (pitch >= LINE_PITCH_MIN).then_some(
             pitch
-                .min(self.row_height / 8 + 1)
+                .min(self.row_height / LINE_PITCH_DIVISOR + 1)
                 .clamp(LINE_PITCH_MIN, LINE_PITCH_MAX),
         )
     }

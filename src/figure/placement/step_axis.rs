@@ -9,6 +9,9 @@ use crate::{Figure, Frame, keys};
 
 pub const STEP_AXIS_HEIGHT: i32 = 66;
 const GAP: i32 = 5;
+const OUTAGE_HEIGHT: i32 = 4;
+const TICK_LENGTH: i32 = 7;
+const LABEL_Y: i32 = 17;
 
 /// The texts of the axis, each with its x and its line.
 pub(super) fn labels(frame: Frame, track: &Track, scale: &TimeScale) -> Vec<(Text, i32, i32)> {
@@ -58,14 +61,15 @@ pub(super) fn draw(frame: Frame, plot: &Plot<'_>, figure: &mut Figure) {
         let (left, right) = plot.scale.edges(&time);
         if *unserved > 0 {
             figure.add(
-                Shape::rect(Area::new(left, top, right - left, 4), 0).fill(Colour::WARNING_LINE),
+                Shape::rect(Area::new(left, top, right - left, OUTAGE_HEIGHT), 0)
+                    .fill(Colour::WARNING_LINE),
             );
         }
-        figure.add(Shape::rect(Area::new(left, top, 1, 7), 0).fill(Colour::OUTLINE));
+        figure.add(Shape::rect(Area::new(left, top, 1, TICK_LENGTH), 0).fill(Colour::OUTLINE));
     }
     let title = Text::new(frame.say(keys::PLACEMENT_STEP)).dim();
-    figure.add(title.at(PADDING, top + 17));
+    figure.add(title.at(PADDING, top + LABEL_Y));
     for (text, x, line) in labels(frame, plot.track, plot.scale) {
-        figure.add(text.at(x, top + 17 + line * LINE_HEIGHT));
+        figure.add(text.at(x, top + LABEL_Y + line * LINE_HEIGHT));
     }
 }

@@ -5,6 +5,12 @@ use std::fmt::Write as _;
 
 use crate::draw::{Colour, Pattern, Point, Shape};
 
+const PREVIEW_OPACITY_MAX: u8 = 80;
+const HARM_WIDTH_MIN: i32 = 3;
+const HARM_WIDTH_MAX: i32 = 7;
+const LINE_WIDTH_MIN: i32 = 2;
+const LINE_WIDTH_MAX: i32 = 5;
+
 /// What a piece stands for, back to front.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Kind {
@@ -114,11 +120,14 @@ impl Strokes {
                 let (path, (class, colour, opacity)) = (Shape::path(data), kind.style());
                 let shape = match (pitch, kind) {
                     // Harm is thicker, so that it does not differ by its colour alone.
-                    (Some(pitch), Kind::Pause | Kind::Outage) => {
-                        path.stroke(colour, (pitch * 2 / 3).clamp(3, 7))
-                    }
+                    (Some(pitch), Kind::Pause | Kind::Outage) => path.stroke(
+                        colour,
+                        (pitch * 2 / 3).clamp(HARM_WIDTH_MIN, HARM_WIDTH_MAX),
+                    ),
                     (_, Kind::Traced) => path.stroke(colour, 2),
-                    (Some(pitch), _) => path.stroke(colour, (pitch / 2).clamp(2, 5)),
+                    (Some(pitch), _) => {
+                        path.stroke(colour, (pitch / 2).clamp(LINE_WIDTH_MIN, LINE_WIDTH_MAX))
+                    }
                     (None, _) if is_preview => path.stroke(colour, 1),
                     // The outline keeps a steep ribbon visible.
                     (None, Kind::Harmless | Kind::Moves | Kind::Pausing) => {
@@ -130,7 +139,10 @@ impl Strokes {
                     (None, _) => path.fill(colour),
                 };
                 if is_preview {
-                    shape.dashes(6, 3).opacity(opacity.min(80)).class("preview")
+                    shape
+                        .dashes(6, 3)
+                        .opacity(opacity.min(PREVIEW_OPACITY_MAX))
+                        .class("preview")
                 } else {
                     shape.opacity(opacity).class(class)
                 }

@@ -20,6 +20,8 @@ const PLAN_CURVE_WIDTH_MAX: i32 = 90;
 /// The span of the axis that the curve of a move covers, before its width is limited.
 const CURVE_MS: Millis = 1_000;
 const PLAN_CURVE_MS: Millis = 600;
+/// A curve in a timed run is at least as wide as the axis divided by this number.
+const CURVE_WIDTH_DIVISOR: i32 = 60;
 
 /// One run or plan.
 #[derive(Clone, Debug)]
@@ -319,7 +321,7 @@ impl Track {
             scale
                 .width_of(CURVE_MS)
                 .min(CURVE_WIDTH_MAX)
-                .max((scale.right - scale.left) / 60)
+                .max((scale.right - scale.left) / CURVE_WIDTH_DIVISOR)
         } else {
             scale.width_of(PLAN_CURVE_MS).min(PLAN_CURVE_WIDTH_MAX)
         };

@@ -29,6 +29,8 @@ const PITCH_MAX: i32 = 60;
 const HATCH_OPACITY: u8 = 55;
 const BARS_MAX: usize = 6;
 const LABEL_PADDING: i32 = 4;
+/// The gap between two bars is their pitch divided by this number.
+const BAR_GAP_DIVISOR: i32 = 6;
 
 /// A bar as it is drawn.
 struct Row {
@@ -227,7 +229,7 @@ fn draw_run(
         figure.add(text.at(PADDING, y + RUN_TITLE_HEIGHT / 2));
         y += RUN_TITLE_HEIGHT;
     }
-    let (plot_top, gap) = (y, pitch / 6);
+    let (plot_top, gap) = (y, pitch / BAR_GAP_DIVISOR);
     for row in rows {
         let middle = if name_height > 0 {
             name_height / 2 + gap / 2
