@@ -6,6 +6,7 @@ use super::{Figure, Frame, Mark, Subject};
 const SYMBOL_WIDTH: i32 = 22;
 const GAP: i32 = 16;
 pub(super) const ROW_HEIGHT: i32 = 22;
+const LABEL_LINES_MAX: usize = 8;
 
 /// Lays out the marks and then the notes within a width, from `top` on.
 pub(super) fn legend(
@@ -32,7 +33,9 @@ pub(super) fn legend_in<M: Copy>(
     let mut items = Vec::new();
     for (mark, label) in labels {
         let indent = mark.map_or(0, |_| SYMBOL_WIDTH);
-        let text = Text::new(label).dim().wrap(room.width - indent, 8);
+        let text = Text::new(label)
+            .dim()
+            .wrap(room.width - indent, LABEL_LINES_MAX);
         if x > room.x && x + indent + text.width() > room.right() {
             (x, y) = (room.x, bottom);
         }

@@ -7,6 +7,7 @@ const SYMBOL_WIDTH: i32 = 21;
 const GAP: i32 = 16;
 pub(crate) const ROW_HEIGHT: i32 = LINE_HEIGHT + 2;
 const BOTTOM_MARGIN: i32 = 6;
+const ENTRY_LINES_MAX: usize = 5;
 
 /// A symbol and its meaning, or a note.
 pub(crate) struct Entry {
@@ -44,7 +45,10 @@ pub(crate) fn draw<'e>(entries: impl IntoIterator<Item = &'e Entry>, room: Area)
     let (mut x, mut y) = (room.x, room.y);
     for entry in entries {
         let indent = SYMBOL_WIDTH * i32::from(entry.symbol.is_some());
-        let text = entry.text.clone().wrap(room.width - indent, 5);
+        let text = entry
+            .text
+            .clone()
+            .wrap(room.width - indent, ENTRY_LINES_MAX);
         if x + indent + text.width() > room.right() {
             (x, y) = (room.x, key.area.bottom());
         }

@@ -47,6 +47,10 @@ const LONGEST_STEP_SECONDS: u64 = 21_600;
 const DAY_SECONDS: u64 = 86_400;
 const HOUR_MS: Millis = 3_600_000;
 const DAY_MS: Millis = 86_400_000;
+/// The time kept on each side of a break is the time to scale divided by this number.
+const BREAK_MARGIN_DIVISOR: u64 = 16;
+const BREAK_MARGIN_MS_MIN: Millis = 1_000;
+const FADE_OPACITY: u8 = 55;
 
 /// Maps virtual time to x positions.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -87,7 +91,7 @@ impl TimeScale {
         let kept = length(&time) - idle.iter().map(length).sum::<Millis>();
         // Some of the idle time stays on both sides, to show the state that lasts through the break.
         let shorten = |gap: Range<Millis>| {
-            let margin = (kept / 16).clamp(1_000, length(&gap) / 4);
+            let margin = (kept / BREAK_MARGIN_DIVISOR).clamp(BREAK_MARGIN_MS_MIN, length(&gap) / 4);
             (gap.start + margin).next_multiple_of(1_000)..(gap.end - margin) / 1_000 * 1_000
         };
         Self {
@@ -201,7 +205,12 @@ impl TimeScale {
         let after = (stretch.end < self.time.end).then(|| (self.x(stretch.end), plot.right()));
         for (left, right) in before.into_iter().chain(after) {
             let shape = Shape::rect(Area::new(left, plot.y, right - left, plot.height), 0);
-            figure.add(shape.fill(Colour::SURFACE).opacity(55).class("uncounted"));
+            figure.add(
+                shape
+                    .fill(Colour::SURFACE)
+                    .opacity(FADE_OPACITY)
+                    .class("uncounted"),
+            );
         }
     }
 
@@ -236,7 +245,7 @@ impl TimeScale {
         let (y, mut taken) = (top + AXIS_HEIGHT / 2 + 2, Vec::new());
         let labels = self.breaks.iter().map(|gap| {
             let time = match length(gap) {
-                ms @ ..3_600_000 => {
+                ms @ ..HOUR_MS => {
                     frame.say(Message::new(keys::FIGURE_DURATION).with("seconds", ms / 1_000))
                 }
                 ms => frame.say(duration::approximate(ms)),
