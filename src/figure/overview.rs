@@ -36,6 +36,18 @@ const TILE_BODY_OFFSET: i32 = 7;
 /// The distances from the top of a chip to the middle of its two lines.
 const CHIP_NAME_Y: i32 = 11;
 const CHIP_EFFECT_Y: i32 = 27;
+const MORE_BROKERS_Y: i32 = 8;
+const RIGHT_INSET: i32 = 3;
+const CHIP_MARGIN: i32 = 4;
+const CHIP_GAP: i32 = 3;
+/// The distance from the top of a line that counts groups to its middle.
+const COUNT_Y: i32 = 9;
+const GAP_BEFORE_CELLS: i32 = 4;
+const GAP_AFTER_CELLS: i32 = 3;
+const CHIP_PADDING: i32 = 5;
+const CELL_GAP: i32 = 3;
+const CHIP_MARGINS_WIDTH: i32 = 2 * CHIP_MARGIN;
+const CHIP_EXTRA_WIDTH: i32 = 2 * CHIP_PADDING;
 
 /// A [`Subject::Group`] has the group's index in the report.
 #[must_use]
@@ -104,7 +116,7 @@ pub fn draw(frame: Frame, overview: &Overview) -> Figure {
     if hidden > 0 {
         figure.add(
             pen.count(keys::FIGURE_MORE_BROKERS, hidden)
-                .at(PADDING, y + 8),
+                .at(PADDING, y + MORE_BROKERS_Y),
         );
         y += LINE_HEIGHT;
     }
@@ -208,7 +220,7 @@ impl Pen<'_> {
     /// A card as high as it needs to be, with at most `names` groups by name. With 0, it is a tile.
     fn card(&self, card: &Card, area: Area, names: usize) -> Figure {
         let (is_tile, mut part) = (names == 0, Figure::new(Subject::Picture, area));
-        let (x, room) = (area.x + INSET, area.width - INSET - 3);
+        let (x, room) = (area.x + INSET, area.width - INSET - RIGHT_INSET);
         let mut y = area.y + if is_tile { TILE_NAME_Y } else { CARD_NAME_Y };
         let name = match (&card.broker, card.state) {
             (Some(id), _) => Text::name(id),
@@ -239,9 +251,14 @@ impl Pen<'_> {
             CARD_BODY_OFFSET
         };
         for group in card.affected.iter().take(names) {
-            let chip = Area::new(area.x + 4, y, area.width - 8, CHIP_HEIGHT);
+            let chip = Area::new(
+                area.x + CHIP_MARGIN,
+                y,
+                area.width - CHIP_MARGINS_WIDTH,
+                CHIP_HEIGHT,
+            );
             part.parts.extend(self.chip(group, chip));
-            y += CHIP_HEIGHT + 3;
+            y += CHIP_HEIGHT + CHIP_GAP;
         }
         if let Some((line, ..)) = card.affected.get(names) {
             let key = if is_tile {
@@ -253,7 +270,7 @@ impl Pen<'_> {
             part.add(write(
                 more.colour(self.colours(*line).0),
                 0,
-                y + 9,
+                y + COUNT_Y,
                 "affected",
             ));
             y += LINE_HEIGHT;
@@ -264,11 +281,20 @@ impl Pen<'_> {
             (_, others) => (others > 0 && !is_tile).then_some(keys::OVERVIEW_OTHERS),
         };
         if let Some(key) = key {
-            part.add(write(self.count(key, card.others), 0, y + 9, "others"));
+            part.add(write(
+                self.count(key, card.others),
+                0,
+                y + COUNT_Y,
+                "others",
+            ));
             y += LINE_HEIGHT;
         }
         if !is_tile {
-            y = self.cells(card.others, Area::new(x, y + 4, room - GAP, 0), &mut part) + 3;
+            y = self.cells(
+                card.others,
+                Area::new(x, y + GAP_BEFORE_CELLS, room - GAP, 0),
+                &mut part,
+            ) + GAP_AFTER_CELLS;
         }
         (part.area.height, part.description) = (y + 2 - area.y, words.join(", "));
         part
@@ -279,7 +305,7 @@ impl Pen<'_> {
         let label = self.text(self.overview.lines.get(*line)?.effect.label());
         let mut chip = Figure::new(Subject::Group(*index), area);
         chip.description = format!("{}, {}", shown(id), label.plain());
-        let (x, room) = (area.x + 5, area.width - 10);
+        let (x, room) = (area.x + CHIP_PADDING, area.width - CHIP_EXTRA_WIDTH);
         let shape = Shape::rect(area, CHIP_RADIUS).fill(fill);
         // The outline marks the groups that the answer is about.
         chip.add(if *line == 0 {
@@ -302,7 +328,7 @@ impl Pen<'_> {
         let most = (self.overview.cards.iter()).fold(0, |most, card| card.others.max(most));
         let per_row = slots(width, CELL).max(1);
         let mut add = |x, y, width| {
-            part.add(Shape::rect(Area::new(x, y, width, CELL - 3), 2).fill(Colour::HATCH))
+            part.add(Shape::rect(Area::new(x, y, width, CELL - CELL_GAP), 2).fill(Colour::HATCH))
         };
         if most > CELL_ROWS_MAX * per_row && count > 0 {
             add(x, y, scaled(u64_of(count), u64_of(most), width).max(1));
@@ -312,7 +338,7 @@ impl Pen<'_> {
             add(
                 x + px(at % per_row) * CELL,
                 y + px(at / per_row) * CELL,
-                CELL - 3,
+                CELL - CELL_GAP,
             );
         }
         y + px(count.div_ceil(per_row)) * CELL
