@@ -13,6 +13,8 @@ use crate::{Figure, Frame};
 pub(super) const HEIGHT: i32 = 20;
 /// The time after an action that stays to scale. It covers a failover that pauses no consumer.
 const EFFECT_MS: Millis = 15_000;
+const MARK_HALF_WIDTH: i32 = 4;
+const LABEL_DROP: i32 = 14;
 
 impl Track {
     /// Marks these actions. Of those whose labels collide, only the first in the list is marked.
@@ -30,7 +32,12 @@ pub(super) fn draw(frame: Frame, track: &Track, scale: &TimeScale, plot: Area, p
         let (x, y) = (scale.x(*at), plot.bottom());
         let text = Text::new(frame.say(label.clone())).bold();
         let width = text.width();
-        let mut places = [x - width / 2, x - 4, x + 4 - width].into_iter();
+        let mut places = [
+            x - width / 2,
+            x - MARK_HALF_WIDTH,
+            x + MARK_HALF_WIDTH - width,
+        ]
+        .into_iter();
         let left = places.find(|left| {
             let is_apart = |other: &Range<i32>| left + width <= other.start || other.end <= *left;
             (0..frame.width - width).contains(left) && taken.iter().all(is_apart)
@@ -41,7 +48,7 @@ pub(super) fn draw(frame: Frame, track: &Track, scale: &TimeScale, plot: Area, p
             let mark = Shape::icon((x, y), "M0 0l-4 6h8z").fill(Colour::INK);
             part.add(mark.class("action"));
             taken.push(left - 2 * LABEL_GAP..left + width + 2 * LABEL_GAP);
-            part.add(text.at(left, y + 14));
+            part.add(text.at(left, y + LABEL_DROP));
         }
     }
 }

@@ -26,6 +26,7 @@ const START_TOLERANCE_MS: Millis = 1_000;
 const REBALANCE_MS_MIN: Millis = 50;
 /// A shorter wait gets no bracket.
 const BRACKET_MS_MIN: Millis = 50;
+const RIGHT_MARGIN: i32 = 4;
 
 struct Bracket {
     time: Range<Millis>,
@@ -177,7 +178,7 @@ pub(super) fn draw(
             let most = after
                 .into_iter()
                 .map(|(from, _)| from)
-                .fold(frame.width - 4, i32::min)
+                .fold(frame.width - RIGHT_MARGIN, i32::min)
                 - text.width();
             let left = (centre - text.width() / 2).min(most).max(least);
             (left <= most

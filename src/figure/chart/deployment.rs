@@ -15,6 +15,9 @@ const RESTARTS_HEIGHT: i32 = 28;
 const TAG_TOP: i32 = 8;
 const TAG_HEIGHT: i32 = 20;
 const TAG_GAP: i32 = 4;
+const LABEL_Y: i32 = 18;
+const TAG_PADDING: i32 = 5;
+const TAG_EXTRA_WIDTH: i32 = 2 * TAG_PADDING;
 
 /// Draws the median run of each outcome. `has_links` leaves room to open them.
 #[must_use]
@@ -55,7 +58,7 @@ pub fn draw(frame: Frame, comparison: &DeploymentComparison, has_links: bool) ->
     let label = Text::new(frame.say(keys::FIGURE_RESTARTS));
     // The pauses differ between the runs. The names are at the times of the first, and each run has its own marks.
     let mut free = PADDING + label.width() + TAG_GAP;
-    figure.add(label.dim().at(PADDING, 18));
+    figure.add(label.dim().at(PADDING, LABEL_Y));
     for batch in restarts.chunk_by(|one, next| one.stop == next.stop) {
         let [first, others @ ..] = batch else {
             continue;
@@ -64,13 +67,18 @@ pub fn draw(frame: Frame, comparison: &DeploymentComparison, has_links: bool) ->
             0 => Text::name(&first.old),
             more => Text::name(&format!("{} +{more}", first.old)),
         };
-        let area = Area::new(scale.x(first.stop), TAG_TOP, text.width() + 10, TAG_HEIGHT);
+        let area = Area::new(
+            scale.x(first.stop),
+            TAG_TOP,
+            text.width() + TAG_EXTRA_WIDTH,
+            TAG_HEIGHT,
+        );
         if area.x >= free && area.right() <= frame.width {
             let colour = colours.iter().position(|id| **id == *first.old);
             figure.add(
                 Shape::rect(area, LABEL_RADIUS).fill(Colour::owner(colour.unwrap_or_default())),
             );
-            figure.add(text.at(area.x + 5, area.centre_y()));
+            figure.add(text.at(area.x + TAG_PADDING, area.centre_y()));
             free = area.right() + TAG_GAP;
         }
     }

@@ -13,6 +13,10 @@ use crate::{Figure, Frame, keys};
 
 const PEAK_LABEL_HEIGHT: i32 = 15;
 pub(super) const NAME_LIFT: i32 = 9;
+const PEAK_LABEL_PADDING: i32 = 3;
+const PEAK_LABEL_EXTRA_WIDTH: i32 = 2 * PEAK_LABEL_PADDING;
+/// No break in the time axis may begin within this distance before the label of the peak.
+const BREAK_CLEARANCE: i32 = 12;
 
 pub(super) fn name(frame: Frame) -> Text {
     Text::new(frame.say(keys::FIGURE_TOTAL_LAG)).dim()
@@ -100,9 +104,13 @@ pub(super) fn draw(
         frame.say(Message::new(keys::FIGURE_PEAK_LAG).with("lag", grouped(peak.unprocessed))),
     )
     .bold();
-    let (x, top, width) = (scale.x(*at), y(peak.unprocessed), text.width() + 6);
+    let (x, top, width) = (
+        scale.x(*at),
+        y(peak.unprocessed),
+        text.width() + PEAK_LABEL_EXTRA_WIDTH,
+    );
     let is_clear = |left: &i32| {
-        let label = *left - 12..*left + width;
+        let label = *left - BREAK_CLEARANCE..*left + width;
         area.x <= *left
             && left + width <= area.right()
             && (scale.compresses || !scale.gaps(area).any(|gap| label.contains(&gap.x)))
@@ -115,5 +123,8 @@ pub(super) fn draw(
     let ground = Area::new(left, area.y, width, PEAK_LABEL_HEIGHT);
     figure.add(Shape::circle((x, top), 2).fill(Colour::INK));
 
-    figure.add(text.at(left + 3, ground.centre_y()).class("peak-lag"));
+    figure.add(
+        text.at(left + PEAK_LABEL_PADDING, ground.centre_y())
+            .class("peak-lag"),
+    );
 }

@@ -48,6 +48,11 @@ const COMPACT_EXTRA_HEIGHT: i32 = 32;
 const SPACIOUS_EXTRA_HEIGHT: i32 = 70;
 /// A lag of at most the peak divided by this number does not prevent a break in the time axis.
 const NEGLIGIBLE_LAG_DIVISOR: u64 = 20;
+/// Only the height of a run beyond this allows further lines in its heading.
+const HEADING_LINES_RESERVED_HEIGHT: i32 = 80;
+const HEIGHT_PER_HEADING_LINE: i32 = 40;
+const HEADING_LINES_MAX: i32 = 3;
+const LAG_VALUE_MARGINS_WIDTH: i32 = 12;
 
 /// One run of a chart.
 #[derive(Clone, Debug)]
@@ -255,7 +260,8 @@ impl Chart {
         let has_actions = tracks.iter().any(|track| !track.actions.is_empty());
         let marks = if has_actions { actions::HEIGHT } else { 0 };
         let room = frame.height - top - AXIS_HEIGHT - count * marks;
-        let lines = ((room / count - 80) / 40).clamp(0, 3);
+        let lines = ((room / count - HEADING_LINES_RESERVED_HEIGHT) / HEIGHT_PER_HEADING_LINE)
+            .clamp(0, HEADING_LINES_MAX);
         let headings = Vec::from_iter(tracks.iter().map(|track| Heading::new(frame, track, lines)));
         let heading = headings
             .iter()
@@ -377,7 +383,7 @@ impl Chart {
     #[must_use]
     pub fn playhead(&self, frame: Frame, now: Millis) -> Figure {
         let mut figure = Figure::new(Subject::Picture, self.figure.area);
-        let room = self.scale.left - PADDING - lag::name(frame).width() - 12;
+        let room = self.scale.left - PADDING - lag::name(frame).width() - LAG_VALUE_MARGINS_WIDTH;
         if now > self.scale.time.end {
             return figure;
         }

@@ -33,6 +33,18 @@ const CAPTION_HEIGHT: i32 = 18;
 const LONG_GAP_MS: Millis = 1_000;
 /// The opacity, in percent, of a comparatively short gap that begins with a revocation.
 const MINOR_GAP_OPACITY: u8 = 35;
+/// The label of a range of partitions may reach this far into the gap before the plot.
+const RANGE_OVERHANG: i32 = 4;
+/// Taller rows are one pixel apart.
+const GAPLESS_ROW_HEIGHT_MAX: i32 = 5;
+/// Taller rows are two pixels apart.
+const THIN_GAP_ROW_HEIGHT_MAX: i32 = 17;
+/// A gap is comparatively short if it is below the longest gap divided by this number.
+const MINOR_GAP_DIVISOR: u64 = 5;
+const NAME_GROUND_LIFT: i32 = 6;
+const LABEL_BOTTOM_MARGIN: i32 = 4;
+const CAPTION_INSET: i32 = 6;
+const CAPTION_MARGINS_WIDTH: i32 = 2 * CAPTION_INSET;
 
 /// The kinds of harm from back to front, each with its texture and class.
 const HARMS: [(Mark, Pattern, &str); 3] = [
@@ -106,7 +118,7 @@ pub(super) fn label_width(frame: Frame, tracks: &[Track]) -> i32 {
             row.partition.partition
         ))
     };
-    let width = longest.map_or(0, |row| range(row).bold().width() - 4);
+    let width = longest.map_or(0, |row| range(row).bold().width() - RANGE_OVERHANG);
     PADDING + width.min(frame.width / 4).max(least) + LABEL_GAP
 }
 
@@ -238,7 +250,9 @@ impl<'s> Rows<'s> {
             return self.draw_count(track, plot, figure);
         }
         let (row_height, ownership) = (self.row_height, &track.ownership);
-        let height = row_height - i32::from(row_height > 5) - i32::from(row_height > 17);
+        let height = row_height
+            - i32::from(row_height > GAPLESS_ROW_HEIGHT_MAX)
+            - i32::from(row_height > THIN_GAP_ROW_HEIGHT_MAX);
         let longest = track
             .gaps()
             .map(|gap| gap.end - gap.start)
@@ -276,7 +290,7 @@ impl<'s> Rows<'s> {
                     continue;
                 };
                 // A short gap that begins with an orderly revocation is faint.
-                let is_minor = interval.end - interval.start < self.longest_ms / 5
+                let is_minor = interval.end - interval.start < self.longest_ms / MINOR_GAP_DIVISOR
                     && ownership.revocations(row).any(|at| at == interval.start);
                 let shape = if mark == Mark::Unconsumed && right - left < PATTERN_WIDTH_MIN {
                     shape.fill(Colour::ERROR_LINE)
@@ -299,7 +313,12 @@ impl<'s> Rows<'s> {
             {
                 let text = Text::name(id);
                 // A background keeps the name legible over the dots of a stall and the marks of handovers.
-                let ground = Area::new(x - 2, y + height / 2 - 6, text.width() + 4, TEXT_SIZE);
+                let ground = Area::new(
+                    x - 2,
+                    y + height / 2 - NAME_GROUND_LIFT,
+                    text.width() + 4,
+                    TEXT_SIZE,
+                );
                 names.push(Shape::rect(ground, 2).fill(Colour::owner(self.colour(id))));
                 names.push(text.at(x, y + height / 2).class("owner"));
             }
@@ -338,7 +357,7 @@ impl<'s> Rows<'s> {
             .filter_map(|chunk| chunk.first().zip(chunk.last()))
         {
             let (y, mut text) = (top.midpoint(*bottom), label(self.frame, first).dim());
-            if y + 4 > plot.bottom()
+            if y + LABEL_BOTTOM_MARGIN > plot.bottom()
                 || taken
                     .iter()
                     .any(|other: &i32| (other - y).abs() < LABELLED_HEIGHT)
@@ -394,8 +413,8 @@ impl<'s> Rows<'s> {
         figure.add(
             caption
                 .dim()
-                .wrap(plot.width - 12, 1)
-                .at(plot.x + 6, plot.y + CAPTION_HEIGHT / 2),
+                .wrap(plot.width - CAPTION_MARGINS_WIDTH, 1)
+                .at(plot.x + CAPTION_INSET, plot.y + CAPTION_HEIGHT / 2),
         );
     }
 

@@ -10,6 +10,9 @@ use crate::timeline::{MARK_RADIUS, TimeScale};
 use crate::{Figure, Frame, keys};
 
 pub(super) const HEIGHT: i32 = 22;
+const BAND_INSET: i32 = 2;
+const BAND_MARGINS_HEIGHT: i32 = 2 * BAND_INSET;
+const NAME_GAP: i32 = 3;
 const DIAMOND: &str = "M0 -7l7 7l-7 7l-7 -7z";
 
 const fn is_rebalancing(state: Option<GroupState>) -> bool {
@@ -77,11 +80,16 @@ pub(super) fn draw(
             true => (Colour::ACCENT, Colour::ON_ACCENT),
             false => (Colour::SUNKEN, Colour::DIM),
         };
-        let band = Area::new(left, top + 2, right - left, HEIGHT - 4);
+        let band = Area::new(
+            left,
+            top + BAND_INSET,
+            right - left,
+            HEIGHT - BAND_MARGINS_HEIGHT,
+        );
         part.add(Shape::rect(band, 0).fill(fill).class("state"));
         let (name, x) = (
             Text::new(state.as_str()).colour(ink),
-            left + MARK_RADIUS + 3,
+            left + MARK_RADIUS + NAME_GAP,
         );
         let gap = scale.gaps(band).find(|gap| left < gap.right());
         if x + name.width() + MARK_RADIUS <= gap.map_or(right, |gap| gap.x.min(right)) {

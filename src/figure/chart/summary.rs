@@ -21,6 +21,9 @@ const ABRIDGED_MS_MIN: Millis = 3_600_000;
 const CONTEXT_MS: Millis = 30_000;
 /// The interval at which an abridged chart samples the lag.
 const LAG_SAMPLE_MS: usize = 500;
+const TOTALS_LINES_MAX: usize = 9;
+const LINK_TOP: i32 = 3;
+const LINK_HEIGHT: i32 = 26;
 
 /// One total in a run's heading.
 #[derive(Clone, Debug)]
@@ -205,14 +208,15 @@ impl Heading {
         };
         let fits_beside = |totals: &Text| title.width() + GAP_AFTER_TITLE + totals.width() <= first;
         let fits = |totals: &Text| {
-            fits_beside(totals) || totals.clone().wrap(width, 9).height() <= lines * LINE_HEIGHT
+            fits_beside(totals)
+                || totals.clone().wrap(width, TOTALS_LINES_MAX).height() <= lines * LINE_HEIGHT
         };
         let totals = (1..=labels.len())
             .rev()
             .map(totals)
             .find(fits)
             .filter(|_| track.stretch.is_none())
-            .map(|text| text.wrap(width, 9));
+            .map(|text| text.wrap(width, TOTALS_LINES_MAX));
         let below = totals
             .as_ref()
             .filter(|text| text.height() > LINE_HEIGHT || !fits_beside(text));
@@ -233,7 +237,12 @@ impl Heading {
         if let Some(totals) = self.totals {
             figure.add(totals.at(x, top + y).class("totals"));
         }
-        let area = Area::new(frame.width - PADDING - LINK_WIDTH, top + 3, LINK_WIDTH, 26);
+        let area = Area::new(
+            frame.width - PADDING - LINK_WIDTH,
+            top + LINK_TOP,
+            LINK_WIDTH,
+            LINK_HEIGHT,
+        );
         if let Some(index) = link {
             figure
                 .parts
