@@ -32,6 +32,13 @@ const GAP: i32 = 26;
 const ROW_HEIGHT_MAX: i32 = 200;
 const OFFSET_SIZE: i32 = 16;
 const RECORD_PADDING: i32 = 16;
+const HEADING_GAP: i32 = 4;
+const HEADING_LINES_MAX: usize = 4;
+const NOTE_LINES_MAX: usize = 4;
+const RECORD_GAP: i32 = 4;
+/// The space on both sides of an offset together.
+const CELL_MARGINS_WIDTH: i32 = 12;
+const CELL_MARGINS_WIDTH_MIN: i32 = 4;
 
 /// What is known about one partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -182,7 +189,7 @@ pub fn draw(frame: Frame, run: &Run, group: &str, title: Option<&str>) -> Figure
             pen.say(heading)
                 .bold()
                 .centred()
-                .wrap(area.width + gap - 4, 4),
+                .wrap(area.width + gap - HEADING_GAP, HEADING_LINES_MAX),
         )
     }));
     let tallest = headings.iter().map(|(_, text)| text.height()).max();
@@ -201,7 +208,7 @@ pub fn draw(frame: Frame, run: &Run, group: &str, title: Option<&str>) -> Figure
         ];
         let notes = Vec::from_iter(notes.into_iter().flatten().map(|note| frame.say(note)));
         let text = pen.text(notes.join(" ")).dim();
-        text.wrap(frame.width - 2 * padding, 4)
+        text.wrap(frame.width - 2 * padding, NOTE_LINES_MAX)
     };
     let bottom = |count| note(count).height() + padding;
     let needed = |count| top + px(count) * pen.px(ROW_HEIGHT) + bottom(count);
@@ -296,7 +303,7 @@ fn draw_stored(
     let mut place = area;
     for offset in older {
         let record = Area {
-            width: pitch - 4,
+            width: pitch - RECORD_GAP,
             ..place
         };
         cell(pen, record, number(Some(*offset)), Look::Absent, part);
@@ -348,8 +355,8 @@ fn cell(pen: Pen, area: Area, text: String, look: Look, part: &mut Figure) -> St
         .into_iter()
         .filter(|size| *size >= pen.px(OFFSET_SIZE));
     let mut sized = sizes.map(|size| label.clone().size(size));
-    let large = sized.find_map(|text| whole(text, area.width - pen.px(12), 1));
-    let label = large.unwrap_or_else(|| label.wrap(area.width - 4, 2));
+    let large = sized.find_map(|text| whole(text, area.width - pen.px(CELL_MARGINS_WIDTH), 1));
+    let label = large.unwrap_or_else(|| label.wrap(area.width - CELL_MARGINS_WIDTH_MIN, 2));
     part.add(around(label, area.centre_x(), area.centre_y()));
     text
 }
