@@ -25,6 +25,16 @@ const TITLE_Y: i32 = 20;
 const TIME_Y: i32 = 38;
 /// The height of a row's name where it stands above the bars.
 const NAME_LINE_HEIGHT: i32 = 18;
+const BOTTOM_MARGIN: i32 = 8;
+/// The distance from the top of a heading or note to the middle of its first line.
+const LINE_TEXT_Y: i32 = 9;
+const PANEL_TITLE_MARGIN: i32 = 5;
+const NAME_GAP: i32 = 8;
+const VALUE_LINES_MAX: usize = 4;
+const BAND_INSET: i32 = 8;
+/// The distance from the top of a row's name or value to the middle of its first line.
+const ROW_TEXT_Y: i32 = 10;
+const BAND_MARGINS_WIDTH: i32 = 2 * BAND_INSET;
 
 /// `names` are those of the copies.
 #[must_use]
@@ -91,7 +101,7 @@ fn with_rows(frame: Frame, overview: &Overview, names: [&str; 2], count: usize) 
     ));
 
     let mut figure = pen.figure;
-    figure.area = Area::new(0, 0, frame.width, figure.area.height + 8);
+    figure.area = Area::new(0, 0, frame.width, figure.area.height + BOTTOM_MARGIN);
     figure.add(Shape::panel(figure.area));
     figure.description = frame.say(keys::FIGURE_COPIES);
     figure
@@ -123,7 +133,7 @@ impl Pen {
         part.description = text.plain();
         let text = text.wrap(self.frame.width - 2 * PADDING, 2);
         part.area.height = text.height() + 2 * margin;
-        part.add(text.at(PADDING, self.figure.area.height + margin + 9));
+        part.add(text.at(PADDING, self.figure.area.height + margin + LINE_TEXT_Y));
         self.push(part);
     }
 
@@ -142,7 +152,10 @@ impl Pen {
             Measure::Lags => keys::FIGURE_COPIES_LAGS.into(),
             Measure::Brokers => keys::FIGURE_COPIES_BROKERS.into(),
         });
-        self.line(Text::new(title).size(HEADING_SIZE).bold(), 5);
+        self.line(
+            Text::new(title).size(HEADING_SIZE).bold(),
+            PANEL_TITLE_MARGIN,
+        );
         let (drawn, rest) = rows.split_at(limit.min(rows.len()));
         for row in drawn {
             self.row(row, most);
@@ -165,7 +178,7 @@ impl Pen {
         // In a narrow figure, the name stands above the bars.
         let (y, name_width) = match left {
             PADDING => (top + NAME_LINE_HEIGHT, 2 * self.width),
-            _ => (top, left - PADDING - 8),
+            _ => (top, left - PADDING - NAME_GAP),
         };
         let old = self.label(row.before, None);
         let new = self.label(row.after, row.before.value);
@@ -173,20 +186,25 @@ impl Pen {
             Text::new(old).dim(),
             Text::new(new).colour(ink).bold_if(row.tone.is_some()),
         ]
-        .map(|text| text.wrap(self.width, 4));
+        .map(|text| text.wrap(self.width, VALUE_LINES_MAX));
         let base = y + 2 + old.height().max(new.height());
         let mut part = Figure::new(
             Subject::Picture,
             Area::new(0, 0, 0, base + BAR_ROW_HEIGHT - top),
         );
         part.description = format!("{}: {} → {}", row.name, old.plain(), new.plain());
-        let band = Area::new(8, top, self.frame.width - 16, part.area.height - 2);
+        let band = Area::new(
+            BAND_INSET,
+            top,
+            self.frame.width - BAND_MARGINS_WIDTH,
+            part.area.height - 2,
+        );
         part.add(Shape::rect(band, CHIP_RADIUS).fill(soft));
         let name = Text::new(&row.name).bold().colour(ink).fit(name_width);
         part.shapes.extend([
-            name.at(PADDING, top + 10),
-            old.at(left, y + 10),
-            new.at(right, y + 10),
+            name.at(PADDING, top + ROW_TEXT_Y),
+            old.at(left, y + ROW_TEXT_Y),
+            new.at(right, y + ROW_TEXT_Y),
         ]);
         let rect = |x, value| {
             Shape::rect(
