@@ -24,6 +24,8 @@ const LABEL_SIZE_MAX: i32 = 22;
 const VALUE_SIZE_MAX: i32 = 44;
 const NARROW_INSET: i32 = 12;
 const INSET: i32 = 24;
+const NARROW_HEADING_LINES_MAX: usize = 5;
+const CELL_LINES_MAX: usize = 3;
 
 /// A row per metric, with the value of each run.
 pub(super) type Table = Vec<(Message, Vec<Option<(Message, Tone)>>)>;
@@ -203,8 +205,8 @@ impl ShownStep {
         let cell = |text: Text, width: i32, x: i32, row: i32| {
             // A long heading of a low row takes a second line from the margin.
             let (text, lines, lift) = match row {
-                0 if is_narrow => (text, 5, extra / 2),
-                _ if pitch >= 2 * PITCH_MIN => (text, 3, 0),
+                0 if is_narrow => (text, NARROW_HEADING_LINES_MAX, extra / 2),
+                _ if pitch >= 2 * PITCH_MIN => (text, CELL_LINES_MAX, 0),
                 0 if text.width() > width - LABEL_GAP => (text.size(TEXT_SIZE), 2, MARGIN / 2),
                 _ => (text, 1, 0),
             };

@@ -22,6 +22,7 @@ const FEW: usize = 6;
 const RUN_HEIGHT_MIN: i32 = 260;
 const ZOOM_MIN: i32 = 50;
 const ZOOM_STEP: i32 = 5;
+const SMALL_CLUSTER_BROKERS_MAX: usize = 3;
 const ONE_ROW_SIZE: (i32, i32) = (560, 320);
 const WIDE_SIZE: (i32, i32) = (890, 370);
 const SMALL_CLUSTER_SIZE: (i32, i32) = (740, 500);
@@ -95,7 +96,7 @@ impl ShownStep {
     fn design_size(&self) -> (i32, i32) {
         let is_small = |run: &ShownRun| {
             let scene = run.run().scene();
-            scene.groups.len() <= FEW && scene.brokers.len() <= 3
+            scene.groups.len() <= FEW && scene.brokers.len() <= SMALL_CLUSTER_BROKERS_MAX
         };
         let is_one_line = |run: &ShownRun| self.ownership(run).rows.len() == 1;
         match self.step.figure {
