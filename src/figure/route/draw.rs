@@ -24,6 +24,9 @@ const CHEVRON: &str = "M-4 -2l4 4l4 -4";
 const CHEVRON_WIDTH: i32 = 14;
 const PILL_RADIUS: i32 = 11;
 const PILL_PADDING: i32 = 10;
+const BOX_TITLE_Y: i32 = 13;
+const CHEVRON_INSET: i32 = 4;
+const BOX_LINES_MAX: usize = 3;
 
 /// The height of the boxes. It does not depend on the group, so that pointing at groups moves nothing.
 pub(crate) const fn boxes_height(width: i32) -> i32 {
@@ -158,13 +161,15 @@ impl Route {
                     })
                     .stroke(Colour::LINE, 1),
             );
-            let (x, y, width) = (area.x + INSET, area.y + 13, area.width - 2 * INSET);
+            let (x, y, width) = (area.x + INSET, area.y + BOX_TITLE_Y, area.width - 2 * INSET);
             let title = Text::new(frame.say(stage.title.clone())).bold();
             let mut title_width = title.width();
             if has_menus {
                 title_width += CHEVRON_WIDTH;
-                figure
-                    .add(Shape::icon((x + title_width - 4, y), CHEVRON).stroke(Colour::ACCENT, 2));
+                figure.add(
+                    Shape::icon((x + title_width - CHEVRON_INSET, y), CHEVRON)
+                        .stroke(Colour::ACCENT, 2),
+                );
             }
             titles.push(Area::new(
                 area.x,
@@ -174,7 +179,7 @@ impl Route {
             ));
             let mut arithmetic = stage.arithmetic(frame, TEXT_SIZE);
             let rest = Area::new(x, y + LINE_HEIGHT, width, area.height - INSET - LINE_HEIGHT);
-            let words = Text::new(frame.say(stage.words.clone())).wrap(width, 3);
+            let words = Text::new(frame.say(stage.words.clone())).wrap(width, BOX_LINES_MAX);
             let beside = arithmetic.take_if(|text| {
                 words.height() >= rest.height && title_width + INSET / 2 + text.width() <= width
             });
