@@ -14,6 +14,9 @@ const MARGIN: i32 = 20;
 const GAP: i32 = 10;
 const TITLE_SIZE: i32 = 20;
 const NOTE_SIZE: i32 = 14;
+const PARAGRAPH_LINES_MAX: usize = 8;
+/// The distance from the top of a paragraph to the middle of its first line.
+const PARAGRAPH_TEXT_Y: i32 = 10;
 const FONTS: &str = "Inter, Arial, 'Liberation Sans', Roboto, 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif";
 
 /// A self-contained image. Each call appends content at the bottom.
@@ -145,9 +148,9 @@ impl Sheet {
     }
 
     fn paragraph(&mut self, text: Text) {
-        let text = text.wrap(self.width, 8);
+        let text = text.wrap(self.width, PARAGRAPH_LINES_MAX);
         let (top, height) = (self.bottom, text.height());
-        self.place((MARGIN, top), vec![&text.at(0, 10)]);
+        self.place((MARGIN, top), vec![&text.at(0, PARAGRAPH_TEXT_Y)]);
         self.bottom += height + GAP / 2;
     }
 
