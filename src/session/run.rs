@@ -23,6 +23,16 @@ use super::{Placement, Scene, SessionError, phase};
 
 type LazyScene = Arc<OnceLock<Arc<Scene>>>;
 
+/// A run after its last frame. The answer needs that before playing arrives there, so clones share it.
+#[derive(Debug)]
+pub(super) struct Ending {
+    frame_state: Arc<Simulation>,
+    /// The position from which the scene counts moves, and the state there.
+    baseline: u32,
+    before: Arc<Simulation>,
+    scene: LazyScene,
+}
+
 /// One system's playback of a session, and its state at the position.
 #[derive(Clone, Debug)]
 pub struct Run {
@@ -37,8 +47,7 @@ pub struct Run {
     baseline: u32,
     before: Arc<Simulation>,
     scene: LazyScene,
-    /// The scene after the last frame, with its baseline. The answer needs it before playing arrives there.
-    pub(super) last_scene: Arc<OnceLock<(u32, LazyScene)>>,
+    pub(super) ending: Arc<OnceLock<Ending>>,
     census: Arc<OnceLock<Census>>,
     /// Caches the placement of groups over the whole playback.
     pub(super) placement: Arc<OnceLock<Arc<Placement>>>,
@@ -77,7 +86,7 @@ impl Run {
             baseline: 0,
             before: start,
             scene: Arc::default(),
-            last_scene: Arc::default(),
+            ending: Arc::default(),
             census: Arc::default(),
             placement: Arc::default(),
             progress: phase::Progress::default(),
@@ -88,7 +97,10 @@ impl Run {
     /// unless they change it.
     pub(super) fn seek(&mut self, position: u32, baseline: u32) {
         if baseline != self.baseline {
-            self.before = Arc::new(self.playback.frame_state(baseline, None));
+            self.before = match self.ending.get() {
+                Some(ending) if ending.baseline == baseline => ending.before.clone(),
+                _ => Arc::new(self.playback.frame_state(baseline, None)),
+            };
             self.baseline = baseline;
             (self.scene, self.census) = Default::default();
         }
@@ -96,7 +108,16 @@ impl Run {
             return;
         }
         let known = Some((self.position, &*self.frame_state));
-        self.frame_state = Arc::new(self.playback.frame_state(position, known));
+        let restore = || Arc::new(self.playback.frame_state(position, known));
+        let ending = (position == self.playback.len()).then(|| {
+            self.ending.get_or_init(|| Ending {
+                frame_state: restore(),
+                baseline,
+                before: self.before.clone(),
+                scene: LazyScene::default(),
+            })
+        });
+        self.frame_state = ending.map_or_else(restore, |ending| ending.frame_state.clone());
         self.simulation = self.frame_state.clone();
         let passed = self.events_between(self.position, position);
         let is_current =
@@ -110,12 +131,8 @@ impl Run {
             self.census = Arc::new(census.map(OnceLock::from).unwrap_or_default());
         } else {
             (self.scene, self.census) = Default::default();
-            if usize_of(position) == self.playback.frames().len() {
-                let (cached_baseline, scene) =
-                    self.last_scene.get_or_init(|| (baseline, Arc::default()));
-                if *cached_baseline == baseline {
-                    self.scene = scene.clone();
-                }
+            if let Some(ending) = ending.filter(|ending| ending.baseline == baseline) {
+                self.scene = ending.scene.clone();
             }
         }
         self.position = position;
