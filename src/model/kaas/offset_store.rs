@@ -105,79 +105,21 @@ impl OffsetStore {
             return WriteOutcome::Saved;
         }
         let committed = partition_offsets(&offsets);
-        let keys: Vec<_> = offsets.offsets.keys().cloned().collect();
-        cached.offsets.offsets.extend(offsets.offsets);
+        for (key, offset) in &offsets.offsets {
+            match cached.offsets.offsets.get_mut(key) {
+                Some(known) => *known = *offset,
+                None => _ = cached.offsets.offsets.insert(key.clone(), *offset),
+            }
+        }
         cached.offsets.metadata.extend(offsets.metadata);
+        let keys = Vec::from_iter(offsets.offsets.into_keys());
 
         let stored = EventKind::OffsetsStored {
             offsets: committed,
             producer: None,
         };
         context.emit(Some(group), stored, rule);
-        self.save(context, group, &keys, fence, rule)
-    }
-
-    /// Writes the cached offsets, unless the file has a newer fence. An unfenced or invalid file may
-    /// be overwritten. `requested` has the keys that the caller means to change.
-    fn save(
-        &mut self,
-        context: &mut HandlerContext<'_>,
-        group: &Arc<str>,
-        requested: &[String],
-        fence: Fence,
-        rule: &'static RuleRef,
-    ) -> WriteOutcome {
-        let cached = self.cached(group);
-        let path = context.env.files.offsets_path(group);
-        let text = path.as_ref().and_then(|path| context.read(path));
-        // Most commits replace this broker's own write, which need not be parsed again.
-        let is_own = (cached.written.take())
-            .is_some_and(|(own, own_fence)| text.as_ref() == Some(&own) && own_fence <= fence);
-        let text = text.filter(|_| !is_own);
-        let file = text.and_then(|text| OffsetsFile::parse(&text).ok());
-        let written = match path {
-            None => {
-                context.emit(
-                    Some(group),
-                    EventKind::OffsetsUnstorable,
-                    rules::WRITE_ERROR,
-                );
-                WriteOutcome::Failed
-            }
-            Some(path) if file.as_ref().is_some_and(|file| file.fence > fence) => {
-                let path = Arc::from(path);
-                context.emit(
-                    Some(group),
-                    EventKind::FileWriteFailed { path },
-                    rules::FENCE,
-                );
-                WriteOutcome::Fenced
-            }
-            Some(path) => {
-                let text = Arc::<str>::from(cached.offsets.to_text(fence));
-                if context.write(Some(group), &path, text.clone(), [rule, rules::WRITE_ERROR]) {
-                    cached.written = Some((text, fence));
-                    WriteOutcome::Saved
-                } else {
-                    WriteOutcome::Failed
-                }
-            }
-        };
-        cached.is_unsaved = written != WriteOutcome::Saved;
-        if written == WriteOutcome::Saved {
-            let lost = file
-                .into_iter()
-                .flat_map(|file| file.offsets)
-                .filter(|old| {
-                    cached.offsets.offsets.get(&old.key) < Some(&old.offset)
-                        && !requested.contains(&old.key)
-                });
-            let left = |key: &String| cached.offsets.offsets.get(key).copied();
-            let lost = lost.map(|old| (old.key.clone(), left(&old.key))).collect();
-            let losses = &mut context.env.files.lost_offsets;
-            losses.on_write(group, context.now, requested, lost);
-        }
-        written
+        cached.save(context, group, &keys, fence, rule)
     }
 
     /// Returns the cached offset of a partition. Never reads the file.
@@ -210,7 +152,7 @@ impl OffsetStore {
         let offsets = &mut self.cached(group).offsets;
         let removed: Vec<bool> = keys.iter().map(|key| offsets.remove(key)).collect();
         let gone = keys.iter().zip(&removed).filter(|(_, removed)| **removed);
-        let gone: Vec<_> = gone.map(|(key, _)| partition_offset(key, None)).collect();
+        let gone: Vec<_> = gone.map(|(key, _)| removed_offset(key)).collect();
         if !gone.is_empty() {
             context.emit(
                 Some(group),
@@ -218,7 +160,10 @@ impl OffsetStore {
                 rules::OFFSET_DELETE,
             );
         }
-        match self.save(context, group, keys, fence, rules::OFFSET_DELETE) {
+        match self
+            .cached(group)
+            .save(context, group, keys, fence, rules::OFFSET_DELETE)
+        {
             WriteOutcome::Saved => removed,
             // The client sees a failure although the offsets are already gone from the cache.
             WriteOutcome::Fenced | WriteOutcome::Failed => vec![false; keys.len()],
@@ -253,13 +198,14 @@ impl OffsetStore {
         for key in &keys {
             offsets.remove(key);
         }
-        let offsets = keys.iter().map(|key| partition_offset(key, None)).collect();
+        let offsets = keys.iter().map(|key| removed_offset(key)).collect();
         context.emit(
             Some(group),
             EventKind::OffsetsRemoved { offsets },
             rules::TOPIC_PURGE,
         );
-        self.save(context, group, &keys, fence, rules::TOPIC_PURGE);
+        self.cached(group)
+            .save(context, group, &keys, fence, rules::TOPIC_PURGE);
     }
 
     /// Returns whether this process has read or written the group's offsets.
@@ -365,6 +311,70 @@ impl OffsetStore {
     }
 }
 
+impl Cached {
+    /// Writes the cached offsets, unless the file has a newer fence. An unfenced or invalid file may
+    /// be overwritten. `requested` has the keys that the caller means to change.
+    fn save(
+        &mut self,
+        context: &mut HandlerContext<'_>,
+        group: &Arc<str>,
+        requested: &[String],
+        fence: Fence,
+        rule: &'static RuleRef,
+    ) -> WriteOutcome {
+        let path = context.env.files.offsets_path(group);
+        let text = path.as_ref().and_then(|path| context.read(path));
+        // Most commits replace this broker's own write, which need not be parsed again.
+        let is_own = (self.written.take())
+            .is_some_and(|(own, own_fence)| text.as_ref() == Some(&own) && own_fence <= fence);
+        let text = text.filter(|_| !is_own);
+        let file = text.and_then(|text| OffsetsFile::parse(&text).ok());
+        let written = match path {
+            None => {
+                context.emit(
+                    Some(group),
+                    EventKind::OffsetsUnstorable,
+                    rules::WRITE_ERROR,
+                );
+                WriteOutcome::Failed
+            }
+            Some(path) if file.as_ref().is_some_and(|file| file.fence > fence) => {
+                let path = Arc::from(path);
+                context.emit(
+                    Some(group),
+                    EventKind::FileWriteFailed { path },
+                    rules::FENCE,
+                );
+                WriteOutcome::Fenced
+            }
+            Some(path) => {
+                let text = Arc::<str>::from(self.offsets.to_text(fence));
+                if context.write(Some(group), &path, text.clone(), [rule, rules::WRITE_ERROR]) {
+                    self.written = Some((text, fence));
+                    WriteOutcome::Saved
+                } else {
+                    WriteOutcome::Failed
+                }
+            }
+        };
+        self.is_unsaved = written != WriteOutcome::Saved;
+        if written == WriteOutcome::Saved {
+            let lost = file
+                .into_iter()
+                .flat_map(|file| file.offsets)
+                .filter(|old| {
+                    self.offsets.offsets.get(&old.key) < Some(&old.offset)
+                        && !requested.contains(&old.key)
+                });
+            let left = |key: &String| self.offsets.offsets.get(key).copied();
+            let lost = lost.map(|old| (old.key.clone(), left(&old.key))).collect();
+            let losses = &mut context.env.files.lost_offsets;
+            losses.on_write(group, context.now, requested, lost);
+        }
+        written
+    }
+}
+
 impl Offsets {
     /// Collects the offsets of a commit request. Empty metadata is dropped, so it never clears
     /// stored metadata.
@@ -425,19 +435,32 @@ impl Offsets {
 }
 
 fn partition_offsets(offsets: &Offsets) -> Vec<PartitionOffset> {
-    let all = offsets.offsets.iter();
-    all.map(|(key, offset)| partition_offset(key, Some(*offset)))
-        .collect()
+    let mut all = Vec::<PartitionOffset>::with_capacity(offsets.offsets.len());
+    for (key, offset) in &offsets.offsets {
+        let (topic, partition) = split_key(key);
+        // A run keeps the event of every commit, so the partitions of a topic share its name.
+        let known = all.last().filter(|last| *last.topic == *topic);
+        all.push(PartitionOffset {
+            topic: known.map_or_else(|| Arc::from(topic), |last| last.topic.clone()),
+            partition,
+            offset: Some(*offset),
+        });
+    }
+    all
 }
 
-/// Parses a `topic/partition` key. A malformed key yields partition -1.
-fn partition_offset(key: &str, offset: Option<i64>) -> PartitionOffset {
-    let (topic, partition) = parse_key(key).unwrap_or((key, -1));
+fn removed_offset(key: &str) -> PartitionOffset {
+    let (topic, partition) = split_key(key);
     PartitionOffset {
         topic: Arc::from(topic),
         partition,
-        offset,
+        offset: None,
     }
+}
+
+/// Parses a `topic/partition` key. A malformed key yields partition -1.
+fn split_key(key: &str) -> (&str, i32) {
+    parse_key(key).unwrap_or((key, -1))
 }
 
 #[cfg(test)]
