@@ -256,8 +256,7 @@ impl ShownStep {
                 memory: self.step.memory,
                 ..ClusterOptions::new(frame, run.run().scene())
             };
-            let shows_risk = Parts(parts).has(Part::Storage) && !self.is_playing();
-            let at_risk = shows_risk.then(|| run.at_risk()).flatten();
+            let at_risk = self.marks_risk().then(|| run.at_risk());
             let state = ClusterState::of_run(run.run())
                 .showing(parts)
                 .marking_risk(at_risk);
@@ -265,6 +264,14 @@ impl ShownStep {
             cluster::draw(&state.compared_with(scenes), options)
         };
         runs.iter().map(draw).collect()
+    }
+
+    /// Whether the cards mark the groups that can lose offsets. In a question, the marks would give
+    /// away which groups move.
+    fn marks_risk(&self) -> bool {
+        Parts(self.step.parts.as_deref()).has(Part::Storage)
+            && self.step.answers.is_empty()
+            && !self.is_playing()
     }
 
     fn group_figure(&self, frame: Frame, run: &ShownRun) -> Figure {

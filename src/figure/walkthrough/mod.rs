@@ -288,11 +288,9 @@ impl ShownRun {
         self.session.primary()
     }
 
-    /// The groups that can lose offsets. `None` until a group has moved, because the marks would
-    /// give away the answer to a lesson's question.
-    fn at_risk(&self) -> Option<&BTreeSet<Arc<str>>> {
-        (self.run().scene().moved > 0)
-            .then(|| self.at_risk.get_or_init(|| self.session.groups_at_risk()))
+    /// The groups that the last action has put at risk of losing offsets.
+    fn at_risk(&self) -> &BTreeSet<Arc<str>> {
+        self.at_risk.get_or_init(|| self.session.groups_at_risk())
     }
 }
 

@@ -250,6 +250,13 @@ fn the_slide_of_any_move_has_its_reason_and_warns_of_the_groups_that_it_marks() 
 }
 
 #[test]
+fn the_cards_above_a_group_mark_the_groups_at_risk_too() {
+    let killed = after(&example(), [kill("kaas-1")]);
+    let slide = &exported(&history("group", killed, &opened("billing"), 1))[2];
+    assert!(slide.contains("class=\"at-risk\""));
+}
+
+#[test]
 fn the_slide_of_the_divisor_names_every_moved_group() {
     let slide = &exported(&faulty_rules()[0])[2];
     let rows = |class| slide.matches(&format!("class=\"{class}\"")).count();
