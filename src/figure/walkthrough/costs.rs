@@ -76,7 +76,7 @@ pub(super) fn add_to(step: &mut Step, is_of_group: bool) {
     };
     let room = TEXT_MAX - placeholder.len() - 1;
     rewrite(step, |text| {
-        String::from_iter(text.chars().take(room)) + " " + placeholder
+        super::slides::shortened(text, room) + " " + placeholder
     });
 }
 

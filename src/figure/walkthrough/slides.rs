@@ -433,6 +433,27 @@ fn ends(session: &Session) -> Vec<usize> {
 pub fn plain(message: &Message) -> Text {
     Text::translated(|locale| {
         let text = message.text_in(locale).replace('{', LITERAL_BRACE);
-        text.chars().filter(|c| *c != '`').take(TEXT_MAX).collect()
+        shortened(&text.replace('`', ""), TEXT_MAX)
     })
+}
+
+/// The text in at most this many characters. An ellipsis shows that it was cut.
+pub(super) fn shortened(text: &str, most: usize) -> String {
+    if text.chars().count() <= most {
+        return text.to_owned();
+    }
+    text.chars().take(most - 1).chain(['…']).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_text_that_is_cut_ends_with_an_ellipsis() {
+        assert_eq!(
+            [5, 4].map(|most| shortened("协调器迁移", most)),
+            ["协调器迁移", "协调器…"]
+        );
+    }
 }
