@@ -27,7 +27,7 @@ pub enum CodeKind {
     ConsumerLog,
     /// Any other line before the first command.
     Log,
-    /// A line that starts with `$ `.
+    /// A line that starts with `$ `, and those that continue it after a backslash.
     Command,
     /// Any other line after a command.
     Output,
@@ -63,9 +63,14 @@ impl CodeKind {
 pub fn code_blocks(step: &Step) -> Vec<CodeBlock<'_>> {
     let mut blocks = Vec::<CodeBlock<'_>>::new();
     for line in &step.code {
-        let kind = match blocks.last().map(|block| block.kind) {
+        let previous = blocks
+            .last()
+            .and_then(|block| Some((block.kind, block.lines.last()?)));
+        let kind = match previous {
             _ if line.starts_with(PROMPT) => CodeKind::Command,
-            Some(CodeKind::Command | CodeKind::Output) => CodeKind::Output,
+            Some((kind, _)) if line.trim().is_empty() => kind,
+            Some((CodeKind::Command, text)) if text.ends_with('\\') => CodeKind::Command,
+            Some((CodeKind::Command | CodeKind::Output, _)) => CodeKind::Output,
             _ => CodeKind::of_log_line(line),
         };
         match blocks.last_mut() {

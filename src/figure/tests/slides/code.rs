@@ -22,19 +22,21 @@ fn each_source_of_lines_has_a_block_of_its_own() {
         "INFO [Consumer clientId=a, groupId=g] Request joining group due to: group is already rebalancing",
         "INFO [Consumer clientId=a, groupId=g] Revoke previously assigned partitions [orders-0]",
         "INFO Stabilized group g generation 2 with 2 members.",
+        "",
         "The nightly export has started.",
         "$ kubectl logs kaas-0",
         "INFO Stabilized group g generation 3 with 2 members.",
         "$ ls",
-        "$ ls",
+        "$ ls \\",
+        "  -l",
     ];
     let expected = [
         (CodeKind::ConsumerLog, 2),
-        (CodeKind::BrokerLog, 1),
+        (CodeKind::BrokerLog, 2),
         (CodeKind::Log, 1),
         (CodeKind::Command, 1),
         (CodeKind::Output, 1),
-        (CodeKind::Command, 2),
+        (CodeKind::Command, 3),
     ];
     assert_eq!(blocks(&lines), expected);
 }
