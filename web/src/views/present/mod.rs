@@ -29,9 +29,7 @@ use crate::app::messages::{keys, locale, t};
 use crate::app::route::{Navigation, Route};
 use crate::platform::dom;
 use crate::widgets::same::Same;
-
-/// A longer name may not fit on a line of a title.
-const WHOLE_NAME_MAX: usize = 16;
+use crate::widgets::ui::flowing;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct PresenterProps {
@@ -119,22 +117,10 @@ pub fn Presenter(props: &PresenterProps) -> Html {
 fn caption(step: &ShownStep) -> Html {
     html! {
         <>
-            <h1>{ with_whole_names(&step.title(locale())) }</h1>
-            <p>{ with_whole_names(&step.text(locale())) }{ step.warning(locale()).map(|warning| html! { <>{ " " }<span class="pill warn">{ warning }</span></> }) }</p>
+            <h1>{ flowing(&step.title(locale())) }</h1>
+            <p>{ flowing(&step.text(locale())) }{ step.warning(locale()).map(|warning| html! { <>{ " " }<span class="pill warn">{ warning }</span></> }) }</p>
         </>
     }
-}
-
-/// A browser would break a line within `billing-2`.
-fn with_whole_names(text: &str) -> Html {
-    let is_name = |word: &str| word.contains('-') && word.len() <= WHOLE_NAME_MAX;
-    let words = text.split_inclusive(' ').map(|word| match word.trim_end() {
-        name if is_name(name) => {
-            html! { <><span class="present-name">{ name }</span>{ &word[name.len()..] }</> }
-        }
-        _ => html! { { word } },
-    });
-    words.collect()
 }
 
 fn commands(props: &PresenterProps) -> Vec<Command> {
