@@ -91,6 +91,20 @@ test("a kill has a short conclusion and its two worst costs, and Undo brings the
   await assertInViewport(button(page, "All costs and assumptions"));
 });
 
+test("the cards and the table mark the groups that can lose offsets, only in kaas", async (t) => {
+  const page = await openPage(t);
+  await button(page, "Kill kaas-1").click();
+  await settled(page);
+  const mark = { has: page.getByRole("img", { name: /can lose offsets/ }) };
+  const atRisk = ["billing", "checkout", "fraud-check", "search"];
+  const chips = page.locator("[data-group]", mark);
+  assert.deepEqual(await chips.evaluateAll((all) => all.map((chip) => chip.dataset.group)), atRisk);
+  await choose(page, "View", "Table");
+  assert.deepEqual(await page.locator("td", mark).allTextContents(), atRisk);
+  await showSystem(page, "Apache Kafka");
+  assert.equal(await page.locator("td", mark).count(), 0);
+});
+
 test("the comparison of protocols opens on a difference", async (t) => {
   const page = await openPage(t);
   await choose(page, "Compare", "Rebalance protocols");

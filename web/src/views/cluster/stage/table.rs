@@ -1,13 +1,14 @@
 //! The groups of one system as a sortable table.
 
 use orrery::base::names::natural_key;
+use orrery::figure::cluster::risk_label;
 use orrery::scenario::Flavor;
 use orrery::session::{Run, SceneGroup};
 use yew::prelude::*;
 
 use super::cluster::GroupDisplay;
 use super::{coordinator_name, marks};
-use crate::app::messages::{Key, keys, say, t};
+use crate::app::messages::{Key, keys, say, t, tell};
 use crate::views::cluster::selection::SelectionChange;
 use crate::widgets::rows::{Column, Rows, Sort};
 use crate::widgets::same::Same;
@@ -22,9 +23,13 @@ pub fn GroupTable(props: &GroupDisplay) -> Html {
         (run.shared_scene(), props.matches.clone(), *sort),
         |(_, matches, sort)| sorted(run, matches, *sort),
     ));
-    let cells = use_callback((run.clone(), rows.clone()), |row: usize, (run, rows)| {
-        cells(run, &run.scene().groups[rows[row]])
-    });
+    let cells = use_callback(
+        (run.clone(), rows.clone(), props.at_risk.clone()),
+        |row: usize, (run, rows, at_risk)| {
+            let group = &run.scene().groups[rows[row]];
+            cells(run, group, at_risk.contains(&group.id))
+        },
+    );
     let onselect = use_callback(
         (run.shared_scene(), rows.clone(), props.on_select.clone()),
         |row: usize, (scene, rows, on_select)| {
@@ -76,11 +81,15 @@ fn sorted(run: &Run, matches: &[bool], (column, descending): Sort) -> Vec<usize>
     rows
 }
 
-fn cells(run: &Run, group: &SceneGroup) -> Html {
+fn cells(run: &Run, group: &SceneGroup, is_at_risk: bool) -> Html {
+    let risk = is_at_risk.then(|| tell(&risk_label()));
     let stale_on = Vec::from_iter(group.stale_on.iter().map(|id| run.broker_name(id)));
     html! {
         <>
-            <td title={group.id.to_string()}>{ ui::name(&group.id) }</td>
+            <td title={group.id.to_string()}>
+                { ui::name(&group.id) }
+                if let Some(risk) = risk { <span class="cluster-at-risk" role="img" aria-label={risk.clone()} title={risk} /> }
+            </td>
             <td>{ coordinator_name(run.flavor(), group.coordinator.as_deref()) }</td>
             <td>{ group.moved_from.as_deref().map(|id| run.broker_name(id)) }</td>
             <td>{ marks::state(run, group) }</td>
