@@ -88,7 +88,7 @@ fn no_slide_is_cut_or_disagrees_with_its_title() {
         check_all(&mut judge, &history.name, &slides);
         for (number, slide) in (1..).zip(&slides) {
             let is_of_action = slide.step.from.is_some() && slide.step.phase.is_none();
-            if is_of_action && slide.run_count() == 1 {
+            if is_of_action {
                 judge.place = format!("{}, slide {number}", history.name);
                 title::check_action(&judge, slide, &history.session);
             }

@@ -75,6 +75,7 @@ pub fn check_action(judge: &Judge, slide: &ShownStep, session: &Session) {
     let mut ended = session.clone();
     ended.seek_step(&slide.step);
     ended.seek_action(ended.actions_started());
+    let is_compared = slide.run_count() > 1;
     let drawn = slide.draw(ROOM, &[0]);
     let drawings = Vec::from_iter(drawn.figures.iter().map(|(_, part)| Drawing::of(part)));
     let group = slide.step.group.as_deref().filter(|_| figure == Group);
@@ -83,7 +84,7 @@ pub fn check_action(judge: &Judge, slide: &ShownStep, session: &Session) {
         let state = Mark::Unconsumed.label().text();
         let mut texts = drawings.iter().flat_map(|drawing| &drawing.texts);
         match figure {
-            Group if title.contains(&length) => {
+            Group if !is_compared => {
                 let holds = texts.any(|text| text.contains(&state));
                 judge.check(ANamedPauseIsDrawn, holds, &title);
             }
@@ -95,11 +96,15 @@ pub fn check_action(judge: &Judge, slide: &ShownStep, session: &Session) {
             _ => {}
         }
     }
-    let moved = ended.primary().scene().moved;
-    if figure == Cluster && moved > 0 {
+    let scene = ended.primary().scene();
+    if figure == Cluster && !is_compared && scene.moved > 0 {
         let marked = value(slide, "moved");
-        let holds =
-            marked == moved.to_string() && drawn.figures.iter().any(|(_, part)| has_brokers(part));
+        // A title counts groups as a share of all. While some have no coordinator, it may count only those.
+        let counts_moves = has_number(&title, &scene.groups.len().to_string())
+            && scene.unavailable().next().is_none();
+        let holds = marked == scene.moved.to_string()
+            && (!counts_moves || has_number(&title, &marked))
+            && drawn.figures.iter().any(|(_, part)| has_brokers(part));
         judge.check(ACountOfMovedGroupsIsTheDrawnOne, holds, (&title, marked));
     }
 }
