@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
+use std::ops::Range;
 use std::sync::Arc;
 
 use orrery_model::base::cast::u64_of;
@@ -113,26 +114,35 @@ pub(super) fn draw(
     };
     let height = height(marked.len(), room.width, side).min(room.height);
     let mut part = Figure::new(Subject::Picture, Area { height, ..room });
+    let is_at_risk = |cell: usize| {
+        let group = marked
+            .get(cell)
+            .and_then(|(_, index)| scene.groups.get(*index));
+        side > PIXEL && !is_stale && group.is_some_and(|group| context.state.is_at_risk(group))
+    };
+    // A small cell has room for one symbol, so the corner takes the place of its glyph.
+    let (corner_size, shares_cell) = match side {
+        ..=SMALL => (side - 1, false),
+        _ => (side / 2, true),
+    };
     let mut first = 0;
     for run in marked.chunk_by(|one, other| one.0 == other.0) {
         let (mark, _) = *run.first()?;
-        marks.insert(mark);
-        let data = outline_of_run(&cells, mark, first..first + run.len());
-        part.add(paint(mark, Shape::icon((room.x, room.y), data), side).class("cells"));
+        let has_glyph = |cell| shares_cell || mark == Mark::TwoOwners || !is_at_risk(cell);
+        let data = outline_of_run(&cells, mark, first..first + run.len(), &has_glyph);
+        if !data.is_empty() {
+            marks.insert(mark);
+            part.add(paint(mark, Shape::icon((room.x, room.y), data), side).class("cells"));
+        }
         first += run.len();
     }
     let area_of = |cell: usize| {
         let (x, y) = cells.corner(cell);
         Area::new(room.x + x, room.y + y, side, side)
     };
-    if side > PIXEL && !is_stale {
-        let groups = cells.groups.iter().map(|index| scene.groups.get(*index));
-        let at_risk = groups
-            .enumerate()
-            .filter(|(_, group)| group.is_some_and(|group| context.state.is_at_risk(group)));
-        let areas = at_risk.map(|(cell, _)| area_of(cell));
-        part.shapes.extend(risk::corners(areas, side / 2));
-    }
+    let at_risk = (0..marked.len()).filter(|cell| is_at_risk(*cell));
+    part.shapes
+        .extend(risk::corners(at_risk.map(area_of), corner_size));
     let is_outlined = |index: usize| {
         let id = scene.groups.get(index).map(|group| &*group.id);
         id == context.group || context.is_selected(index)
@@ -150,12 +160,19 @@ pub(super) fn draw(
 }
 
 /// One glyph per dot, or one strip per row of pixels.
-fn outline_of_run(cells: &Cells, mark: Mark, run: std::ops::Range<usize>) -> String {
+fn outline_of_run(
+    cells: &Cells,
+    mark: Mark,
+    run: Range<usize>,
+    has_glyph: &dyn Fn(usize) -> bool,
+) -> String {
     let (mut data, mut cell, glyph) = (String::new(), run.start, glyph(mark, cells.side));
     while cell < run.end {
         let (x, y) = cells.corner(cell);
         if cells.side > PIXEL {
-            let _ = write!(data, "M{x} {y}{glyph}");
+            if has_glyph(cell) {
+                let _ = write!(data, "M{x} {y}{glyph}");
+            }
             cell += 1;
         } else {
             let count = (cells.columns - cell % cells.columns).min(run.end - cell);
