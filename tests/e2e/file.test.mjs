@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { assertHeadline, costs, groupsOn, showSystem } from "./support/cluster.mjs";
+import { PHONE } from "./support/drawer.mjs";
 import { assertAccessible, assertInViewport, button, choose, openPage, rendered } from "./support/page.mjs";
 import { settled } from "./support/panels.mjs";
 
@@ -103,6 +104,14 @@ test("the cards and the table mark the groups that can lose offsets, only in kaa
   assert.deepEqual(await page.locator("td", mark).allTextContents(), atRisk);
   await showSystem(page, "Apache Kafka");
   assert.equal(await page.locator("td", mark).count(), 0);
+});
+
+test("a phone shows the warning about offsets with the cards that it is about", async (t) => {
+  const page = await openPage(t, { context: PHONE });
+  await button(page, "Kill kaas-1").click();
+  await settled(page);
+  await assertInViewport(page.locator(".story-risk"));
+  await assertInViewport(page.locator('[data-group="billing"]'));
 });
 
 test("the comparison of protocols opens on a difference", async (t) => {

@@ -5,6 +5,7 @@ use orrery::session::{Brief, MainCost};
 use yew::prelude::*;
 
 use crate::app::messages::{keys, t, tell};
+use crate::platform::browser;
 use crate::widgets::steps::steps_under_headings;
 use crate::widgets::{answer, ui};
 
@@ -15,17 +16,22 @@ pub fn laid_out(
     links: Html,
     is_open: &UseStateHandle<bool>,
 ) -> (Html, Html) {
+    let risk = brief.and_then(|brief| brief.offsets_risk.as_ref());
+    let mut risk =
+        risk.map(|risk| html! { <p class="answer-limits story-risk">{ tell(risk) }</p> });
+    // A phone has the cards before the details, and their marks need this warning in view.
+    let early_risk = risk.take_if(|_| browser::prefers("(max-width: 760px)"));
     let top = html! {
         <>
             { brief.map_or_else(|| answer::conclusion(told, "h1"), |brief| conclusion(told, brief)) }
             if let Some(reason) = &told.reason { <p class="answer-reason">{ answer::text(told, reason) }</p> }
+            { early_risk }
         </>
     };
     let (setter, is_open) = (is_open.setter(), **is_open);
 
     let has_more_costs = brief.is_some() && !told.costs.rows.is_empty();
     let limits = brief.map_or(&told.limits, |brief| &brief.limits);
-    let risk = brief.and_then(|brief| brief.offsets_risk.as_ref());
     let names = brief.and_then(|brief| brief.exposed_names.as_ref());
     let notes = Vec::from_iter(told.notes.iter().chain(names));
     let details = html! {
@@ -36,7 +42,7 @@ pub fn laid_out(
             } else {
                 { answer::costs(&told.costs) }
             }
-            if let Some(risk) = risk { <p class="answer-limits story-risk">{ tell(risk) }</p> }
+            { risk }
             { steps_under_headings(&told.steps, &told.target, told.marks_code, &|_| None) }
             for limit in limits { <p class="answer-limits">{ answer::text(told, limit) }</p> }
             <div class="story-links">
