@@ -73,11 +73,19 @@ pub fn code(step: &Step) -> Html {
         <dl class="card present-code">
             for block in code_blocks(step) {
                 <dt>{ tell(&block.kind.label()) }</dt>
-                <dd class={(block.kind == CodeKind::Command).then_some("present-command")}>
+                <dd class={class_of(block.kind)} tabindex={(block.kind == CodeKind::Output).then_some("0")}>
                     for line in &block.lines { <pre>{ visible(line).into_owned() }</pre> }
                 </dd>
             }
         </dl>
+    }
+}
+
+const fn class_of(kind: CodeKind) -> Option<&'static str> {
+    match kind {
+        CodeKind::Command => Some("present-command"),
+        CodeKind::Output => Some("present-output"),
+        _ => None,
     }
 }
 
