@@ -1,7 +1,9 @@
 //! The short form of an answer, which the page shows first: the action, a conclusion and at most
 //! two costs.
 
-use orrery_analysis::answer::{Answer, Costs, Tone, value};
+use std::cmp::Ordering;
+
+use orrery_analysis::answer::{Amount, Answer, Costs, Metric, Tone, value};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
@@ -129,15 +131,25 @@ impl Measure {
     }
 }
 
-/// The first rows of a comparison's table in which the systems differ.
+/// Two rows of a comparison's table in which the systems differ. If each system has a cost in which
+/// it is the worse one, both are among them.
 pub(super) fn main_differences(costs: &Costs) -> Costs {
-    let differing = costs
+    let mut differing = costs
         .rows
         .iter()
         .filter(|row| row.values.first() != row.values.last());
+    let order = |values: &[Amount]| Some(values.first()?.number?.cmp(&values.last()?.number?));
+    let first = differing.next();
+    let opposite = first
+        .and_then(|row| order(&row.values))
+        .map(Ordering::reverse);
+    let mut counterparts = differing.clone().filter(|row| row.metric != Metric::Moves);
+    let second = counterparts
+        .find(|row| opposite.is_some() && order(&row.values) == opposite)
+        .or_else(|| differing.next());
     Costs {
         columns: costs.columns.clone(),
-        rows: differing.take(COSTS_MAX).cloned().collect(),
+        rows: first.into_iter().chain(second).cloned().collect(),
         ..Costs::default()
     }
 }

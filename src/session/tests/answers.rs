@@ -1,6 +1,6 @@
 //! The answers for runs and for comparisons of both systems.
 
-use orrery_analysis::answer::Answer;
+use orrery_analysis::answer::{Answer, Metric};
 use orrery_analysis::ownership::impact::RunImpact;
 use orrery_model::base::limits::within;
 use orrery_model::base::messages::{Message, grouped};
@@ -389,6 +389,18 @@ fn a_second_action_says_what_its_numbers_cover_and_where_its_pause_comes_from() 
             .unwrap()
             .text()
             .contains("kaas loses offsets if a commit")
+    );
+}
+
+#[test]
+fn the_first_costs_of_a_comparison_show_where_each_system_is_worse() {
+    let session = after(&shown(&example(), Systems::Both), [kill("kaas-1")]);
+    let brief = session.headline(None).unwrap().brief.unwrap();
+    let rows = brief.differences.rows.iter();
+    let kaas_is_worse = rows.map(|row| (row.metric, row.values[0].number > row.values[1].number));
+    assert_eq!(
+        Vec::from_iter(kaas_is_worse),
+        [(Metric::Repeated, true), (Metric::LongestOutage, false)]
     );
 }
 
