@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { cli } from "../node/support/project.mjs";
+import { legend } from "./support/cluster.mjs";
 import {
   assertAccessible,
   assertInViewport,
@@ -91,7 +92,7 @@ test("pointing at a group draws its route, and a crash leaves a trail", async (t
   assert.equal(await page.locator(".trail").count(), 1);
   await assertInViewport(brokerCard(page, "kaas-2"));
   await assertInViewport(page.getByRole("navigation", { name: "Actions and phases" }).locator("[aria-current]"));
-  assert.equal(await page.getByRole("list", { name: "Legend" }).count(), 0);
+  assert.deepEqual(await legend(page).allTextContents(), ["can lose offsets"]);
   const entry = button(page, "Return kaas-1 to the alive set by starting it");
   const shownAction = () => entry.evaluate((element) => getComputedStyle(element, "::after").content);
   assert.equal(await shownAction(), "none");
