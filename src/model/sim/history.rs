@@ -12,7 +12,7 @@ use crate::protocol::event::Event;
 /// The initial replay cost between two checkpoints. One deadline or event costs about 1.
 const CHECKPOINT_INTERVAL: u64 = 200;
 /// After a checkpoint, each client is copied when it next runs. So the clients should run this often between two.
-const COST_PER_CLIENT: u64 = 16;
+const COST_PER_CLIENT: u64 = 6;
 /// Many clients raise the interval only this far, because a seek may replay a whole interval.
 const CLIENTS_INTERVAL_MAX: u64 = 6_400;
 /// Beyond this many checkpoints, every second one is dropped and the interval doubles.
