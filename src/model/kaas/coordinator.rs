@@ -44,7 +44,7 @@ pub struct Broker {
     pub(crate) member_ids_issued: u64,
     pub(crate) log: Arc<Vec<LogLine>>,
     /// The state behind the last status report that reached the controller (clock `auto` only).
-    /// Few reports are ever read, so their groups are listed only on demand.
+    /// Few reports are ever read, so their groups are listed only on demand. Only the ids of those groups are current.
     pub(crate) reported: Option<Arc<Broker>>,
     /// The draining flag of that report.
     pub(crate) reported_draining: bool,
@@ -246,6 +246,11 @@ impl Broker {
 
     /// Delivers a status report to the controller.
     pub(crate) fn send_report(&mut self) {
+        self.reported_draining = self.draining;
+        // A new report shares the groups, so each of them would be copied at its next heartbeat.
+        if (self.reported.as_ref()).is_some_and(|last| self.reports_same_as(last)) {
+            return;
+        }
         self.reported = Some(Arc::new(Self {
             resident: self.resident.clone(),
             report_filter: self.report_filter.clone(),
@@ -253,7 +258,15 @@ impl Broker {
             applied: self.applied.clone(),
             ..Self::fresh(self.id.clone())
         }));
-        self.reported_draining = self.draining;
+    }
+
+    /// Returns whether both have the same inputs of [`Self::report`].
+    fn reports_same_as(&self, other: &Self) -> bool {
+        let assignment = |broker: &Self| broker.applied.as_ref().map(Arc::as_ptr);
+        (self.source, &self.report_filter) == (other.source, &other.report_filter)
+            && assignment(self) == assignment(other)
+            && (Arc::ptr_eq(&self.resident, &other.resident)
+                || self.resident.keys().eq(other.resident.keys()))
     }
 
     /// Checks whether the broker would load `file`.
