@@ -1,7 +1,6 @@
 //! Runs all clients: their deadlines, and their requests and responses on the way.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt::Write as _;
 use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
@@ -525,9 +524,6 @@ fn client_mut(all: &mut Arc<Vec<Arc<Client>>>, index: u32) -> Option<&mut Client
 
 /// Returns the name of a client's request in traces.
 pub(super) fn request_name(client: &str, number: u64) -> Arc<str> {
-    // Every request has a name, and `format!` would grow its buffer twice.
-    let mut name = String::with_capacity(client.len() + 21);
-    name.push_str(client);
-    let _ = write!(name, "/{number}");
+    let name = [client, "/", itoa::Buffer::new().format(number)].concat();
     name.into()
 }

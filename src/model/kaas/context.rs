@@ -98,12 +98,12 @@ impl HandlerContext<'_> {
     pub(crate) fn write(
         &mut self,
         group: Option<&Arc<str>>,
-        path: &str,
+        path: impl Into<Arc<str>>,
         text: Arc<str>,
         [rule, failure]: [&'static RuleRef; 2],
     ) -> bool {
-        let works = !self.env.volume_lost && !self.env.files.fails(self.broker, path);
-        let path: Arc<str> = Arc::from(path);
+        let path = path.into();
+        let works = !self.env.volume_lost && !self.env.files.fails(self.broker, &path);
         let what = if works {
             self.env
                 .files

@@ -81,8 +81,10 @@ impl Files {
     }
 
     pub(crate) fn put(&mut self, path: &Arc<str>, content: Content, rules: &Rules) {
-        self.make_directories(path);
-        Arc::make_mut(&mut self.contents).insert(path.clone(), content);
+        let replaced = Arc::make_mut(&mut self.contents).insert(path.clone(), content);
+        if replaced.is_none() {
+            self.make_directories(path);
+        }
         if **path == *ASSIGNMENT {
             self.parse_assignment(rules);
         }

@@ -9,6 +9,7 @@ use std::sync::Arc;
 use borsh::{BorshDeserialize, BorshSerialize};
 
 use crate::base::time::Millis;
+use crate::kaas::offsets::key_of;
 
 /// The most overwritten offsets that are remembered. The older half is dropped beyond it.
 const OVERWRITES_MAX: usize = 20_000;
@@ -82,7 +83,7 @@ impl LostOffsets {
     pub(crate) fn on_fetch(&mut self, group: &str, topic: &str, partition: i32) {
         if self.current.contains_key(group)
             && let Some(losses) = Arc::make_mut(&mut self.current).get_mut(group)
-            && let Some(loss) = losses.get_mut(&format!("{topic}/{partition}"))
+            && let Some(loss) = losses.get_mut(&key_of(topic, partition))
         {
             loss.is_fetched = true;
         }

@@ -13,7 +13,7 @@ use serde::Serialize;
 
 use super::context::HandlerContext;
 use super::rules;
-use crate::kaas::offsets::{Fence, OffsetsFile, parse_key};
+use crate::kaas::offsets::{Fence, OffsetsFile, key_of, parse_key};
 use crate::protocol::api::{CommittedOffset, FetchedOffset, Topic};
 use crate::protocol::event::{EventKind, PartitionOffset};
 use crate::protocol::rules::RuleRef;
@@ -37,6 +37,9 @@ struct Cached {
     /// While the file has that text, it has no offset that the cache lacks.
     #[borsh(skip)]
     written: Option<(Arc<str>, Fence)>,
+    /// The path of the offsets file, once the group id has resolved to one. kaas removes no directory, so it stays valid.
+    #[borsh(skip)]
+    path: Option<Arc<str>>,
 }
 
 /// Offsets and metadata keyed by `topic/partition`, as in the file.
@@ -124,7 +127,7 @@ impl OffsetStore {
 
     /// Returns the cached offset of a partition. Never reads the file.
     pub(crate) fn fetch(&self, group: &str, topic: &str, partition: i32) -> FetchedOffset {
-        let key = format!("{topic}/{partition}");
+        let key = key_of(topic, partition);
         let own = self.cache.get(group).map(|cached| &cached.offsets);
         let offset = own.and_then(|own| own.offsets.get(&key));
         let metadata = own.and_then(|own| own.metadata.get(&key));
@@ -322,7 +325,10 @@ impl Cached {
         fence: Fence,
         rule: &'static RuleRef,
     ) -> WriteOutcome {
-        let path = context.env.files.offsets_path(group);
+        if self.path.is_none() {
+            self.path = context.env.files.offsets_path(group).map(Arc::from);
+        }
+        let path = self.path.clone();
         let text = path.as_ref().and_then(|path| context.read(path));
         // Most commits replace this broker's own write, which need not be parsed again.
         let is_own = (self.written.take())
@@ -339,7 +345,6 @@ impl Cached {
                 WriteOutcome::Failed
             }
             Some(path) if file.as_ref().is_some_and(|file| file.fence > fence) => {
-                let path = Arc::from(path);
                 context.emit(
                     Some(group),
                     EventKind::FileWriteFailed { path },
@@ -349,7 +354,7 @@ impl Cached {
             }
             Some(path) => {
                 let text = Arc::<str>::from(self.offsets.to_text(fence));
-                if context.write(Some(group), &path, text.clone(), [rule, rules::WRITE_ERROR]) {
+                if context.write(Some(group), path, text.clone(), [rule, rules::WRITE_ERROR]) {
                     self.written = Some((text, fence));
                     WriteOutcome::Saved
                 } else {
@@ -382,15 +387,15 @@ impl Offsets {
         let mut offsets = Self::default();
         for topic in topics {
             for at in &topic.partitions {
-                let key = format!("{}/{}", topic.name, at.partition_index);
-                offsets.offsets.insert(key.clone(), at.committed_offset);
+                let key = key_of(&topic.name, at.partition_index);
                 if let Some(metadata) = at
                     .committed_metadata
                     .as_deref()
                     .filter(|text| !text.is_empty())
                 {
-                    offsets.metadata.insert(key, metadata.to_owned());
+                    offsets.metadata.insert(key.clone(), metadata.to_owned());
                 }
+                offsets.offsets.insert(key, at.committed_offset);
             }
         }
         offsets

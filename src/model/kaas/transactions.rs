@@ -120,7 +120,7 @@ impl Broker {
             };
             let (producer, epoch) = (entry.producer_id, entry.epoch);
             let path = format!("marker_queue/to-{leader}/{producer}-{epoch}.json");
-            if !context.write(None, &path, marker.to_text().into(), [rules::MARKERS; 2]) {
+            if !context.write(None, path, marker.to_text().into(), [rules::MARKERS; 2]) {
                 return Err((ErrorCode::CoordinatorNotAvailable, rules::MARKERS));
             }
         }
@@ -241,7 +241,7 @@ impl Broker {
         open.slot.entries.insert(open.id.to_owned(), entry);
         if !context.write(
             None,
-            &open.path,
+            &*open.path,
             open.slot.to_text().into(),
             [rule, rules::SLOT],
         ) {
@@ -266,7 +266,7 @@ impl Broker {
             producer.to_string(),
             (epoch, crate::base::json::Pos::default()),
         );
-        context.write(None, &path, fences.to_text().into(), [rules::NEXT_EPOCH; 2]);
+        context.write(None, path, fences.to_text().into(), [rules::NEXT_EPOCH; 2]);
     }
 }
 

@@ -83,7 +83,7 @@ impl Broker {
             };
             let end = start.saturating_add(BLOCK);
             let text = format!("{{\"nextBlock\":{end}}}");
-            context.write(None, &path, text.into(), [rules::PRODUCER; 2]);
+            context.write(None, path, text.into(), [rules::PRODUCER; 2]);
             self.producer_ids = ProducerIdBlock { next: start, end };
         }
         let id = self.producer_ids.next;

@@ -7,6 +7,7 @@
 
 use crate::kaas::context::HandlerContext;
 use crate::kaas::coordinator::Broker;
+use crate::kaas::offsets::key_of;
 use crate::kaas::rules;
 use crate::protocol::api::{ErrorCode, OffsetDelete, PartitionError, Response, Topic};
 use crate::protocol::handler::InboundRequest;
@@ -32,7 +33,7 @@ impl Broker {
         }
         let keys = body.topics.iter().flat_map(|topic| {
             let partitions = topic.partitions.iter();
-            partitions.map(move |partition| format!("{}/{partition}", topic.name))
+            partitions.map(move |partition| key_of(&topic.name, *partition))
         });
         let keys: Vec<_> = keys.collect();
         let removed = self.offsets.delete(context, group, &keys, self.fence());

@@ -8,7 +8,7 @@ use crate::base::json::JsonError;
 use crate::base::time::Millis;
 use crate::kaas::coordinator::Broker;
 use crate::kaas::group::Member;
-use crate::kaas::offsets::{Fence, OffsetsFile};
+use crate::kaas::offsets::{Fence, OffsetsFile, key_of};
 use crate::protocol::api::{Bytes, JoinedMember, Protocol};
 use crate::protocol::event::PartitionOffset;
 
@@ -136,7 +136,7 @@ impl Cluster {
             return false;
         };
         let is_stored = |cached: &PartitionOffset| {
-            let key = format!("{}/{}", cached.topic, cached.partition);
+            let key = key_of(&cached.topic, cached.partition);
             let mut stored = file.iter().flat_map(|file| &file.offsets);
             stored.any(|stored| stored.key == key && Some(stored.offset) >= cached.offset)
         };

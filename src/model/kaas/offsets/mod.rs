@@ -159,6 +159,11 @@ pub fn parse_key(key: &str) -> Option<(&str, i32)> {
     is_canonical.then_some((topic, partition))
 }
 
+/// Formats a `topic/partition` key.
+pub(crate) fn key_of(topic: &str, partition: i32) -> String {
+    [topic, "/", itoa::Buffer::new().format(partition)].concat()
+}
+
 /// Whether Kafka could have this partition. Topic names are non-empty and contain no slash.
 #[doc(hidden)]
 pub fn is_valid_partition(topic: &str, partition: i32) -> bool {
