@@ -18,12 +18,13 @@ pub struct Positions {
     produced_per_second: Option<u32>,
     delay_ms: Millis,
     auto_offset_reset: OffsetReset,
-    held: BTreeMap<Partition, Option<Position>>,
+    /// Checkpoints share it, because it stays the same while the positions only advance.
+    held: Arc<BTreeMap<Partition, Option<Position>>>,
     committed: BTreeMap<Partition, i64>,
     is_paused: bool,
     /// The partitions that really exist. `None` unless they have end offsets.
     topics: Option<Arc<DatedTopics>>,
-    /// Whether [`Self::cursors`] may have changed since [`Self::take_change`].
+    /// Whether [`Self::partitions`] or [`Self::cursors`] may have changed since [`Self::take_change`].
     has_changed: bool,
 }
 
@@ -32,6 +33,8 @@ pub struct Positions {
 struct Position {
     offset: i64,
     since: Millis,
+    /// When the partition was created.
+    created_at: Millis,
     /// Whether fetching has stopped because the partition is about to be revoked.
     is_revoking: bool,
 }
@@ -83,7 +86,7 @@ impl Positions {
             // records, and the application has processed them by the one after.
             delay_ms: 2 * Millis::from(settings.poll_ms),
             auto_offset_reset: settings.auto_offset_reset,
-            held: BTreeMap::new(),
+            held: Arc::default(),
             committed: BTreeMap::new(),
             is_paused: false,
             topics: None,
@@ -91,9 +94,14 @@ impl Positions {
         }
     }
 
-    /// Returns whether the cursors may have changed since the last call.
+    /// Returns whether the partitions or their cursors may have changed since the last call.
     pub(super) fn take_change(&mut self) -> bool {
         std::mem::take(&mut self.has_changed)
+    }
+
+    fn held_mut(&mut self) -> &mut BTreeMap<Partition, Option<Position>> {
+        self.has_changed = true;
+        Arc::make_mut(&mut self.held)
     }
 
     /// Drops the positions in partitions that no longer exist. Returns whether the topics have
@@ -103,14 +111,10 @@ impl Positions {
         if is_known || self.produced_per_second.is_none() {
             return false;
         }
-        self.has_changed = true;
-        let Some(before) = self.topics.replace(topics.clone()) else {
-            return false;
-        };
-        for (partition, position) in &mut self.held {
-            position.take_if(|_| before.created_at(partition) != topics.created_at(partition));
+        for (partition, position) in self.held_mut() {
+            position.take_if(|own| topics.created_at(partition) != Some(own.created_at));
         }
-        true
+        self.topics.replace(topics.clone()).is_some()
     }
 
     /// Returns when a partition was created, or `None` if a fetch from it would fail.
@@ -141,6 +145,7 @@ impl Positions {
             let Position {
                 offset,
                 since,
+                created_at,
                 is_revoking,
             } = (*position)?;
             let cursor = Cursor {
@@ -148,7 +153,7 @@ impl Positions {
                 since,
                 processed: self.records_per_second * u32::from(!self.is_paused && !is_revoking),
                 produced: self.produced_per_second,
-                created_at: self.created_at(partition)?,
+                created_at,
                 delay_ms: self.delay_ms,
             };
             Some((partition, cursor))
@@ -173,7 +178,7 @@ impl Positions {
                 .unwrap_or(partition)
                 .topic
                 .clone();
-            self.held
+            self.held_mut()
                 .entry(Partition {
                     topic,
                     ..*partition
@@ -185,21 +190,20 @@ impl Positions {
 
     /// Revokes and returns the partitions for which `keeps` returns `false`.
     pub(super) fn keep(&mut self, keeps: impl Fn(&Partition) -> bool) -> Vec<Partition> {
-        self.has_changed = true;
         let revoked = self.held.keys().filter(|partition| !keeps(partition));
         let revoked: Vec<Partition> = revoked.cloned().collect();
         for partition in &revoked {
-            self.held.remove(partition);
+            self.held_mut().remove(partition);
         }
         revoked
     }
 
     /// Returns the partitions that exist and have no position yet.
-    pub(super) fn unknown(&self) -> Vec<Partition> {
+    pub(super) fn unknown(&self) -> impl Iterator<Item = &Partition> {
         let unknown = self.held.iter().filter(|(partition, position)| {
             position.is_none() && self.created_at(partition).is_some()
         });
-        unknown.map(|(partition, _)| partition.clone()).collect()
+        unknown.map(|(partition, _)| partition)
     }
 
     /// Initializes missing positions to the committed offset, or else by `auto.offset.reset`.
@@ -209,7 +213,6 @@ impl Positions {
         topics: impl Iterator<Item = &'o Topic<FetchedOffset>>,
         now: Millis,
     ) -> Vec<Partition> {
-        self.has_changed = true;
         let mut missing = Vec::new();
         for topic in topics {
             for fetched in &topic.partitions {
@@ -229,12 +232,13 @@ impl Positions {
                     OffsetReset::None => None,
                 };
                 let in_range = |offset: &i64| (0..=end.unwrap_or(i64::MAX)).contains(offset);
-                if let Some(position @ None) = self.held.get_mut(&partition) {
+                if let Some(position @ None) = self.held_mut().get_mut(&partition) {
                     match Some(fetched.committed_offset).filter(in_range).or(reset) {
                         Some(offset) => {
                             *position = Some(Position {
                                 offset,
                                 since: now,
+                                created_at,
                                 is_revoking: false,
                             })
                         }
@@ -248,8 +252,7 @@ impl Positions {
 
     /// Clears all positions, so that the consumer fetches the committed offsets again.
     pub(super) fn reset(&mut self) {
-        self.has_changed = true;
-        for position in self.held.values_mut() {
+        for position in self.held_mut().values_mut() {
             *position = None;
         }
     }
@@ -272,14 +275,12 @@ impl Positions {
 
     /// Stops fetching the partitions that are not kept (`SubscriptionState.markPendingRevocation`).
     pub(super) fn stop_fetching(&mut self, now: Millis, keeps: impl Fn(&Partition) -> bool) {
-        self.has_changed = true;
         for (partition, offset) in self.offsets(now) {
-            if let Some(position) = self.held.get_mut(&partition).filter(|_| !keeps(&partition)) {
-                *position = Some(Position {
-                    offset,
-                    since: now,
-                    is_revoking: true,
-                });
+            if !keeps(&partition)
+                && let Some(Some(position)) = self.held_mut().get_mut(&partition)
+            {
+                (position.offset, position.since) = (offset, now);
+                position.is_revoking = true;
             }
         }
     }
@@ -310,9 +311,8 @@ impl Positions {
     }
 
     fn advance(&mut self, now: Millis) {
-        self.has_changed = true;
         for (partition, offset) in self.offsets(now) {
-            if let Some(Some(position)) = self.held.get_mut(&partition) {
+            if let Some(Some(position)) = self.held_mut().get_mut(&partition) {
                 (position.offset, position.since) = (offset, now);
             }
         }

@@ -37,11 +37,11 @@ impl Consumer {
     pub(super) fn join_request(&mut self, cluster: &ClusterMetadata<'_>) -> Request {
         self.joining = true;
         let subscribed = self.subscription();
-        self.subscribed.clone_from(&subscribed);
+        self.subscribed = subscribed.as_slice().into();
         self.refresh_if_unknown(subscribed.iter().map(|topic| &**topic), cluster);
         let protocols = self.settings.assignors.iter().map(|assignor| {
             let (assigned, generation) = match &self.last_assignment {
-                Some((assigned, generation)) => (Some(assigned.as_slice()), *generation),
+                Some((assigned, generation)) => (Some(&**assigned), *generation),
                 None => (None, NO_GENERATION),
             };
             let subscription = Subscription {
@@ -100,7 +100,8 @@ impl Consumer {
         let read: Vec<String> = subscriptions.flat_map(|one| one.topics).collect();
         self.refresh_if_unknown(read.iter().map(String::as_str), cluster);
         let read: Vec<Arc<str>> = read.into_iter().map(Arc::from).collect();
-        self.assigned_partition_counts = Some(self.count(read.iter().chain(&self.subscribed)));
+        let counts = self.count(read.iter().chain(self.subscribed.iter()));
+        self.assigned_partition_counts = Some(Arc::new(counts));
         let assigned = if joined.skip_assignment {
             Ok(Vec::new())
         } else {
@@ -141,7 +142,7 @@ impl Consumer {
             return self.reject_assignment(&assigned, context);
         }
         let revokes = self.apply_assignment(&assigned, context);
-        self.last_assignment = Some((assigned, self.generation));
+        self.last_assignment = Some((assigned.into(), self.generation));
         // A cooperative consumer rejoins so that a second rebalance can assign the revoked
         // partitions.
         self.next = match self.is_outdated() || (revokes && self.is_cooperative()) {

@@ -108,7 +108,11 @@ impl Consumer {
     /// Returns whether this is a classic group's leader that has yet to learn of added partitions.
     #[doc(hidden)]
     pub fn lacks_partitions(&self, topics: &Topics) -> bool {
-        let mut assigned = self.assigned_partition_counts.iter().flatten();
+        let mut assigned = self
+            .assigned_partition_counts
+            .as_deref()
+            .into_iter()
+            .flatten();
         self.end.is_none() && assigned.any(|(topic, count)| topics.get(topic) > Some(count))
     }
 
@@ -131,7 +135,7 @@ impl Consumer {
     /// Returns whether the subscription or, on the leader, the partition counts have changed since
     /// the last join.
     pub(super) fn is_outdated(&self) -> bool {
-        let assigned_partition_counts = self.assigned_partition_counts.as_ref();
+        let assigned_partition_counts = self.assigned_partition_counts.as_deref();
         let differs = assigned_partition_counts.is_some_and(|assigned_partition_counts| {
             *assigned_partition_counts != self.count(assigned_partition_counts.keys())
         });

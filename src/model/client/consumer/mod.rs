@@ -107,11 +107,11 @@ pub struct Consumer {
     /// Under the consumer protocol, a periodic commit that waits for a coordinator.
     queued_commit: Option<Vec<(Partition, i64)>>,
     /// The last assignment and its generation, which sticky assignors remember.
-    last_assignment: Option<(Vec<Partition>, i32)>,
+    last_assignment: Option<(Arc<[Partition]>, i32)>,
     /// On the group leader, the partition counts used for the current assignment.
-    assigned_partition_counts: Option<Topics>,
+    assigned_partition_counts: Option<Arc<Topics>>,
     /// The subscription in the last JoinGroup request.
-    subscribed: Vec<Arc<str>>,
+    subscribed: Arc<[Arc<str>]>,
     assignments_received: u32,
     last_error: Option<ErrorCode>,
     /// The number of requests sent. It continues across restarts, so that late responses to an
@@ -236,7 +236,7 @@ impl Consumer {
             queued_commit: None,
             last_assignment: None,
             assigned_partition_counts: None,
-            subscribed: Vec::new(),
+            subscribed: Arc::default(),
             assignments_received: 0,
             last_error: None,
             requests: former.map_or(0, |former| former.requests),

@@ -203,7 +203,7 @@ impl Consumer {
 
     /// Returns whether committed offsets have yet to be requested for some partition.
     pub(super) fn needs_positions(&self) -> bool {
-        !self.held.unknown().is_empty()
+        self.held.unknown().next().is_some()
             && !self.awaits(&RequestPurpose::Offsets)
             && self.member_state().is_none_or(MemberState::has_epoch)
     }
@@ -214,7 +214,7 @@ impl Consumer {
         coordinator: &Arc<str>,
     ) -> Option<OutboundRequest> {
         (now >= self.retry_at && self.needs_positions()).then(|| {
-            let fetch = self.fetch_request(&self.held.unknown());
+            let fetch = self.fetch_request();
             self.send(now, coordinator, fetch, RequestPurpose::Offsets)
         })
     }
@@ -250,8 +250,13 @@ impl Consumer {
         })
     }
 
-    fn fetch_request(&self, unknown: &[Partition]) -> Request {
-        let topics = grouped(unknown.iter().map(|one| (one.topic.clone(), one.partition)));
+    /// Asks for the committed offsets of the partitions that have no position.
+    fn fetch_request(&self) -> Request {
+        let topics = grouped(
+            self.held
+                .unknown()
+                .map(|one| (one.topic.clone(), one.partition)),
+        );
         let topics = topics
             .into_iter()
             .map(|(name, partitions)| api::Topic { name, partitions });
