@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 
-use super::consumer::{OutboundRequest, Producer};
+use super::consumer::{OutboundRequest, OwnerState, Producer};
 use super::faults::{self, NetworkOutcome};
 use super::impact::ImpactTracker;
 use super::ownership_log::OwnershipLog;
@@ -61,6 +61,8 @@ impl RegexCache {
 struct Client {
     consumer: Consumer,
     due: Option<Millis>,
+    /// Its state when it last acted. Most heartbeats and commits change nothing in the ownership log.
+    recorded: Option<OwnerState>,
     /// Responses that arrived while the process was paused.
     unread: Vec<(u64, Response)>,
     /// The last delayed response of its coordinator and when that arrives. Later ones cannot overtake it.
@@ -159,6 +161,7 @@ impl Clients {
         let client = Client {
             consumer,
             due: former.and_then(|former| former.due),
+            recorded: None,
             unread: Vec::new(),
             delayed: None,
             postponed: Vec::new(),
@@ -469,10 +472,11 @@ impl Clients {
         self.events.extend(events);
         self.impacts
             .record_errors(&consumer.settings().group, error_responses);
-        let status = consumer.owner_status(faults::is_cut_off(&self.faults, consumer));
-        self.impacts
-            .record_assignment(index, consumer, status, cluster);
-        if consumer.take_position_change() {
+        let state = consumer.owner_state(faults::is_cut_off(&self.faults, consumer));
+        let is_new = client.recorded.replace(state) != Some(state);
+        if consumer.take_position_change() || is_new {
+            self.impacts
+                .record_assignment(index, consumer, state.status, cluster);
             self.impacts.record_positions(index, consumer, cluster.now);
         }
         let due = consumer.due(cluster.now).map(|due| due.max(cluster.now));

@@ -1,10 +1,22 @@
 //! Changes of the owned partitions, under either protocol.
 
+use borsh::{BorshDeserialize, BorshSerialize};
+
 use super::events::{EventContext, event_partitions};
 use super::{Consumer, OffsetReset, Termination, interval};
 use crate::assignor::Partition;
 use crate::client::ownership_log::OwnerStatus;
 use crate::protocol::event::EventKind;
+
+/// What the ownership log records about a consumer, apart from the partitions that it holds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
+pub(in crate::client) struct OwnerState {
+    pub(in crate::client) status: OwnerStatus,
+    /// These two decide which of the held partitions are [consumed](Consumer::consumed). A call of the listener
+    /// that directly follows another needs no field, because it comes with a change of the held partitions.
+    is_in_listener: bool,
+    has_called_close: bool,
+}
 
 impl Consumer {
     /// Replaces the owned partitions. Returns whether any was revoked.
@@ -36,8 +48,16 @@ impl Consumer {
         self.pause.is_none() && self.listener.is_none()
     }
 
+    pub(in crate::client) fn owner_state(&self, is_cut_off: bool) -> OwnerState {
+        OwnerState {
+            status: self.owner_status(is_cut_off),
+            is_in_listener: self.listener.is_some(),
+            has_called_close: self.close.is_some(),
+        }
+    }
+
     /// Returns what the consumer can do with its partitions.
-    pub(in crate::client) fn owner_status(&self, is_cut_off: bool) -> OwnerStatus {
+    fn owner_status(&self, is_cut_off: bool) -> OwnerStatus {
         let is_member = self.end.is_none() && self.generation > 0;
         let has_crashed = self.end == Some(Termination::Dead) && self.close.is_none();
         // The network thread reads the positions while `poll` returns the next batch

@@ -29,6 +29,7 @@ use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 
+pub(super) use self::assignment::OwnerState;
 use self::batches::Batches;
 pub use self::batches::longest_batch;
 pub use self::close::CLOSE_TIMEOUT_MS;
@@ -329,7 +330,7 @@ impl Consumer {
         &self.held
     }
 
-    /// Returns whether the positions may have changed since the last call, other than by advancing.
+    /// Returns whether the owned partitions or their positions may have changed since the last call, other than by advancing.
     pub(super) fn take_position_change(&mut self) -> bool {
         self.held.take_change()
     }
