@@ -183,14 +183,21 @@ impl GroupContext<'_, '_> {
 
     /// Restarts a member's session timer. `timeout` in ms overrides the member's own.
     pub(crate) fn restart_session(&mut self, member: &Arc<str>, timeout: Option<u32>) {
-        let due = TimerKind::Session {
+        let due = || TimerKind::Session {
             group: self.group.id.clone(),
             member: member.clone(),
         };
         self.group.members.change(member, |known| {
             let own = u32::try_from(known.session_timeout_ms).unwrap_or_default();
-            self.context.out.timers.cancel(known.timer);
-            known.timer = Some(self.context.schedule(timeout.unwrap_or(own), due));
+            let timeout = timeout.unwrap_or(own);
+            let (timers, deadline) = (
+                &mut self.context.out.timers,
+                self.context.now + u64::from(timeout),
+            );
+            let moved = known
+                .timer
+                .and_then(|timer| timers.reschedule(timer, deadline));
+            known.timer = moved.or_else(|| Some(self.context.schedule(timeout, due())));
         });
     }
 }

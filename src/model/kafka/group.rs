@@ -66,14 +66,15 @@ pub(crate) struct Member {
 /// The members in insertion order, indexed by id. Kafka iterates them in hash map order.
 #[derive(Clone, Debug, Default, BorshSerialize, BorshDeserialize)]
 pub(crate) struct Members {
-    by_age: BTreeMap<u64, Member>,
-    ages: BTreeMap<Arc<str>, u64>,
+    /// Checkpoints share the unchanged members, and the indexes while no member joins or leaves.
+    by_age: BTreeMap<u64, Arc<Member>>,
+    ages: Arc<BTreeMap<Arc<str>, u64>>,
     added: u64,
     /// The number of members with a pending JoinGroup.
     joining: u64,
     /// The number of members that support each protocol. A protocol listed twice counts twice, as
     /// in Kafka.
-    protocols: BTreeMap<Arc<str>, u64>,
+    protocols: Arc<BTreeMap<Arc<str>, u64>>,
 }
 
 impl GroupState {
@@ -323,7 +324,7 @@ impl Members {
 
     /// Iterates over the members, oldest first.
     pub(crate) fn iter(&self) -> impl ExactSizeIterator<Item = &Member> {
-        self.by_age.values()
+        self.by_age.values().map(Arc::as_ref)
     }
 
     pub(crate) fn ids(&self) -> Vec<Arc<str>> {
@@ -331,7 +332,7 @@ impl Members {
     }
 
     pub(crate) fn get(&self, id: &str) -> Option<&Member> {
-        self.by_age.get(self.ages.get(id)?)
+        self.by_age.get(self.ages.get(id)?).map(Arc::as_ref)
     }
 
     /// Updates a member, keeping the join and protocol counts consistent.
@@ -340,7 +341,7 @@ impl Members {
         id: &str,
         change: impl FnOnce(&mut Member) -> T,
     ) -> Option<T> {
-        let member = self.by_age.get_mut(self.ages.get(id)?)?;
+        let member = Arc::make_mut(self.by_age.get_mut(self.ages.get(id)?)?);
         let (before, was_joining) = (member.protocols.clone(), member.join.is_some());
         let result = change(member);
         let (after, is_joining) = (member.protocols.clone(), member.join.is_some());
@@ -355,13 +356,14 @@ impl Members {
     fn insert(&mut self, member: Member) {
         self.count(&member.protocols, true);
         self.joining += u64::from(member.join.is_some());
-        self.ages.insert(member.id.clone(), self.added);
-        self.by_age.insert(self.added, member);
+        Arc::make_mut(&mut self.ages).insert(member.id.clone(), self.added);
+        self.by_age.insert(self.added, Arc::new(member));
         self.added += 1;
     }
 
     fn remove(&mut self, id: &str) -> Option<Member> {
-        let member = self.by_age.remove(&self.ages.remove(id)?)?;
+        let age = Arc::make_mut(&mut self.ages).remove(id)?;
+        let member = Arc::unwrap_or_clone(self.by_age.remove(&age)?);
         self.count(&member.protocols, false);
         self.joining -= u64::from(member.join.is_some());
         Some(member)
@@ -373,14 +375,16 @@ impl Members {
 
     fn count(&mut self, protocols: &Arc<[Protocol]>, more: bool) {
         for protocol in protocols.iter() {
-            let count = self.protocols.entry(protocol.name.clone()).or_default();
+            let count = Arc::make_mut(&mut self.protocols)
+                .entry(protocol.name.clone())
+                .or_default();
             *count = if more {
                 *count + 1
             } else {
                 count.saturating_sub(1)
             };
             if *count == 0 {
-                self.protocols.remove(&protocol.name);
+                Arc::make_mut(&mut self.protocols).remove(&protocol.name);
             }
         }
     }
