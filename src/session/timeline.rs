@@ -1,6 +1,7 @@
 //! Merges the frames of the simulated systems into one sequence of stops.
 
 use std::cmp::Reverse;
+use std::ops::Range;
 use std::sync::Arc;
 
 use orrery_model::base::cast::usize_of;
@@ -60,21 +61,23 @@ impl Timeline {
         let mut stop = Stop::default();
         let mut stops = vec![stop];
         for (index, action) in script.actions.iter().enumerate() {
-            let frames_before =
-                |run: &Run, step: usize| run.playback.frames_before(action.at, step);
-            while stop.advance(runs, |run| {
-                frames_before(run, run.projection.steps_of(index).start)
-            }) {
+            let frames_before = |step: fn(Range<usize>) -> usize| {
+                Vec::from_iter(runs.iter().map(|run| {
+                    let step = step(run.projection.steps_of(index));
+                    run.playback.frames_before(action.at, step)
+                }))
+            };
+            let starts = frames_before(|steps| steps.start);
+            while stop.advance(runs, &starts) {
                 stops.push(stop);
             }
             // An action has a stop even if no system has a frame for it.
-            stop.advance(runs, |run| {
-                frames_before(run, run.projection.steps_of(index).end)
-            });
+            stop.advance(runs, &frames_before(|steps| steps.end));
             (stop.at, stop.actions) = (action.at, index + 1);
             stops.push(stop);
         }
-        while stop.advance(runs, |run| run.playback.len()) {
+        let ends = Vec::from_iter(runs.iter().map(|run| run.playback.len()));
+        while stop.advance(runs, &ends) {
             stops.push(stop);
         }
         let mut timeline = Self {
@@ -118,19 +121,19 @@ impl Timeline {
 
 impl Stop {
     /// Takes the earliest next frame below each run's limit. Returns whether there was one.
-    fn advance(&mut self, runs: &[Run], limit: impl Fn(&Run) -> u32) -> bool {
-        let next_time = |run: &Run, frames: u32| {
+    fn advance(&mut self, runs: &[Run], limits: &[u32]) -> bool {
+        let next_time = |(run, limit): (&Run, &u32), frames: u32| {
             let next = run.playback.frames().get(usize_of(frames))?;
-            (frames < limit(run)).then_some(next.at)
+            (frames < *limit).then_some(next.at)
         };
-        let times = runs.iter().zip(self.frames);
+        let times = runs.iter().zip(limits).zip(self.frames);
         let Some(at) = times
             .filter_map(|(run, frames)| next_time(run, frames))
             .min()
         else {
             return false;
         };
-        for (run, frames) in runs.iter().zip(&mut self.frames) {
+        for (run, frames) in runs.iter().zip(limits).zip(&mut self.frames) {
             *frames += u32::from(next_time(run, *frames) == Some(at));
         }
         self.at = at;
