@@ -155,6 +155,7 @@ impl Cluster {
             was_up
         };
         self.alter(id, stop, EventKind::BrokerStopped);
+        self.cancel_timers(id);
         self.close_connections(id, &Cause::Command);
     }
 

@@ -130,13 +130,17 @@ impl Cluster {
         Some(outcome)
     }
 
-    /// Cancels a stopped broker's timers and closes the connections of its pending requests.
-    pub(super) fn close_connections(&mut self, broker: &Arc<str>, because: &Cause) {
+    /// Cancels the timers that ran in a stopped broker's process.
+    pub(super) fn cancel_timers(&mut self, broker: &Arc<str>) {
         let is_external =
             |timer: &BrokerTimer| matches!(timer.kind, TimerKind::Arrival(_) | TimerKind::Lease);
         self.out
             .timers
             .retain(|timer| timer.broker != *broker || is_external(timer));
+    }
+
+    /// Closes the connections of all requests pending on a broker.
+    pub(super) fn close_connections(&mut self, broker: &Arc<str>, because: &Cause) {
         let answered = self.out.answers.len();
         for correlation_id in self.out.in_flight_at(broker) {
             self.out
