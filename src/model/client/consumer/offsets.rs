@@ -33,7 +33,9 @@ impl Consumer {
         now: Millis,
     ) -> Option<OutboundRequest> {
         match offsets {
-            Some(offsets) => self.send_commit(offsets, RequestPurpose::Commit, now),
+            Some(offsets) => {
+                self.send_commit(with_adjacent_topics(offsets), RequestPurpose::Commit, now)
+            }
             None => self.send_commit(self.held.offsets(now), RequestPurpose::AutoCommit, now),
         }
     }
@@ -276,22 +278,46 @@ impl Consumer {
     }
 }
 
-/// Groups offsets by topic for a commit request.
+/// Puts the offsets of each topic together, with the topics in order of first appearance.
+fn with_adjacent_topics(offsets: Vec<(Partition, i64)>) -> Vec<(Partition, i64)> {
+    let topics = grouped(offsets.into_iter().map(|one| (one.0.topic.clone(), one)));
+    topics.into_iter().flat_map(|(_, own)| own).collect()
+}
+
+/// Converts offsets for a commit request. Those of one topic must be adjacent.
 pub(super) fn topics_of(offsets: &[(Partition, i64)]) -> Vec<api::Topic<CommittedOffset>> {
-    let committed = |partition_index, committed_offset| CommittedOffset {
-        partition_index,
-        committed_offset,
+    let committed = |(one, offset): &(Partition, i64)| CommittedOffset {
+        partition_index: one.partition,
+        committed_offset: *offset,
         committed_leader_epoch: -1,
         committed_metadata: Some(Arc::default()),
         commit_timestamp: -1,
     };
-    let topics = grouped(
-        offsets
-            .iter()
-            .map(|(one, offset)| (one.topic.clone(), committed(one.partition, *offset))),
-    );
-    let topics = topics
-        .into_iter()
-        .map(|(name, partitions)| api::Topic { name, partitions });
+    let topics = offsets.chunk_by(|(one, _), (next, _)| one.topic == next.topic);
+    let topics = topics.filter_map(|own| {
+        Some(api::Topic {
+            name: own.first()?.0.topic.clone(),
+            partitions: own.iter().map(committed).collect(),
+        })
+    });
     topics.collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_explicit_commit_lists_each_topic_once() {
+        let offsets = [("u", 1), ("t", 0), ("u", 0)].map(|(topic, partition)| {
+            let topic = topic.into();
+            (Partition { topic, partition }, 5)
+        });
+        let topics = topics_of(&with_adjacent_topics(offsets.into()));
+        let listed = Vec::from_iter(topics.iter().map(|topic| {
+            let indexes = topic.partitions.iter().map(|one| one.partition_index);
+            (&*topic.name, Vec::from_iter(indexes))
+        }));
+        assert_eq!(listed, [("u", vec![1, 0]), ("t", vec![0])]);
+    }
 }
