@@ -11,7 +11,7 @@ use crate::app::volume::OpenedVolume;
 use crate::widgets::same::Same;
 
 /// The deadlines and events to simulate in one browser task.
-const SLICE: u64 = 8_000;
+const SLICE: u64 = 12_000;
 
 /// Clones share the work and its result, because a job is too large to copy for each slice.
 #[derive(Clone)]
