@@ -23,6 +23,7 @@
 mod action;
 mod answer;
 mod assignment;
+mod broker_events;
 mod census;
 mod checkpoint;
 mod consumers;

@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 use std::mem::discriminant;
 use std::sync::Arc;
 
-use orrery_model::base::cast::usize_of;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::command::Clock;
 use orrery_model::protocol::event::EventKind;
 use orrery_model::sim::System;
 
+use super::broker_events::{process_after, update_leaders};
 use super::script::Script;
 use super::timeline::Timeline;
 use super::{Action, ActionKind, Run};
@@ -104,16 +104,10 @@ impl<'r> Brokers<'r> {
 
     fn advance_to(&mut self, position: u32) {
         for event in self.run.events_between(self.position, position) {
-            match (&event.what, &event.broker) {
-                (EventKind::BrokerStarted, Some(id)) => _ = self.running.insert(id.clone()),
-                (EventKind::BrokerStopped, Some(id)) => _ = self.running.remove(id),
-                (EventKind::OffsetsLeaderChanged { partitions, to }, _) => {
-                    for partition in partitions {
-                        if let Some(leader) = self.leaders.get_mut(usize_of(*partition)) {
-                            leader.clone_from(to);
-                        }
-                    }
-                }
+            update_leaders(&mut self.leaders, event);
+            match process_after(event).zip(event.broker.as_ref()) {
+                Some((Some(Health::Alive), id)) => _ = self.running.insert(id.clone()),
+                Some((Some(Health::Dead), id)) => _ = self.running.remove(id),
                 _ => {}
             }
         }

@@ -13,6 +13,7 @@ use orrery_scenario::Playback;
 
 use super::{LaneChange, Placement, PlacementState};
 use crate::Run;
+use crate::broker_events::{process_after, update_leaders};
 use crate::scene::{broker_order, existence, is_manual_write};
 
 /// What decides a group's coordinator.
@@ -154,16 +155,8 @@ impl<'r> Replay<'r> {
                 (*process, effect.changes_health) = (health, true);
             }
         }
-        if let (EventKind::OffsetsLeaderChanged { partitions, to }, Routing::Leaders(_, leaders)) =
-            (&event.what, &mut self.routing)
-        {
-            for partition in partitions {
-                leaders
-                    .get_mut(usize_of(*partition))
-                    .into_iter()
-                    .for_each(|leader| leader.clone_from(to));
-            }
-            effect.reroutes = true;
+        if let Routing::Leaders(_, leaders) = &mut self.routing {
+            effect.reroutes |= update_leaders(leaders, event);
         }
         if let Some(group) = created(event).and_then(|id| self.placement.index_of(id)) {
             let is_only_a_pin = matches!(event.what, EventKind::EntryRetired { .. })
@@ -361,17 +354,6 @@ fn names(
     let mut brokers = Vec::from_iter(brokers);
     brokers.sort_by_cached_key(broker_order);
     (brokers, Vec::from_iter(groups))
-}
-
-/// The state in which an event leaves its broker's process, if it changes that. A removed broker has none.
-const fn process_after(event: &Event) -> Option<Option<Health>> {
-    Some(match event.what {
-        EventKind::BrokerStarted => Some(Health::Alive),
-        EventKind::BrokerDrains => Some(Health::Draining),
-        EventKind::BrokerStopped => Some(Health::Dead),
-        EventKind::BrokerDeregistered => None,
-        _ => return None,
-    })
 }
 
 /// The group whose existence an event shows. A scene asks the cluster for loaded groups and offsets files instead.
