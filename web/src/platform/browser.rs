@@ -41,6 +41,11 @@ pub fn prefers(query: &str) -> bool {
     media.is_some_and(|media| media.matches())
 }
 
+/// Whether the window has the layout of a phone. The style sheets use the same width.
+pub fn is_narrow() -> bool {
+    prefers("(max-width: 760px)")
+}
+
 /// Saves text as a file.
 pub fn download(name: &str, mime: &str, text: &str) {
     let options = BlobPropertyBag::new();

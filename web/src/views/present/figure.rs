@@ -31,7 +31,7 @@ pub fn StepFigure(props: &StepFigureProps) -> Html {
     let room = use_node_ref();
     let frame = use_frame(room.clone());
     // A phone scrolls, so its figures have any height.
-    let is_phone = browser::prefers("(max-width: 760px)");
+    let is_phone = browser::is_narrow();
     let frame = frame.map(|frame| Frame {
         height: if is_phone { 0 } else { frame.height.max(1) },
         ..frame

@@ -106,7 +106,7 @@ fn Figures(FiguresProps { stage, runs }: &FiguresProps) -> Html {
     let whole = use_node_ref();
     let content = use_frame(whole.clone()).map(|mut frame| {
         // On a narrow screen the stage is as tall as its content.
-        if browser::prefers("(max-width: 760px)") {
+        if browser::is_narrow() {
             frame.height = 0;
         }
         let stacked = Stacked {

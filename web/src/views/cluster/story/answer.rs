@@ -20,7 +20,7 @@ pub fn laid_out(
     let mut risk =
         risk.map(|risk| html! { <p class="answer-limits story-risk">{ tell(risk) }</p> });
     // A phone has the cards before the details, and their marks need this warning in view.
-    let early_risk = risk.take_if(|_| browser::prefers("(max-width: 760px)"));
+    let early_risk = risk.take_if(|_| browser::is_narrow());
     let top = html! {
         <>
             { brief.map_or_else(|| answer::conclusion(told, "h1"), |brief| conclusion(told, brief)) }
