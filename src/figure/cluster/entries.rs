@@ -292,10 +292,11 @@ fn in_alive_set(context: &Context<'_>, broker: &SceneBroker) -> Entry {
         .any(|other| other.fallback.is_some());
     match (listed, context.state.alive_index(broker)) {
         (None, _) => Entry::new(keys::FIGURE_UNLISTED, false),
-        (_, Some(number)) if has_fallback => Entry::new(
-            Message::new(keys::FIGURE_ALIVE_NUMBER).with("number", number),
-            true,
-        ),
+        (_, Some(number)) if has_fallback => Entry {
+            labels: [keys::FIGURE_ALIVE_NUMBER, keys::FIGURE_ALIVE_NUMBER_SHORT]
+                .map(|key| Message::new(key).with("number", number)),
+            is_member: true,
+        },
         (Some(health), number) => Entry::new(
             Message::new(keys::FIGURE_HEALTH).with("health", health.as_str()),
             number.is_some(),

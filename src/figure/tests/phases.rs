@@ -14,7 +14,7 @@ use crate::phrases::{Phrase, Reader, number};
 use crate::support::*;
 
 const HASH: Phrase = "{n} mod {n} = {n}";
-const FALLBACK: Phrase = "slot {n} mod {n} alive = fallback {n}";
+const FALLBACK: Phrase = "slot {n} mod {n} alive = #{n}";
 const DEPARTURES: [Phrase; 3] = [
     "{n} swept from {text}",
     "{n} moved to {text}",

@@ -14,7 +14,7 @@ const DEAD: Phrase = "{id} is dead, {text}";
 const ALIVE: Phrase = "{id} is alive";
 const PIN_CHANGED: Phrase = "A new pin moved it to {id}";
 const FALLBACK: Phrase = "{text}, so the fallback is {id}";
-pub const INDEX: Phrase = "slot {n} mod {n} alive = fallback {n}";
+pub const INDEX: Phrase = "slot {n} mod {n} alive = #{n}";
 const DECISIONS: [Phrase; 5] = [
     ALIVE,
     PIN_CHANGED,
@@ -104,7 +104,8 @@ pub fn check(
         let brokers = &run.scene().brokers;
         let mut alive_set = drawing.of_class("entry").skip(brokers.len()).zip(brokers);
         let is_listed = alive_set.any(|(entry, above)| {
-            entry.text == format!("fallback {index}") && shown(&above.id) == broker
+            entry.text.trim_start_matches("alive ") == format!("#{index}")
+                && shown(&above.id) == broker
         });
         judge.check(Rule::FallbackIndexIsInTheAliveSet, is_listed, texts);
     }

@@ -15,7 +15,7 @@ pub const PHRASES: &[Phrase] = &[
     "组 ID 的哈希为 {n}",
     "{n} mod {n} = {n}",
     super::route::INDEX,
-    "槽位 {n} mod {n} 个存活 = 后备 {n}",
+    "槽位 {n} mod {n} 个存活 = {n} 号",
 ];
 
 pub fn check_figure(judge: &Judge, drawing: &Drawing) {
