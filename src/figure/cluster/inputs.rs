@@ -107,9 +107,11 @@ fn draw_heading(
     let mut x = heading.x + name.width() + LABEL_GAP;
     figure.add(name.at(heading.x, heading.centre_y()));
 
-    let (words, colour) = description(context);
-    let words = Text::new(frame.say(words)).size(size).colour(colour);
-    if x + words.width() + FOLLOWED_WIDTH_MIN <= right {
+    let (forms, colour) = description(context);
+    let mut forms = forms
+        .into_iter()
+        .map(|words| Text::new(frame.say(words)).size(size).colour(colour));
+    if let Some(words) = forms.find(|words| x + words.width() + FOLLOWED_WIDTH_MIN <= right) {
         let width = words.width();
         figure.add(words.at(x, heading.centre_y()).class("file"));
         x += width + GAP_AFTER_TITLE;
@@ -128,14 +130,15 @@ pub(super) fn name(context: &Context<'_>, size: i32) -> Text {
     Text::new(context.frame.say(key)).size(size + 1).bold()
 }
 
-/// The rows show the version that routes clients, so the description says if the volume has another.
-fn description(context: &Context<'_>) -> (Message, Colour) {
+/// The rows show the version that routes clients, so the description says if the volume has another. It also says
+/// where new pins have come from, unless the user has added them. The longest form comes first.
+fn description(context: &Context<'_>) -> (Vec<Message>, Colour) {
     let state = context.state;
     let status = match state.system() {
         Some(System::Kafka(cluster)) => {
             let count = u64_of(cluster.offsets_leaders().len());
             return (
-                Message::new(keys::FIGURE_OFFSETS_TOPIC).with("count", count),
+                vec![Message::new(keys::FIGURE_OFFSETS_TOPIC).with("count", count)],
                 Colour::DIM,
             );
         }
@@ -145,19 +148,26 @@ fn description(context: &Context<'_>) -> (Message, Colour) {
     let [on_volume, in_force] =
         [state.file(), state.view()].map(|view| Some(view?.assignment().assignment_version));
     let Some(version) = on_volume else {
-        return (keys::FIGURE_FILE_UNREADABLE.into(), Colour::ERROR);
+        return (vec![keys::FIGURE_FILE_UNREADABLE.into()], Colour::ERROR);
     };
-    let (key, colour) = match status {
+    let about = |key| Message::new(key).with("version", version.to_string());
+    let pins = u64_of(state.pins_by_controller());
+    match status {
         Some(FileStatus::NotNewer(_) | FileStatus::StaleEpoch(_)) => {
-            (keys::FIGURE_FILE_IGNORED, Colour::ERROR)
+            (vec![about(keys::FIGURE_FILE_IGNORED)], Colour::ERROR)
         }
-        _ if on_volume != in_force => (keys::FIGURE_FILE_PENDING, Colour::PIN),
-        _ => (keys::FIGURE_FILE, Colour::DIM),
-    };
-    (
-        Message::new(key).with("version", version.to_string()),
-        colour,
-    )
+        _ if on_volume != in_force => (vec![about(keys::FIGURE_FILE_PENDING)], Colour::PIN),
+        _ if pins > 0 => {
+            let forms = [
+                keys::FIGURE_FILE_WITH_PINS,
+                keys::FIGURE_FILE_WITH_PINS_SHORT,
+                keys::FIGURE_FILE,
+            ];
+            let forms = forms.map(|key| about(key).with("count", pins));
+            (forms.into(), Colour::DIM)
+        }
+        _ => (vec![about(keys::FIGURE_FILE)], Colour::DIM),
+    }
 }
 
 fn titles(context: &Context<'_>) -> [Key; 3] {

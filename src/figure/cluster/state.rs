@@ -255,6 +255,17 @@ impl<'a> ClusterState<'a> {
         removals.filter_map(|event| event.group.as_ref())
     }
 
+    /// The number of groups that the controller has recently pinned, and that still have a pin.
+    pub(super) fn pins_by_controller(&self) -> usize {
+        let additions = self
+            .recent
+            .iter()
+            .filter(|event| matches!(event.what, EventKind::EntryMinted { .. }));
+        let mut groups = BTreeSet::from_iter(additions.filter_map(|event| event.group.as_ref()));
+        groups.retain(|id| self.scene.group(id).is_some_and(|group| group.pinned));
+        groups.len()
+    }
+
     /// The brokers that accept a group's requests although they do not coordinate it.
     #[must_use]
     pub fn rivals(&self, group: &SceneGroup) -> Vec<Arc<str>> {

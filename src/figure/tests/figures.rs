@@ -126,6 +126,25 @@ fn compared_runs_draw_a_group_at_one_size() {
 }
 
 #[test]
+fn the_file_says_how_many_pins_the_controller_has_added() {
+    let says_so = |session: &Session| {
+        let texts = texts(&draw(session, "search"));
+        texts
+            .into_iter()
+            .find(|text| text.contains("controller added"))
+    };
+    assert_eq!(
+        says_so(&example([kill()])).as_deref(),
+        Some("version 2, on the shared volume. The controller added 6 pins.")
+    );
+    let pin = Edit::Pin {
+        groups: vec!["search".into()],
+        broker: Some("kaas-0".into()),
+    };
+    assert_eq!(says_so(&example([kill(), pin])), None);
+}
+
+#[test]
 fn a_crash_draws_the_fallback_and_a_trail_to_the_new_coordinator() {
     let figure = draw(&example([kill()]), "search");
     assert_says(

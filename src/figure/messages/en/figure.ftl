@@ -105,6 +105,8 @@ figure-leader-unknown = Unknown without the topic description
 ## The inputs of a route
 
 figure-file = version { $version }, on the shared volume.
+figure-file-with-pins = { figure-file } The controller added { figure-pin-count }.
+figure-file-with-pins-short = version { $version }. The controller added { figure-pin-count }.
 figure-file-pending = Brokers have not loaded version { $version } yet.
 figure-file-ignored = Brokers ignore version { $version }, which is not newer than theirs.
 figure-file-unreadable = is missing or invalid.
