@@ -173,6 +173,7 @@ impl Bar {
         let after = [
             unknown,
             naming(keys::BARS_MOVED_TO, |lanes| lanes.last),
+            naming(keys::BARS_ON, |lanes| lanes.last),
             Some(keys::FIGURE_MARK_MOVED.into()),
         ];
         let stretches = [
