@@ -581,7 +581,7 @@ slide-setup = The cluster starts with { $groups ->
 slide-no-group = The cluster has no groups yet
 slide-total = { $count ->
     [one] In total
-   *[other] In total, for { $count } groups
+   *[other] In total, across all groups
 }
 slide-total-group = In total, for { $group }
 slide-no-action = no action

@@ -546,7 +546,10 @@ slide-hash = 每个组由一个 broker 协调：取 assignment.json 中的固定
 slide-sweep = 每个组由一个 broker 协调。组迁走后，清理会从原 broker 的内存中删除它的副本。
 slide-setup = 集群最初有 { $brokers } 个 broker 和 { $groups } 个消费者组
 slide-no-group = 集群中还没有消费者组
-slide-total = { $count } 个消费者组总计
+slide-total = { $count ->
+    [1] 总计
+   *[other] 所有消费者组总计
+}
 slide-total-group = { $group } 总计
 slide-no-action = 没有操作
 slide-run = { $action }（{ $run }）
