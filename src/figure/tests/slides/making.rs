@@ -318,7 +318,7 @@ fn the_deck_of_a_group_counts_only_that_group_and_exports_its_pause() {
             0,
             "3. In total, for billing: 6 partitions had no consumer for 3 s; 246 records",
         ),
-        (0, "processed records stayed uncommitted"),
+        (0, "lost their partitions before they could commit"),
         (0, "can lose offsets"),
         (2, ">dead<"),
         (2, ">no consumer<"),

@@ -585,7 +585,7 @@ brief-groups = { $count ->
 brief-can-lose = can lose offsets on real kaas
 brief-offsets-risk = { brief-groups } { brief-can-lose }.
 outcome-why-startup = That pause was at the start, while the group's first consumers divided the partitions.
-outcome-why-repeated-kaas = { $names } kept members only in memory, so their last processed records stayed uncommitted.
+outcome-why-repeated-kaas = { $names } kept members only in memory, so the consumers lost their partitions before they could commit, and the uncommitted records were read again.
 outcome-why-waited = { $wait ->
     [heartbeat] { $origin }, and members learn of changes only by heartbeat ({ $prefix }heartbeat.interval.ms).
     [owner] { $origin } but stayed in the group, so no other member could take over.

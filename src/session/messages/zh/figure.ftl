@@ -438,7 +438,7 @@ brief-groups = { $count } 个组
 brief-can-lose = 在真实的 kaas 上可能丢失 Offset
 brief-offsets-risk = { brief-groups }{ brief-can-lose }。
 outcome-why-startup = 这次暂停发生在启动时，当时该组的首批消费者正在分配分区。
-outcome-why-repeated-kaas = { $names } 只在内存中保存成员信息，成员最后处理的记录因此未能提交。
+outcome-why-repeated-kaas = { $names } 只在内存中保存成员信息，消费者因此来不及提交就失去了分区，未提交的记录被再次读取。
 outcome-why-waited = { $wait ->
     [heartbeat] { $origin }，而成员要到下一次心跳（{ $prefix }heartbeat.interval.ms）才得知变化。
     [owner] { $origin }，但仍是组成员，其他成员无法接管。
