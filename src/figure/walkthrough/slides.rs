@@ -1,6 +1,6 @@
 //! Makes the slides of a history: the setup, one for each action, and the conclusion. Phases get theirs on request.
 
-use orrery_analysis::answer::{Answer, sentence, value};
+use orrery_analysis::answer::{Answer, sentence, then, value};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names;
@@ -247,9 +247,18 @@ impl ShownStep {
             None => session.total_answer(&subject, group),
             ranking => ranking,
         };
-        let mut step = shown.captioned(&|locale| match &answer {
-            Some(answer) => Some(Session::caption_of(answer.clone())),
-            None => shown.worst_run(true, group, locale),
+        // A slide has no notes, so the last one says on what the risk to offsets depends.
+        let mut sessions = shown.runs.iter().map(|run| &run.session);
+        let condition = sessions.find_map(|session| session.offsets_risk_condition(group));
+        let mut step = shown.captioned(&|locale| {
+            let (title, text) = match &answer {
+                Some(answer) => Session::caption_of(answer.clone()),
+                None => shown.worst_run(true, group, locale)?,
+            };
+            Some((
+                title,
+                text.into_iter().chain(condition.clone()).reduce(then),
+            ))
         });
         // Both runs would have the same chart.
         if contrast.is_some_and(|contrast| contrast.is_within_brokers) {

@@ -149,6 +149,14 @@ impl Session {
         Some(answer)
     }
 
+    /// When kaas loses offsets, if the actions so far have put this group, or any, at that risk.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn offsets_risk_condition(&self, group: Option<&str>) -> Option<Message> {
+        let exposed = self.slide_summary(true, group)?.exposed;
+        (!exposed.is_empty()).then(|| keys::OUTCOME_OFFSETS_CONDITION.into())
+    }
+
     /// The last action's longest pause, in one group or in any, if that is its worst harm.
     #[doc(hidden)]
     #[must_use]

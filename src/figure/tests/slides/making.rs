@@ -319,6 +319,10 @@ fn the_deck_of_a_group_counts_only_that_group_and_exports_its_pause() {
             "3. In total, for billing: 6 partitions had no consumer for 3 s; 246 records",
         ),
         (0, "lost their partitions before they could commit"),
+        (
+            0,
+            "if a commit reaches the new coordinator before the first",
+        ),
         (0, "can lose offsets"),
         (2, ">dead<"),
         (2, ">no consumer<"),

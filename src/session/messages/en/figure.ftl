@@ -460,7 +460,8 @@ outcome-pins-added = { $count ->
     *[other] The controller also pinned { $count } active groups.
     }
 outcome-election = Failover waited { $seconds } s for a new controller.
-outcome-offsets-kaas = kaas loses offsets if a commit reaches the new coordinator before the first JoinGroup. That depends on timing, so one simulated run cannot rule it out.
+outcome-offsets-condition = kaas loses offsets if a commit reaches the new coordinator before the first JoinGroup.
+outcome-offsets-kaas = { outcome-offsets-condition } That depends on timing, so one simulated run cannot rule it out.
 outcome-can-lose-offsets = { $count ->
     [one] 1 group
    *[other] { $count } groups
