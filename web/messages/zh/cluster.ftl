@@ -1,7 +1,7 @@
 ## Toolbar
 
 cluster-system = 系统
-cluster-both = 两者对比
+cluster-both = 两者并排
 cluster-add-broker = + Broker
 cluster-add-groups = + 消费者组
 cluster-rolling-restart = 滚动重启
