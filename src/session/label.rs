@@ -17,6 +17,15 @@ impl Session {
     pub fn label(&self, action: &ActionKind) -> Message {
         action.named_in(self.primary().flavor()).label()
     }
+
+    /// The label of the action from which the scenes count moves. `None` before the first action.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn baseline_label(&self) -> Option<Message> {
+        let first = self.timeline.baseline(self.actions_started());
+        let action = self.actions().get(..self.actions_started())?.get(first)?;
+        Some(self.label(&action.kind))
+    }
 }
 
 impl ActionKind {

@@ -147,7 +147,8 @@ test("a rolling restart in both systems names the worse one, and counts the move
   );
   await assertInViewport(page.locator(".story-answer .answer-limits").last());
   await showFigure(page, "Brokers");
-  await page.getByRole("button", { name: /^Moved in the last step \d+ in kaas · \d+ in Apache Kafka$/ }).waitFor();
+  const name = /^Moved \d+ in kaas · \d+ in Apache Kafka since “Start kaas-\d”$/;
+  await page.getByRole("button", { name }).waitFor();
   await assertAccessible(page);
 });
 

@@ -85,7 +85,8 @@ cluster-mark-not-in-memory = not in memory
 ## Search and table
 
 cluster-find = Find a group
-cluster-filter-moved = Moved in the last step
+cluster-filter-moved = Moved
+cluster-filter-since = since “{ $action }”
 cluster-filter-off-hash = Differs from hash
 cluster-filter-stale = Has a stale copy
 cluster-filter-not-in-memory = Not in memory yet

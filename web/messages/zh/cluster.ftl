@@ -79,7 +79,8 @@ cluster-mark-not-in-memory = 不在内存中
 ## Search and table
 
 cluster-find = 查找消费者组
-cluster-filter-moved = 上一步迁移的
+cluster-filter-moved = 已迁移
+cluster-filter-since = （自“{ $action }”起）
 cluster-filter-off-hash = 与哈希结果不同
 cluster-filter-stale = 有过期副本
 cluster-filter-not-in-memory = 尚未载入内存

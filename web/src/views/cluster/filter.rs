@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use orrery::base::messages::grouped;
+use orrery::base::messages::{Message, grouped};
 use orrery::figure::Mark;
 use orrery::session::{Run, Scene, SceneGroup};
 use yew::prelude::*;
 
 use super::selection::SelectionChange;
 use super::stage::RunState;
-use crate::app::messages::{Key, keys, say, t};
+use crate::app::messages::{Key, keys, say, t, tell};
 use crate::platform::dom;
 use crate::platform::dom::is_composing;
 use crate::widgets::same::Same;
@@ -115,6 +115,8 @@ pub fn is_crowded(scene: &Scene) -> bool {
 pub struct FilterBarProps {
     /// The shown systems. Each count is given for all of them.
     pub runs: Vec<RunState>,
+    /// The action from which moves are counted.
+    pub baseline: Option<Message>,
     pub filter: Filter,
     pub on_filter: Callback<Filter>,
     pub on_select: Callback<SelectionChange>,
@@ -213,11 +215,18 @@ fn toggle(props: &FilterBarProps, criterion: Criterion, totals: Option<&[usize]>
     };
     let text =
         totals.map(|totals| Vec::from_iter(props.runs.iter().zip(totals).map(total)).join(" · "));
+    let baseline = (props.baseline.as_ref()).filter(|_| criterion == Criterion::Moved);
+    let since = baseline.map(|action| {
+        say(keys::CLUSTER_FILTER_SINCE)
+            .arg("action", tell(action))
+            .text()
+    });
     html! {
         if is_on || totals.map_or(props.filter.is_open, |totals| totals.iter().any(|count| *count > 0)) {
             <button type="button" class="btn small" aria-pressed={is_on.to_string()} onclick={props.on_filter.reform(move |_| toggled.clone())}>
                 { t(criterion.label()) }
                 if let Some(text) = text { { " " }<b>{ text }</b> }
+                if let Some(since) = since { { " " }{ since } }
             </button>
         }
     }

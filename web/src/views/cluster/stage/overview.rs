@@ -39,7 +39,8 @@ pub fn ClusterStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
         <>
             if let Some(height) = figure {
                 if has_filter {
-                    <FilterBar runs={Vec::from_iter(stage.document.runs().iter().map(RunState::new))} filter={stage.filter.clone()} on_filter={&stage.on_filter} on_select={&stage.on_change} />
+                    <FilterBar runs={Vec::from_iter(stage.document.runs().iter().map(RunState::new))} baseline={stage.document.baseline_label()}
+                        filter={stage.filter.clone()} on_filter={&stage.on_filter} on_select={&stage.on_change} />
                 }
                 <ClusterFigures stage={stage.clone()} runs={runs.clone()} frame={sized(height - above)} group={traced.clone()} {on_point} />
             }
