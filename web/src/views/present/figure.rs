@@ -62,13 +62,20 @@ pub fn StepFigure(props: &StepFigureProps) -> Html {
                     selected={chosen.min(shown.run_count() - 2)} on_select={move |run| setter.set((index, run))} />
             }
             <div ref={room} class="present-room" tabindex="0" role="group" aria-label={t(keys::STORY_FIGURE)} aria-busy={playing.is_some().to_string()}>
-                if shown.step.code.is_empty() { { figures } } else { { code(&shown.step) } }
+                if shown.step.code.is_empty() { { figures } } else { <Code step={shown.step.clone()} /> }
             </div>
         </div>
     }
 }
 
-pub fn code(step: &Step) -> Html {
+#[derive(PartialEq, Properties)]
+pub struct CodeProps {
+    pub step: Step,
+}
+
+/// A step's logs, commands and output.
+#[component]
+pub fn Code(CodeProps { step }: &CodeProps) -> Html {
     html! {
         <dl class="card present-code">
             for block in code_blocks(step) {
