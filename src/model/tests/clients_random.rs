@@ -1,6 +1,7 @@
 //! Groups of both protocols recover from any sequence of restarts, pauses and failovers.
 
-use orrery_scenario as scenario;
+use orrery_model::client::ownership_log::Entry;
+use orrery_scenario::{self as scenario, Playback, Scenario};
 use orrery_testing::random::{Random, every_seed};
 use serde_json::{Value, json};
 
@@ -11,7 +12,38 @@ fn mixed_groups_end_with_one_owner_per_partition() {
     every_seed(40, play);
 }
 
+/// The log is updated only when a consumer reports a change, so this looks for a change that goes unreported.
+#[test]
+fn the_ownership_log_has_what_each_consumer_owns() {
+    every_seed(40, |seed, _| {
+        let scenario = disturbed_group(seed);
+        let end = scenario.steps.last().unwrap().at;
+        let mut playback = Playback::start(scenario).unwrap();
+        while !playback.advance(end, 1).unwrap() {
+            let clients = playback.last_state().clients();
+            for (id, consumer) in clients.iter() {
+                let entries = clients.ownership_log().entries();
+                let logged = entries.filter_map(|(_, entry)| match entry {
+                    Entry::Owned(owner, owned) if owner == id => Some(&owned.partitions),
+                    _ => None,
+                });
+                let owned = Vec::from_iter(consumer.consumed().cloned());
+                assert_eq!(logged.last(), Some(&owned), "{id} at {}", playback.end());
+            }
+        }
+    });
+}
+
 fn play(seed: u64, is_verbose: bool) {
+    let scenario = disturbed_group(seed);
+    let report = scenario::run(&scenario, Some(seed));
+    if is_verbose {
+        println!("{}{}", scenario.to_text(), report.trace());
+    }
+    assert_eq!(report.to_text("random"), "");
+}
+
+fn disturbed_group(seed: u64) -> Scenario {
     let mut random = Random::new(seed);
     let mut steps = IDS.map(|id| start(&mut random, id)).to_vec();
     let mut now = 0;
@@ -36,12 +68,7 @@ fn play(seed: u64, is_verbose: bool) {
         "config": {"groupInitialRebalanceDelayMs": 0},
         "brokers": ["b0", "b1"], "topics": {"t": 4, "u": 2}, "steps": steps,
     });
-    let scenario = scenario::parse(&file.to_string()).unwrap();
-    let report = scenario::run(&scenario, Some(seed));
-    if is_verbose {
-        println!("{}{}", scenario.to_text(), report.trace());
-    }
-    assert_eq!(report.to_text("random"), "");
+    scenario::parse(&file.to_string()).unwrap()
 }
 
 fn start(random: &mut Random, id: &str) -> Value {
