@@ -45,6 +45,27 @@ test("the switch drains a broker and starts it again, and the cross removes it",
   assert.deepEqual(await entries(), ["slot 0: kaas-0", "slot 1: kaas-2", "alive", "alive"]);
 });
 
+/** Opens the menu that pins a group to kaas-0, and returns the middle of its cross, which the menu covers. */
+async function coverCross(page) {
+  const cross = button(page, "Remove kaas-0 from the broker set");
+  const box = await cross.boundingBox();
+  await button(page, "Pin a group to kaas-0").click();
+  return { cross, x: box.x + box.width / 2, y: box.y + box.height / 2 };
+}
+
+test("the cross below a closed menu explains itself only once the pointer moves", async (t) => {
+  const page = await openPage(t, { context: { viewport: { width: 1280, height: 720 } } });
+  const { cross, x, y } = await coverCross(page);
+  await page.mouse.click(x, y);
+  await assertHeadline(page, /^Pinned billing to kaas-0/);
+  const tooltip = () => cross.evaluate((node) => getComputedStyle(node, "::after").content);
+  await page.locator(".file-entry:hover").waitFor();
+  assert.equal(await tooltip(), "none");
+  await page.mouse.move(x + 1, y);
+  await rendered(page);
+  assert.match(await tooltip(), /Remove kaas-0/);
+});
+
 test("on a phone, the title of each row opens its entries", async (t) => {
   const page = await openPage(t, { context: { viewport: { width: 390, height: 844 } } });
   for (const text of ["kaas-orrery", "Take the two-minute tour"])

@@ -1,5 +1,6 @@
 //! A broker's Kill or Start button and its menu.
 
+use std::cell::Cell;
 use std::sync::Arc;
 
 use gloo::timers::callback::Timeout;
@@ -61,6 +62,16 @@ fn PowerButton(props: &BrokerActionsProps) -> Html {
     let hover = use_callback(is_hovered.setter(), |value: bool, is_hovered| {
         is_hovered.set(value)
     });
+    // The pointer also enters without moving, when a menu closes above the button.
+    let has_entered = use_memo((), |()| Cell::new(false));
+    let onmousemove = {
+        let (hover, has_entered) = (hover.clone(), has_entered.clone());
+        move |_| {
+            if has_entered.take() {
+                hover.emit(true);
+            }
+        }
+    };
     let onclick = {
         let (hover, is_busy) = (hover.clone(), is_busy.clone());
         let apply = props.on_action.reform(move |()| edit.clone().into());
@@ -83,7 +94,7 @@ fn PowerButton(props: &BrokerActionsProps) -> Html {
         <>
             <button type="button" class={classes!("btn", "small", props.is_suggested.then_some("primary"))} aria-label={format!("{label} {}", names::shown(&props.flavor.broker_name(&broker.id)))}
                 aria-description={tooltip.clone()} aria-busy={is_busy.then_some("true")} {onclick} onkeydown={hover.reform(|_| false)}
-                onmouseenter={hover.reform(|_| true)} onmouseleave={hover.reform(|_| false)} onfocus={hover.reform(|_| true)} onblur={hover.reform(|_| false)}>
+                onmouseenter={move |_| has_entered.set(true)} {onmousemove} onmouseleave={hover.reform(|_| false)} onfocus={hover.reform(|_| true)} onblur={hover.reform(|_| false)}>
                 { &label }
             </button>
             if let Some(text) = tooltip { <p class="cluster-tooltip" role="tooltip">{ text }</p> }

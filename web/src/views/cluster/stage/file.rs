@@ -110,9 +110,27 @@ pub fn naming(key: Key, broker: &SceneBroker) -> String {
     say(key).arg("broker", names::shown(&broker.id)).text()
 }
 
-/// A button over a drawn entry. It shows its effect on hover and focus.
 fn button((label, on_click): Effect) -> Html {
-    html! { <button type="button" class="file-entry" aria-label={label} onclick={on_click.reform(|_| ())} /> }
+    html! { <EntryButton {label} {on_click} /> }
+}
+
+#[derive(PartialEq, Properties)]
+struct EntryButtonProps {
+    label: AttrValue,
+    on_click: Callback<()>,
+}
+
+/// A button over a drawn entry. It shows its effect on focus, and once the pointer has moved over it.
+/// `:hover` would also match when a menu closes above the button.
+#[component]
+fn EntryButton(EntryButtonProps { label, on_click }: &EntryButtonProps) -> Html {
+    let is_pointed_at = use_state_eq(|| false);
+    let setter = is_pointed_at.setter();
+    let point = Callback::from(move |value| setter.set(value));
+    html! {
+        <button type="button" class={classes!("file-entry", is_pointed_at.then_some("pointed-at"))} aria-label={label}
+            onclick={on_click.reform(|_| ())} onmousemove={point.reform(|_| true)} onmouseleave={point.reform(|_| false)} />
+    }
 }
 
 #[derive(PartialEq, Properties)]
