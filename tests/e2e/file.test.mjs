@@ -66,6 +66,15 @@ test("the cross below a closed menu explains itself only once the pointer moves"
   assert.match(await tooltip(), /Remove kaas-0/);
 });
 
+test("a double click on a group to pin does not remove the broker whose cross is below it", async (t) => {
+  const page = await openPage(t, { context: { viewport: { width: 1280, height: 720 } } });
+  const { cross, x, y } = await coverCross(page);
+  await page.mouse.dblclick(x, y, { delay: 50 });
+  await settled(page);
+  await assertHeadline(page, /^Pinned billing to kaas-0/);
+  assert.equal(await cross.count(), 1);
+});
+
 test("on a phone, the title of each row opens its entries", async (t) => {
   const page = await openPage(t, { context: { viewport: { width: 390, height: 844 } } });
   for (const text of ["kaas-orrery", "Take the two-minute tour"])

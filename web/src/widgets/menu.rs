@@ -1,7 +1,8 @@
 //! A menu button and its items, after the WAI-ARIA menu button pattern.
 
-use gloo::events::EventListener;
+use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use gloo::utils::{document, document_element, window};
+use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
 
@@ -124,6 +125,7 @@ pub fn MenuItem(props: &MenuItemProps) -> Html {
         if let Some(CloseMenu(close)) = &menu {
             close.emit(());
         }
+        ignore_second_click();
         on_select.emit(());
     };
     let role = match props.checked {
@@ -141,6 +143,24 @@ pub fn MenuItem(props: &MenuItemProps) -> Html {
             if props.checked == Some(true) { { ui::icon("check") } }
         </button>
     }
+}
+
+/// The first click of a double click closes the menu, and the second would hit the control below it.
+fn ignore_second_click() {
+    let options = EventListenerOptions {
+        phase: EventListenerPhase::Capture,
+        passive: false,
+    };
+    let listener = EventListener::once_with_options(&document(), "click", options, |event| {
+        if event
+            .dyn_ref::<MouseEvent>()
+            .is_some_and(|click| click.detail() > 1)
+        {
+            event.prevent_default();
+            event.stop_propagation();
+        }
+    });
+    listener.forget();
 }
 
 #[derive(Clone, PartialEq)]
