@@ -13,7 +13,7 @@ pub mod share_menu;
 mod views;
 
 use gloo::events::{EventListener, EventListenerOptions};
-use gloo::timers::callback::Timeout;
+use gloo::timers::callback::Interval;
 use gloo::utils::{document, window};
 use wasm_bindgen::JsCast;
 use yew::Renderer;
@@ -163,9 +163,11 @@ fn use_computation(state: &State, on_action: &Callback<DocumentAction>) -> Optio
         .progress()
         .filter(|_| state.route.view != View::Diagnose || state.route.step.is_some());
     let on_action = on_action.clone();
-    use_effect_with(reached.map(|_| state.document.clone()), |pending| {
-        let timer = pending.as_ref().map(|_| {
-            Timeout::new(browser::YIELD_MS, move || {
+    use_effect_with((reached.is_some(), on_action), |(is_pending, on_action)| {
+        let on_action = on_action.clone();
+        // An interval is due again when a slice ends. A browser delays each of a chain of timeouts by 4 ms.
+        let timer = is_pending.then(|| {
+            Interval::new(browser::YIELD_MS, move || {
                 on_action.emit(DocumentAction::Continue)
             })
         });
