@@ -1,6 +1,6 @@
 //! Runs all clients: their deadlines, and their requests and responses on the way.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
@@ -28,7 +28,7 @@ pub struct Clients {
     indexes: Arc<BTreeMap<Arc<str>, u32>>,
     /// Each client's next deadline and index. Clients due at the same instant run in index order.
     deadlines: Arc<BTreeSet<(Millis, u32)>>,
-    outbox: Vec<(u32, OutboundRequest)>,
+    outbox: VecDeque<(u32, OutboundRequest)>,
     /// Requests awaiting a response, by the cluster's request number.
     in_flight: BTreeMap<u64, RequestHeader>,
     /// Requests that a broker reads once it has answered the request with this number.
@@ -336,10 +336,15 @@ impl Clients {
     /// Drains the outgoing requests in order. The caller sends each one and reports it with
     /// [`Clients::sent`].
     pub fn take_requests(&mut self) -> Vec<(RequestHeader, RequestEnvelope)> {
-        let messages = self.outbox.drain(..).filter_map(|(index, outbound)| {
+        std::iter::from_fn(|| self.next_request()).collect()
+    }
+
+    /// Takes the next outgoing request that the network does not lose.
+    pub(crate) fn next_request(&mut self) -> Option<(RequestHeader, RequestEnvelope)> {
+        loop {
+            let (index, outbound) = self.outbox.pop_front()?;
             let consumer = &self.all.get(usize_of(index))?.consumer;
-            let id = consumer.id().clone();
-            let client_id = consumer.settings().client_id.clone();
+            let id = consumer.id();
             let header = RequestHeader {
                 client: id.clone(),
                 index,
@@ -347,26 +352,23 @@ impl Clients {
                 broker: outbound.broker.clone(),
                 api: outbound.request.api(),
             };
-            let NetworkOutcome::Arrives(delay_ms) =
-                faults::apply(&mut self.faults, &header, Direction::Request)
-            else {
-                return None;
-            };
-            let message = RequestEnvelope {
-                broker: outbound.broker,
-                name: Some(request_name(&id, header.number)),
-                version: outbound.version,
-                client_id: client_id.unwrap_or(id),
-                request: outbound.request,
-                delay_ms,
-            };
-            Some((header, message))
-        });
-        messages.collect()
+            let outcome = faults::apply(&mut self.faults, &header, Direction::Request);
+            if let NetworkOutcome::Arrives(delay_ms) = outcome {
+                let message = RequestEnvelope {
+                    broker: outbound.broker,
+                    name: Some(request_name(id, header.number)),
+                    version: outbound.version,
+                    client_id: consumer.settings().client_id.as_ref().unwrap_or(id).clone(),
+                    request: *outbound.request,
+                    delay_ms,
+                };
+                return Some((header, message));
+            }
+        }
     }
 
-    /// Returns whether [`Clients::take_requests`] has work.
-    pub(crate) const fn has_requests(&self) -> bool {
+    /// Returns whether a request is waiting to be sent.
+    pub(crate) fn has_requests(&self) -> bool {
         !self.outbox.is_empty()
     }
 
@@ -507,7 +509,7 @@ impl Clients {
             });
             match ahead {
                 Some((request, _)) => _ = self.queued.insert(*request, (index, outbound)),
-                None => self.outbox.push((index, outbound)),
+                None => self.outbox.push_back((index, outbound)),
             }
         }
     }

@@ -219,7 +219,7 @@ impl Simulation {
         self.stops_at_transitions = true;
     }
 
-    const fn is_interrupted(&self) -> bool {
+    fn is_interrupted(&self) -> bool {
         self.stops_at_transitions && self.clients.has_requests()
     }
 
@@ -387,9 +387,9 @@ impl Simulation {
 
     /// Returns whether any client had a request.
     fn send_client_requests(&mut self) -> bool {
-        let requests = self.clients.take_requests();
-        let has_requests = !requests.is_empty();
-        for (in_flight, message) in requests {
+        let mut has_requests = false;
+        while let Some((in_flight, message)) = self.clients.next_request() {
+            has_requests = true;
             // A request to an unknown broker gets no response, and the client times out.
             if let Ok(id) = self
                 .network

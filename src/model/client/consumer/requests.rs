@@ -50,7 +50,8 @@ pub(in crate::client) struct OutboundRequest {
     pub(in crate::client) number: u64,
     pub(in crate::client) broker: Arc<str>,
     pub(in crate::client) version: i16,
-    pub(in crate::client) request: Request,
+    /// Boxed, because each step of a consumer passes optional requests around, and most are `None`.
+    pub(in crate::client) request: Box<Request>,
     /// An earlier request that the broker answers before it reads this one.
     pub(in crate::client) behind: Option<u64>,
 }
@@ -82,7 +83,7 @@ impl Consumer {
             number: self.requests,
             broker: broker.clone(),
             version: version(&request, self.is_classic()),
-            request,
+            request: Box::new(request),
             behind: None,
         }
     }
