@@ -231,9 +231,9 @@ impl Job {
 
     fn complete(self) -> Session {
         let mut session = self.session;
-        // A preview may have derived the placement and the ending from a part of the playback.
+        // A preview may have derived these from a part of the playback.
         for run in session.runs.as_mut_slice() {
-            (run.placement, run.ending) = Default::default();
+            (run.placement, run.histories, run.ending) = Default::default();
         }
         Arc::make_mut(&mut session.history).set_end(session.script.end);
         session.timeline = Arc::new(Timeline::new(&session.script, session.runs()));

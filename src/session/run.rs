@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 
+use orrery_analysis::ownership::Ownership;
+use orrery_analysis::ownership::disruption::Disruption;
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
@@ -51,6 +53,8 @@ pub struct Run {
     census: Arc<OnceLock<Census>>,
     /// Caches the placement of groups over the whole playback.
     pub(super) placement: Arc<OnceLock<Arc<Placement>>>,
+    /// Caches [`Self::histories`].
+    pub(super) histories: Arc<OnceLock<BTreeMap<Arc<str>, Ownership>>>,
     pub(super) progress: phase::Progress,
 }
 
@@ -89,6 +93,7 @@ impl Run {
             ending: Arc::default(),
             census: Arc::default(),
             placement: Arc::default(),
+            histories: Arc::default(),
             progress: phase::Progress::default(),
         }
     }
@@ -281,6 +286,26 @@ impl Run {
     #[must_use]
     pub fn placement(&self) -> &Arc<Placement> {
         self.placement.get_or_init(|| Arc::new(Placement::of(self)))
+    }
+
+    /// Who has owned each group's partitions during the whole run.
+    pub(super) fn histories(&self) -> &BTreeMap<Arc<str>, Ownership> {
+        let of_groups = || Ownership::of_groups(self.playback.last_state(), |_| true).collect();
+        self.histories.get_or_init(of_groups)
+    }
+
+    /// How the groups that `counts` accepts have fared from `start` to the position.
+    pub(super) fn disruption(
+        &self,
+        start: Millis,
+        counts: impl Fn(&str) -> bool,
+    ) -> Option<Disruption> {
+        if self.position < self.playback.len() || self.simulation.now() < self.playback.end() {
+            return Disruption::since(&self.simulation, start, counts);
+        }
+        let groups = self.histories().iter().filter(|(id, _)| counts(id));
+        let groups = groups.map(|(id, history)| (id.clone(), history));
+        Disruption::of_histories(&self.simulation, start, groups)
     }
 
     /// A group's state, if its coordinator has it in memory.

@@ -1,5 +1,6 @@
 //! How the simulated consumers of many groups have fared since a time.
 
+use std::borrow::Borrow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
@@ -68,11 +69,21 @@ impl Disruption {
         start: Millis,
         counts: impl Fn(&str) -> bool,
     ) -> Option<Self> {
-        let log = simulation.clients().ownership_log();
-        let mut groups = Ownership::of_groups(simulation, counts).peekable();
+        Self::of_histories(simulation, start, Ownership::of_groups(simulation, counts))
+    }
+
+    /// Like [`Self::since`], for groups whose histories in this simulation are known already.
+    #[must_use]
+    pub fn of_histories(
+        simulation: &Simulation,
+        start: Millis,
+        groups: impl Iterator<Item = (Arc<str>, impl Borrow<Ownership>)>,
+    ) -> Option<Self> {
+        let (log, mut groups) = (simulation.clients().ownership_log(), groups.peekable());
         let mut total = groups.peek().map(|_| Self::default())?;
         total.is_truncated = log.truncated_at().is_some_and(|at| at > start);
         for (group, history) in groups {
+            let history = history.borrow();
             total.has_uncounted_records |= history.workload.is_none();
             total
                 .rates
@@ -80,9 +91,9 @@ impl Disruption {
             let skipped = |total: &Self| total.records.map_or(0, |records| records.skipped);
             let before = skipped(&total);
             for row in &history.rows {
-                total.add_times(&group, &history, row, start);
-                total.add_records(&history, row, start);
-                total.add_rewinds(&group, &history, row, start);
+                total.add_times(&group, history, row, start);
+                total.add_records(history, row, start);
+                total.add_rewinds(&group, history, row, start);
             }
             if skipped(&total) > before {
                 total.skipping.push(group);

@@ -5,7 +5,6 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use orrery_analysis::answer::{Answer, Metric, Tone, sentence, then};
-use orrery_analysis::ownership::disruption::Disruption;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
@@ -271,7 +270,7 @@ impl RunSummary {
             self.outage_ms = placement
                 .longest_outage_of(group, start)
                 .min(self.outage_ms);
-            harms.disruption = Disruption::since(run.simulation(), start, |id| id == group);
+            harms.disruption = run.disruption(start, |id| id == group);
             self.early_commits.retain(|id| **id == *group);
             self.exposed.retain(|id| **id == *group);
             harms.can_skip_more = !self.exposed.is_empty();

@@ -20,7 +20,7 @@ use orrery_scenario::NoFailover;
 use super::explanation::Explanation;
 use super::words::{self, count, round_alike, share, time};
 use crate::effects::{failed_consumers, offsets_overwritten};
-use crate::{Scene, keys};
+use crate::{Run, Scene, keys};
 
 /// A kind of effect. The worst comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -124,13 +124,31 @@ impl Harms {
         }
     }
 
-    /// All harms since `start`. `events` are those since then, and `before` is the state then.
-    pub(super) fn measure(
+    /// All harms of a run since `start`, which is its beginning if `is_whole`, and otherwise that of its last action.
+    pub(super) fn of_run(run: &Run, start: Millis, is_whole: bool) -> Self {
+        let (scene, now) = (run.scene(), run.simulation());
+        let disruption = run.disruption(start, |group| scene.group(group).is_some());
+        let (before, events) = match is_whole {
+            true => (None, run.events()),
+            false => (Some(&**run.before()), run.recent_events()),
+        };
+        Self::measure(scene, now, before, events, start, disruption)
+    }
+
+    /// All harms from the beginning of a simulation.
+    pub(super) fn of_simulation(scene: &Scene, now: &Simulation, events: &[Event]) -> Self {
+        let disruption = Disruption::since(now, 0, |group| scene.group(group).is_some());
+        Self::measure(scene, now, None, events, 0, disruption)
+    }
+
+    /// `events` are those since `start`, and `before` is the state then.
+    fn measure(
         scene: &Scene,
         now: &Simulation,
         before: Option<&Simulation>,
         events: &[Event],
         start: Millis,
+        disruption: Option<Disruption>,
     ) -> Self {
         let mut stopped = failed_consumers(now, events);
         let is_fenced = |simulation: &Simulation, id: &Arc<str>| {
@@ -148,7 +166,7 @@ impl Harms {
         Self {
             lost: offsets_overwritten(now, start),
             stopped,
-            disruption: Disruption::since(now, start, |group| scene.group(group).is_some()),
+            disruption,
             ..Self::of_scene(scene)
         }
     }

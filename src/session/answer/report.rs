@@ -65,7 +65,7 @@ impl ScenarioAnswer {
             // If the simulation stops at a limit, the harms are counted up to that time.
             _ = last.advance_to(scenario.settled_end().max(last.now()));
             let scene = Scene::new(last.system(), last.system(), BTreeSet::new, &report.events);
-            let harms = Harms::measure(&scene, &last, None, &report.events, 0);
+            let harms = Harms::of_simulation(&scene, &last, &report.events);
             let limit = Message::new(keys::OUTCOME_TOO_LARGE).with("time", vec![time(last.now())]);
             (
                 of_final_state(scenario.steps.len(), &scene, &last, harms, limit),
@@ -122,7 +122,7 @@ impl ScenarioAnswer {
         let mut groups = last.cluster().all_groups();
         groups.extend(consumers().map(|consumer| consumer.settings().group.clone()));
         let scene = Scene::of_groups(groups, last.system(), last.system(), BTreeSet::new, &[]);
-        let mut harms = Harms::measure(&scene, last, None, &[], 0);
+        let mut harms = Harms::of_simulation(&scene, last, &[]);
         for consumer in consumers() {
             if consumer.member_state() == Some(MemberState::Fatal)
                 && consumer.state() != State::Fenced

@@ -72,16 +72,9 @@ impl RunSummary {
         outcome.skipped.take_if(|_| is_series);
         let is_measured = outcome.finished && !session.is_playing();
         let (scene, now) = (run.scene(), run.simulation());
-        let mut harms = match (is_measured, is_whole) {
-            (false, _) => Harms::of_scene(scene),
-            (true, true) => Harms::measure(scene, now, None, run.events(), scope.start),
-            (true, false) => Harms::measure(
-                scene,
-                now,
-                Some(run.before()),
-                run.recent_events(),
-                scope.start,
-            ),
+        let mut harms = match is_measured {
+            true => Harms::of_run(&run, scope.start, is_whole),
+            false => Harms::of_scene(scene),
         };
         harms.switched_off = is_whole.then(|| SwitchedOff::of(scene, now)).flatten();
         let states = || run.placement().states_of(scope.first..started);

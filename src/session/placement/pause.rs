@@ -6,9 +6,9 @@ use std::sync::Arc;
 
 use orrery_analysis::ownership::{Ownership, Row};
 use orrery_model::base::time::Millis;
-use orrery_scenario::Playback;
 
 use super::{InterruptedTime, Interruption, Placement};
+use crate::Run;
 
 /// Consumers find out about a move with their next request, which comes long before this.
 const NOTICE_MS_MAX: Millis = 45_000;
@@ -31,17 +31,18 @@ pub struct Pause {
 }
 
 impl Placement {
-    pub(super) fn with_pauses(mut self, playback: &Playback) -> Self {
+    pub(super) fn with_pauses(mut self, run: &Run) -> Self {
+        let playback = &*run.playback;
         let (last, mut groups) = (playback.last_state(), BTreeMap::new());
         self.pauses_since = last.clients().ownership_log().truncated_at();
-        for (id, history) in Ownership::of_groups(last, |_| true) {
-            if let Some((group, since)) = self.index_of(&id).zip(history.first_assignment()) {
+        for (id, history) in run.histories() {
+            if let Some((group, since)) = self.index_of(id).zip(history.first_assignment()) {
                 let pauses = history.pauses();
                 self.simulated_since.insert(
                     group,
                     pauses.first().map_or(since, |first| since.min(first.start)),
                 );
-                Arc::make_mut(&mut self.partition_pauses).insert(group, partition_pauses(&history));
+                Arc::make_mut(&mut self.partition_pauses).insert(group, partition_pauses(history));
                 groups.insert(group, pauses);
             }
         }

@@ -96,7 +96,7 @@ impl Placement {
         for group in Vec::from_iter(replay.unknown.keys().copied()) {
             replay.end_unknown(group, u32::MAX);
         }
-        replay.placement.with_pauses(playback)
+        replay.placement.with_pauses(run)
     }
 }
 
