@@ -87,7 +87,7 @@ test("pointing at a group draws its route, and a crash leaves a trail", async (t
   await groupChip(page, "search").focus();
   assert.match(
     await route(page).getAttribute("aria-label"),
-    /kaas-1 is dead, so the fallback is kaas-2 \(slot 1 mod 2 alive = #1\)/,
+    /kaas-1 is dead, so the fallback is kaas-2 \(slot 1 mod 2 alive = 1: the 2nd\)/,
   );
   assert.equal(await page.locator(".trail").count(), 1);
   await assertInViewport(brokerCard(page, "kaas-2"));

@@ -245,6 +245,12 @@ fn variables(
                 selector
             }
         };
+        let inline = match inline {
+            InlineExpression::FunctionReference { id, arguments } if id.name == "NUMBER" => {
+                &arguments.positional[0]
+            }
+            other => other,
+        };
         match inline {
             InlineExpression::VariableReference { id } => {
                 names.insert(id.name.clone());

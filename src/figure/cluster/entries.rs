@@ -292,9 +292,9 @@ fn in_alive_set(context: &Context<'_>, broker: &SceneBroker) -> Entry {
         .any(|other| other.fallback.is_some());
     match (listed, context.state.alive_index(broker)) {
         (None, _) => Entry::new(keys::FIGURE_UNLISTED, false),
-        (_, Some(number)) if has_fallback => Entry {
-            labels: [keys::FIGURE_ALIVE_NUMBER, keys::FIGURE_ALIVE_NUMBER_SHORT]
-                .map(|key| Message::new(key).with("number", number)),
+        (_, Some(index)) if has_fallback => Entry {
+            labels: [keys::FIGURE_ALIVE_ORDINAL, keys::FIGURE_ORDINAL]
+                .map(|key| Message::new(key).with("place", index + 1)),
             is_member: true,
         },
         (Some(health), number) => Entry::new(

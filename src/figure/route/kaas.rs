@@ -193,9 +193,11 @@ impl<'v> Lookup<'v> {
                 keys::FIGURE_LISTED_FALLBACK
             };
             let words = naming(key, preferred).with("health", listed.as_str());
-            let arithmetic = Message::new(keys::FIGURE_FALLBACK_MODULO).with("slot", slot);
+            let arithmetic = Message::new(keys::FIGURE_FALLBACK_MODULO)
+                .with("slot", slot)
+                .with("alive", alive);
             return Stage {
-                arithmetic: Some(arithmetic.with("alive", alive).with("index", index)),
+                arithmetic: Some(arithmetic.with("index", index).with("place", index + 1)),
                 ..stage(words.with("fallback", shown(broker)), Colour::ACCENT)
             };
         }

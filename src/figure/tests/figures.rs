@@ -152,8 +152,8 @@ fn a_crash_draws_the_fallback_and_a_trail_to_the_new_coordinator() {
         &[
             "2,150,836,393 mod 3 = 1",
             "kaas-1 is dead, so the fallback is kaas-2",
-            "slot 1 mod 2 alive = #1",
-            "alive #1",
+            "slot 1 mod 2 alive = 1: the 2nd",
+            "2nd alive",
         ],
     );
     assert_eq!(

@@ -14,7 +14,7 @@ use crate::phrases::{Phrase, Reader, number};
 use crate::support::*;
 
 const HASH: Phrase = "{n} mod {n} = {n}";
-const FALLBACK: Phrase = "slot {n} mod {n} alive = #{n}";
+const FALLBACK: Phrase = "slot {n} mod {n} alive = {n}: the {id}";
 const DEPARTURES: [Phrase; 3] = [
     "{n} swept from {text}",
     "{n} moved to {text}",
@@ -142,7 +142,8 @@ fn check_route(
         "{place}"
     );
     let fallbacks = reader.all(FALLBACK, &drawing.texts).into_iter();
-    let mut indexes = Vec::from_iter(fallbacks.map(remainder));
+    let mut indexes =
+        Vec::from_iter(fallbacks.map(|[slot, alive, index, _]| remainder([slot, alive, index])));
     if tally.count_if(RouteRule::FallbackArrowEndsAtTheIndex, fallback.is_some()) {
         let brokers = scene.brokers.iter();
         let mut alive = brokers.filter(|broker| broker.listed == Some(Health::Alive));

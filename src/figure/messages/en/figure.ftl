@@ -87,7 +87,7 @@ figure-still-listed = { $broker } is { $health }, but still listed as alive
 figure-pinned-down = Skipped, although { $broker } is not running
 figure-fallback = { $broker } is { $health }, so the fallback is { $fallback }
 figure-listed-fallback = { $broker } is listed as { $health }, so the fallback is { $fallback }
-figure-fallback-modulo = slot { $slot } mod { $alive } alive = #{ $index }
+figure-fallback-modulo = slot { $slot } mod { $alive } alive = { $index }: the { figure-ordinal }
 figure-fallback-label = fallback
 figure-hash-code-title = hashCode
 figure-hash-code = The group id hashes to { $hash }
@@ -113,8 +113,13 @@ figure-file-unreadable = is missing or invalid.
 figure-offsets-topic = has { $count } partitions, whose leaders are the coordinators.
 figure-slot = slot { $number }
 figure-slot-named = slot { $number }: { $broker }
-figure-alive-number = alive #{ $number }
-figure-alive-number-short = #{ $number }
+figure-alive-ordinal = { figure-ordinal } alive
+figure-ordinal = { $place }{ NUMBER($place, type: "ordinal") ->
+    [one] st
+    [two] nd
+    [few] rd
+   *[other] th
+}
 figure-no-slot = no slot
 figure-not-alive = not alive
 figure-unlisted = not listed

@@ -94,7 +94,7 @@ figure-listed-fallback = { $broker } 被标记为{ $health ->
     [dead] 已宕机
    *[alive] 存活
 }，因此改由后备 { $fallback } 协调
-figure-fallback-modulo = 槽位 { $slot } mod { $alive } 个存活 = { $index } 号
+figure-fallback-modulo = 槽位 { $slot } mod { $alive } = { $index }，取{ figure-ordinal }
 figure-fallback-label = 后备
 figure-hash-code-title = hashCode
 figure-hash-code = 组 ID 的哈希为 { $hash }
@@ -120,8 +120,8 @@ figure-file-unreadable = 缺失或无效。
 figure-offsets-topic = 有 { $count } 个分区，其 leader 就是协调器。
 figure-slot = 槽位 { $number }
 figure-slot-named = 槽位 { $number }：{ $broker }
-figure-alive-number = 存活，{ $number } 号
-figure-alive-number-short = { $number } 号
+figure-alive-ordinal = 存活的{ figure-ordinal }
+figure-ordinal = 第 { $place } 个
 figure-no-slot = 无槽位
 figure-not-alive = 未存活
 figure-unlisted = 未列出

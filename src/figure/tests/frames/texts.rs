@@ -15,7 +15,7 @@ pub const PHRASES: &[Phrase] = &[
     "组 ID 的哈希为 {n}",
     "{n} mod {n} = {n}",
     super::route::INDEX,
-    "槽位 {n} mod {n} 个存活 = {n} 号",
+    "槽位 {n} mod {n} = {n}，取第 {n} 个",
 ];
 
 pub fn check_figure(judge: &Judge, drawing: &Drawing) {

@@ -94,6 +94,8 @@ fn parse(source: &str, locale: Locale) -> Bundle {
     let mut bundle = Bundle::new_concurrent(locale.tag().parse().into_iter().collect());
     // Bidi isolation marks would end up in JSON, terminals and copied commands.
     bundle.set_use_isolating(false);
+    // Adds `NUMBER`, which selects ordinals. It fails only if that name is taken.
+    let _ = bundle.add_builtins();
     bundle.add_resource_overriding(resource);
     bundle
 }
