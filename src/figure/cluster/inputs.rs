@@ -163,7 +163,8 @@ fn description(context: &Context<'_>) -> (Vec<Message>, Colour) {
                 keys::FIGURE_FILE_WITH_PINS_SHORT,
                 keys::FIGURE_FILE,
             ];
-            let forms = forms.map(|key| about(key).with("count", pins));
+            let pins = Message::new(keys::FIGURE_CONTROLLER_PINS).with("count", pins);
+            let forms = forms.map(|key| about(key).with("pins", vec![pins.clone()]));
             (forms.into(), Colour::DIM)
         }
         _ => (vec![about(keys::FIGURE_FILE)], Colour::DIM),

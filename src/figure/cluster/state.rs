@@ -255,15 +255,23 @@ impl<'a> ClusterState<'a> {
         removals.filter_map(|event| event.group.as_ref())
     }
 
-    /// The number of groups that the controller has recently pinned, and that still have a pin.
+    /// The number of pins that the controller has added in this run, and that no user has changed since.
     pub(super) fn pins_by_controller(&self) -> usize {
-        let additions = self
-            .recent
-            .iter()
-            .filter(|event| matches!(event.what, EventKind::EntryMinted { .. }));
-        let mut groups = BTreeSet::from_iter(additions.filter_map(|event| event.group.as_ref()));
-        groups.retain(|id| self.scene.group(id).is_some_and(|group| group.pinned));
-        groups.len()
+        let mut pins = BTreeMap::new();
+        for event in self.events {
+            match (&event.what, &event.group) {
+                (EventKind::EntryMinted { to, .. }, Some(group)) => _ = pins.insert(group, to),
+                (EventKind::EntryRepicked { to, .. }, Some(group)) => {
+                    pins.entry(group).and_modify(|broker| *broker = to);
+                }
+                _ => {}
+            }
+        }
+        let pin_of = |group| self.view()?.entry(group);
+        let kept = pins
+            .into_iter()
+            .filter(|(group, to)| pin_of(group) == Some(to));
+        kept.count()
     }
 
     /// The brokers that accept a group's requests although they do not coordinate it.

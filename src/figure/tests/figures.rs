@@ -131,17 +131,38 @@ fn the_file_says_how_many_pins_the_controller_has_added() {
         let texts = texts(&draw(session, "search"));
         texts
             .into_iter()
-            .find(|text| text.contains("controller added"))
+            .find(|text| text.contains("from the controller"))
     };
     assert_eq!(
         says_so(&example([kill()])).as_deref(),
-        Some("version 2, on the shared volume. The controller added 6 pins.")
+        Some("version 2, on the shared volume. 6 pins are from the controller.")
     );
-    let pin = Edit::Pin {
-        groups: vec!["search".into()],
+    let pin = |group: &str| Edit::Pin {
+        groups: vec![group.into()],
         broker: Some("kaas-0".into()),
     };
-    assert_eq!(says_so(&example([kill(), pin])), None);
+    let count = |edits: Vec<Edit>| {
+        Some(
+            says_so(&example(edits))?
+                .split("volume. ")
+                .last()?
+                .to_owned(),
+        )
+    };
+    assert_eq!(count(vec![pin("search")]), None);
+    // The controller has pinned orders to kaas-2, and search not at all.
+    assert_eq!(
+        count(vec![kill(), pin("search")]).as_deref(),
+        Some("6 pins are from the controller.")
+    );
+    assert_eq!(
+        count(vec![kill(), pin("orders")]).as_deref(),
+        Some("5 pins are from the controller.")
+    );
+    assert_eq!(
+        count(vec![Edit::RollingRestart]).as_deref(),
+        Some("10 pins are from the controller.")
+    );
 }
 
 #[test]

@@ -105,8 +105,12 @@ figure-leader-unknown = Unknown without the topic description
 ## The inputs of a route
 
 figure-file = version { $version }, on the shared volume.
-figure-file-with-pins = { figure-file } The controller added { figure-pin-count }.
-figure-file-with-pins-short = version { $version }. The controller added { figure-pin-count }.
+figure-file-with-pins = { figure-file } { $pins }
+figure-file-with-pins-short = version { $version }. { $pins }
+figure-controller-pins = { $count ->
+    [one] 1 pin is
+   *[other] { $count } pins are
+} from the controller.
 figure-file-pending = Brokers have not loaded version { $version } yet.
 figure-file-ignored = Brokers ignore version { $version }, which is not newer than theirs.
 figure-file-unreadable = is missing or invalid.

@@ -112,8 +112,9 @@ figure-leader-unknown = 缺少主题描述，无法确定
 ## The inputs of a route
 
 figure-file = 版本 { $version }，位于共享卷。
-figure-file-with-pins = { figure-file }控制器固定了 { $count } 个组。
-figure-file-with-pins-short = 版本 { $version }。控制器固定了 { $count } 个组。
+figure-file-with-pins = { figure-file }{ $pins }
+figure-file-with-pins-short = 版本 { $version }。{ $pins }
+figure-controller-pins = { $count } 个固定项由控制器添加。
 figure-file-pending = broker 尚未加载版本 { $version }。
 figure-file-ignored = 版本 { $version } 不比 broker 已有的新，因此被忽略。
 figure-file-unreadable = 缺失或无效。
