@@ -9,7 +9,7 @@ use orrery_scenario::ScenarioError;
 use orrery_scenario::walkthrough::{Step, Text};
 
 use crate::ranking::{Trials, range};
-use crate::{Phase, Ranking, Session, keys};
+use crate::{Phase, PhaseKind, Ranking, Session, keys};
 
 pub(super) fn ranking(trials: Trials<'_>) -> Ranking {
     let answer = trials.answer();
@@ -39,5 +39,10 @@ pub(super) fn names_phase(session: &Session, step: &Step, phase: &Phase) -> bool
     let quotes = |text: &Text, part: Option<Message>| {
         part.is_some_and(|part| text.get(Locale::English).contains(&part.text()))
     };
-    quotes(&step.title, session.phase_title(phase)) || quotes(&step.text, phase.explanation())
+    // Up to 0.5.0, the title of a write had no number of pins.
+    let title = match phase.kind {
+        PhaseKind::Write => phase.plain_title(),
+        _ => session.phase_title(phase),
+    };
+    quotes(&step.title, title) || quotes(&step.text, phase.explanation())
 }

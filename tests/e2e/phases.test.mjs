@@ -22,7 +22,7 @@ test("the phases of a scale-out stay, and each shows its own change", async (t) 
   assert.deepEqual(await story(page).locator("button > span").allInnerTexts(), [
     "Add kaas-3",
     "Controller notices",
-    "Controller writes v2",
+    "Controller writes v2, with 10 new pins",
     "Brokers load v2: 8 moved",
     "Stale copies are swept",
     "Consumers rejoin",

@@ -3,23 +3,30 @@
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;
+use orrery_model::base::time::Millis;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::protocol::Timer;
 use orrery_model::protocol::event::EventKind;
+use orrery_scenario::AssignmentChange;
 
 use super::{Phase, PhaseKind, Trigger};
 use crate::placement::PlacementState;
-use crate::{Session, keys};
+use crate::{Run, Session, keys};
 
 impl Session {
     /// The name of one of [`Session::phases`], in a few words. A phase that moves
-    /// groups has their number. `None` for the action, which its [kind](crate::ActionKind) names.
+    /// or pins groups has their number. `None` for the action, which its [kind](crate::ActionKind) names.
     #[must_use]
     pub fn phase_title(&self, phase: &Phase) -> Option<Message> {
-        let title = phase.message(keys::PHASE_TITLE)?;
+        let title = phase.plain_title()?;
         let version = match (phase.kind, &phase.event.as_ref()?.what) {
             (PhaseKind::Load, EventKind::AssignmentApplied { version, .. }) => Some(*version),
             (PhaseKind::Leaders, _) => None,
+            (PhaseKind::Write, EventKind::Recomputed { version }) => {
+                let pins = new_pins(self.run(phase.flavor?)?, *version, phase.at);
+                let title = Message::new(keys::PHASE_PINS).with("title", vec![title]);
+                return Some(title.with("count", u64_of(pins)));
+            }
             _ => return Some(title),
         };
         let states = self.run(phase.flavor?)?.placement().states.iter();
@@ -50,6 +57,25 @@ impl Session {
     }
 }
 
+/// The number of groups that a version of `assignment.json` pins, and that the version before it did not.
+fn new_pins(run: &Run, version: i64, at: Millis) -> usize {
+    let changes = run.playback.assignments();
+    let version_of =
+        |change: &AssignmentChange| Some(change.file.as_ref()?.assignment().assignment_version);
+    let mut pairs = changes.iter().zip(changes.iter().skip(1));
+    let written = pairs.find(|(_, new)| new.at == at && version_of(new) == Some(version));
+    let Some((old, new)) = written.and_then(|(old, new)| Some((&old.file, new.file.as_ref()?)))
+    else {
+        return 0;
+    };
+    let pins = new.assignment().consumer_groups.iter();
+    pins.filter(|pin| {
+        old.as_ref()
+            .is_none_or(|old| old.entry(&pin.group_id).is_none())
+    })
+    .count()
+}
+
 impl Phase {
     /// Whether it is Apache Kafka's periodic election of preferred leaders.
     #[doc(hidden)]
@@ -57,6 +83,11 @@ impl Phase {
     pub fn is_preferred_election(&self) -> bool {
         let timer = self.event.as_ref().and_then(|event| event.because.timer());
         self.kind == PhaseKind::Leaders && timer == Some(Timer::PreferredLeader)
+    }
+
+    /// The title without the number of groups that the phase moves or pins.
+    pub(crate) fn plain_title(&self) -> Option<Message> {
+        self.message(keys::PHASE_TITLE)
     }
 
     /// A sentence or two on what happens and why. `None` for the action.

@@ -167,3 +167,17 @@ fn a_session_that_expires_while_the_group_waits_for_a_batch_is_no_phase_and_no_w
     assert_eq!(session.now(), 360_000);
     assert_eq!(kinds(&session), [PhaseKind::Action]);
 }
+
+#[test]
+fn the_phase_that_writes_pins_has_their_number() {
+    let session = after(&example(), [kill("kaas-1")]);
+    let titles = session
+        .phases()
+        .iter()
+        .filter_map(|phase| session.phase_title(phase));
+    let titles = Vec::from_iter(titles.map(|title| title.text()));
+    assert!(
+        titles.contains(&"Controller writes v2, with 6 new pins".to_owned()),
+        "{titles:?}"
+    );
+}

@@ -27,6 +27,11 @@ phase-moves = { $title }: { $count ->
     [0] none moved
    *[other] { $count } moved
 }
+phase-pins = { $title }{ $count ->
+    [0] {""}
+    [one] , with 1 new pin
+   *[other] , with { $count } new pins
+}
 phase-trigger-request = { $api }
 phase-trigger-timer = { $timer ->
     [session] session timeout

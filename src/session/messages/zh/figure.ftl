@@ -24,6 +24,10 @@ walkthrough-not-expectation = 答案需要 expectOwner 之类的期望，而不�
 ## Phases
 
 phase-moves = { $title }：迁移 { $count } 个组
+phase-pins = { $title }{ $count ->
+    [0] {""}
+   *[other] ，新增 { $count } 个固定项
+}
 phase-trigger-request = { $api }
 phase-trigger-timer = { $timer ->
     [session] 会话超时
