@@ -115,7 +115,7 @@ test("a kill has a short conclusion and its two worst costs, and Undo brings the
     "4 of 10 groups moved to kaas-2",
     "4 groups can lose offsets on real kaas.",
   ]);
-  assert.equal((await mainCosts(page))[1], "984 records processed twice 246 in billing");
+  assert.equal((await mainCosts(page))[1], "984 records processed twice (246 in billing)");
   assert.equal((await costs(page))["Records skipped"], undefined);
   await showSystem(page, "Both");
   await assertInViewport(page.locator(".story-risk"));

@@ -132,7 +132,7 @@ fn the_story_the_route_and_the_bars_agree_on_a_generated_action() {
         assert!(
             main.iter()
                 .flat_map(|cost| &cost.own)
-                .all(|own| own.text().ends_with(&routed)),
+                .all(|own| own.text().ends_with(&format!(" in {routed})"))),
             "{place}"
         );
         assert!(texts.iter().any(|text| text.contains(&routed)), "{place}");

@@ -583,7 +583,7 @@ brief-pause = { $spread ->
     [one] 1 partition
    *[other] { $count } partitions
 }
-brief-own = { $amount } in { $group }
+brief-own = ({ $amount } in { $group })
 brief-groups = { $count ->
     [one] 1 group
    *[other] { $count } groups
