@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::hash::java_hash_code;
-use orrery_model::base::messages::Message;
+use orrery_model::base::messages::{Message, grouped};
 use orrery_model::base::names::shown;
 use orrery_model::kafka::cluster::Cluster;
 use orrery_scenario::Flavor;
@@ -49,7 +49,9 @@ impl Route {
     ) -> Self {
         let hash = java_hash_code(group);
         let absolute = hash.checked_abs().unwrap_or(0).unsigned_abs();
-        let code = Message::new(keys::FIGURE_HASH_CODE).with("hash", hash.to_string());
+        let sign = if hash < 0 { "-" } else { "" };
+        let digits = grouped(hash.unsigned_abs().into());
+        let code = Message::new(keys::FIGURE_HASH_CODE).with("hash", format!("{sign}{digits}"));
         let selected = Message::new(keys::FIGURE_PARTITION_SELECTED).with("partition", partition);
         let stages = vec![
             Stage::new(keys::FIGURE_HASH_CODE_TITLE, code, Colour::DIM),

@@ -218,7 +218,7 @@ fn kafka_routes_by_offsets_partition() {
     assert_says(
         &draw(&session, "search"),
         &[
-            "The group id hashes to -906336856",
+            "The group id hashes to -906,336,856",
             "906,336,856 mod 50 = 6",
             "no. 6 and 16 more",
         ],
