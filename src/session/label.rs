@@ -18,13 +18,21 @@ impl Session {
         action.named_in(self.primary().flavor()).label()
     }
 
-    /// The label of the action from which the scenes count moves. `None` before the first action.
+    /// What the scenes' moves are counted from, such as "since “Kill kaas-1”". `None` before the first action.
     #[doc(hidden)]
     #[must_use]
-    pub fn baseline_label(&self) -> Option<Message> {
+    pub fn moves_period(&self) -> Option<Message> {
         let first = self.timeline.baseline(self.actions_started());
         let action = self.actions().get(..self.actions_started())?.get(first)?;
-        Some(self.label(&action.kind))
+        let restart = self.rolling_restart_of(first);
+        Some(
+            match restart.filter(|actions| self.actions_started() <= actions.end) {
+                Some(_) => keys::LABEL_LATEST_RESTART_STEP.into(),
+                None => {
+                    Message::new(keys::LABEL_SINCE).with("action", vec![self.label(&action.kind)])
+                }
+            },
+        )
     }
 }
 

@@ -147,8 +147,11 @@ test("a rolling restart in both systems names the worse one, and counts the move
   );
   await assertInViewport(page.locator(".story-answer .answer-limits").last());
   await showFigure(page, "Brokers");
-  const name = /^Moved \d+ in kaas · \d+ in Apache Kafka since “Start kaas-\d”$/;
-  await page.getByRole("button", { name }).waitFor();
+  const name = /^Moved \d+ in kaas · \d+ in Apache Kafka in the restart's latest step$/;
+  await page.getByRole("button", { name }).click();
+  await page.getByText(/^\d+ matches in kaas$/).waitFor();
+  for (const label of ["Select all", "Clear"])
+    assert.ok(await button(page, label).evaluate((node) => node.scrollWidth <= node.clientWidth), `${label} is cut`);
   await assertAccessible(page);
 });
 

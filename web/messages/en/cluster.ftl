@@ -86,7 +86,6 @@ cluster-mark-not-in-memory = not in memory
 
 cluster-find = Find a group
 cluster-filter-moved = Moved
-cluster-filter-since = since “{ $action }”
 cluster-filter-off-hash = Differs from hash
 cluster-filter-stale = Has a stale copy
 cluster-filter-not-in-memory = Not in memory yet
@@ -96,6 +95,10 @@ cluster-matches = { $count ->
      [one] 1 group matches
     *[other] { $count } groups match
     }
+cluster-matches-in = { $count ->
+     [one] 1 match
+    *[other] { $count } matches
+    } in { $system }
 cluster-select-matches = Select all
 cluster-clear-filter = Clear
 cluster-column-group = Group

@@ -80,12 +80,12 @@ cluster-mark-not-in-memory = 不在内存中
 
 cluster-find = 查找消费者组
 cluster-filter-moved = 已迁移
-cluster-filter-since = （自“{ $action }”起）
 cluster-filter-off-hash = 与哈希结果不同
 cluster-filter-stale = 有过期副本
 cluster-filter-not-in-memory = 尚未载入内存
 cluster-count-in = { $system } { $count } 个
 cluster-matches = { $count } 个组匹配
+cluster-matches-in = { $system } 中 { $count } 个组匹配
 cluster-select-matches = 全选
 cluster-clear-filter = 清除
 cluster-column-group = 消费者组

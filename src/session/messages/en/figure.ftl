@@ -721,3 +721,5 @@ story-later = { $count ->
      [one] { $count } later action
     *[other] { $count } later actions
     }
+label-since = since “{ $action }”
+label-latest-restart-step = in the restart's latest step

@@ -548,3 +548,5 @@ story-preferred-election = Kafka 的组在下一次首选 leader 选举时迁回
 story-restart = 重启 { $broker }
 story-earlier = 之前的 { $count } 个操作
 story-later = 之后的 { $count } 个操作
+label-since = （自“{ $action }”起）
+label-latest-restart-step = （滚动重启的最近一步）

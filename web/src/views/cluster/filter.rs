@@ -115,8 +115,8 @@ pub fn is_crowded(scene: &Scene) -> bool {
 pub struct FilterBarProps {
     /// The shown systems. Each count is given for all of them.
     pub runs: Vec<RunState>,
-    /// The action from which moves are counted.
-    pub baseline: Option<Message>,
+    /// What moves are counted from.
+    pub moves_period: Option<Message>,
     pub filter: Filter,
     pub on_filter: Callback<Filter>,
     pub on_select: Callback<SelectionChange>,
@@ -150,6 +150,11 @@ pub fn FilterBar(props: &FilterBarProps) -> Html {
             )
         })
     });
+    // The count and "Select all" are about the first system.
+    let status = match runs.len() {
+        1 => say(keys::CLUSTER_MATCHES),
+        _ => say(keys::CLUSTER_MATCHES_IN).arg("system", run.flavor().name()),
+    };
     let was_requested = filter.is_open && !filter.is_active();
     use_effect_with((), move |()| {
         if was_requested {
@@ -193,7 +198,7 @@ pub fn FilterBar(props: &FilterBarProps) -> Html {
             <input type="search" value={filter.text.clone()} placeholder={t(keys::CLUSTER_FIND)} aria-label={t(keys::CLUSTER_FIND)} {oninput} {onkeydown} />
             { for totals.iter().map(|(criterion, total)| toggle(props, *criterion, total.as_deref())) }
             <span role="status">
-                if filter.is_active() { { say(keys::CLUSTER_MATCHES).count("count", count).text() } }
+                if filter.is_active() { { status.count("count", count).text() } }
             </span>
             if filter.is_active() {
                 <button type="button" class="btn small" disabled={count == 0} onclick={select_all.reform(|_| ())}>{ t(keys::CLUSTER_SELECT_MATCHES) }</button>
@@ -215,18 +220,13 @@ fn toggle(props: &FilterBarProps, criterion: Criterion, totals: Option<&[usize]>
     };
     let text =
         totals.map(|totals| Vec::from_iter(props.runs.iter().zip(totals).map(total)).join(" · "));
-    let baseline = (props.baseline.as_ref()).filter(|_| criterion == Criterion::Moved);
-    let since = baseline.map(|action| {
-        say(keys::CLUSTER_FILTER_SINCE)
-            .arg("action", tell(action))
-            .text()
-    });
+    let period = (props.moves_period.as_ref()).filter(|_| criterion == Criterion::Moved);
     html! {
         if is_on || totals.map_or(props.filter.is_open, |totals| totals.iter().any(|count| *count > 0)) {
-            <button type="button" class="btn small" aria-pressed={is_on.to_string()} onclick={props.on_filter.reform(move |_| toggled.clone())}>
+            <button type="button" class={classes!("btn", "small", period.map(|_| "with-period"))} aria-pressed={is_on.to_string()} onclick={props.on_filter.reform(move |_| toggled.clone())}>
                 { t(criterion.label()) }
                 if let Some(text) = text { { " " }<b>{ text }</b> }
-                if let Some(since) = since { { " " }{ since } }
+                if let Some(period) = period { { " " }{ tell(period) } }
             </button>
         }
     }

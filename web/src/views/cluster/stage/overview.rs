@@ -39,7 +39,7 @@ pub fn ClusterStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
         <>
             if let Some(height) = figure {
                 if has_filter {
-                    <FilterBar runs={Vec::from_iter(stage.document.runs().iter().map(RunState::new))} baseline={stage.document.baseline_label()}
+                    <FilterBar runs={Vec::from_iter(stage.document.runs().iter().map(RunState::new))} moves_period={stage.document.moves_period()}
                         filter={stage.filter.clone()} on_filter={&stage.on_filter} on_select={&stage.on_change} />
                 }
                 <ClusterFigures stage={stage.clone()} runs={runs.clone()} frame={sized(height - above)} group={traced.clone()} {on_point} />
