@@ -189,6 +189,8 @@ test("groups are pasted, generated and removed, and a rejected id stays in the f
   await button(editor, "Add 2 groups").click();
   await assertInViewport(groupChip(page, "beta"));
   await button(editor, "Generate numbered groups").click();
+  await editor.getByLabel("Count").fill("600");
+  await editor.locator("option:checked", { hasText: /inactive/i }).waitFor({ state: "attached" });
   await editor.getByLabel("Count").fill("3");
   await button(editor, "Generate").click();
   await groupChip(page, "group-3").waitFor();

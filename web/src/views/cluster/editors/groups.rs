@@ -37,15 +37,25 @@ pub fn Groups(props: &EditorProps) -> Html {
     let field = use_node_ref();
     use_effect_with(field.clone(), dom::focus_node);
     let text = use_state_eq(|| drafts::get(Draft::GroupIds).unwrap_or_default());
-    let set_text = use_callback(text.setter(), |typed: String, text| {
-        drafts::set(
-            Draft::GroupIds,
-            Some(typed.as_str()).filter(|typed| !typed.is_empty()),
-        );
-        text.set(typed);
-    });
+    // The generator's count, until the user types ids again.
+    let to_generate = use_state_eq(|| None);
+    let set_text = use_callback(
+        (text.setter(), to_generate.setter()),
+        |typed: String, (text, to_generate)| {
+            to_generate.set(None);
+            drafts::set(
+                Draft::GroupIds,
+                Some(typed.as_str()).filter(|typed| !typed.is_empty()),
+            );
+            text.set(typed);
+        },
+    );
     let ids = use_memo((*text).clone(), |text| inspect::parse_group_ids(text));
+    let on_count = use_callback(to_generate.setter(), |count, to_generate| {
+        to_generate.set(count)
+    });
     let adder = Adder {
+        count: to_generate.unwrap_or(ids.len()),
         submitter: use_submitter(props),
         chosen: use_state_eq(|| None),
         report: use_state_eq(String::new),
@@ -77,7 +87,7 @@ pub fn Groups(props: &EditorProps) -> Html {
                 <textarea ref={field} rows="4" spellcheck="false" placeholder={t(keys::EDITOR_GROUP_IDS_HINT)} value={(*text).clone()}
                     oninput={set_text.reform(|event: InputEvent| dom::value(&event))} {onkeydown} />
             </label>
-            { adder.kind_field(ids.len()) }
+            { adder.kind_field() }
             <div>
                 <button type="button" class="btn primary" aria-keyshortcuts="Control+Enter" onclick={add.reform(|_| ())}>
                     { say(keys::EDITOR_ADD_GROUPS).count("count", ids.len()).text() }
@@ -86,7 +96,7 @@ pub fn Groups(props: &EditorProps) -> Html {
             { adder.submitter.error() }
             <p role="status">{ &*adder.report }</p>
             <div>
-                <Fold title={t(keys::EDITOR_GENERATE)}><Generator {on_generate} /></Fold>
+                <Fold title={t(keys::EDITOR_GENERATE)}><Generator {on_generate} {on_count} /></Fold>
                 <Fold title={t(keys::EDITOR_REMOVE_GROUPS)}><GroupList ..props.clone() /></Fold>
             </div>
         </>
@@ -114,18 +124,22 @@ fn broker_count(props: &EditorProps) -> Html {
 #[derive(Clone)]
 struct Adder {
     submitter: Submitter,
+    /// The number of groups in the form that the user has edited last.
+    count: usize,
     /// The kind that the user selected, if any.
     chosen: UseStateHandle<Option<NewGroups>>,
     report: UseStateHandle<String>,
 }
 
 impl Adder {
-    fn kind(&self, count: usize) -> NewGroups {
-        self.chosen.unwrap_or(if count > ACTIVE_BY_DEFAULT_MAX {
-            NewGroups::Inactive
-        } else {
-            NewGroups::Consumers(2)
-        })
+    /// The kind that the form shows, and that new groups get.
+    fn kind(&self) -> NewGroups {
+        self.chosen
+            .unwrap_or(if self.count > ACTIVE_BY_DEFAULT_MAX {
+                NewGroups::Inactive
+            } else {
+                NewGroups::Consumers(2)
+            })
     }
 
     /// Returns the ids that cannot be added, or `None` if the whole edit was rejected.
@@ -134,10 +148,7 @@ impl Adder {
             self.report.set(t(keys::EDITOR_NO_IDS));
             return None;
         }
-        let (kind, scene) = (
-            self.kind(ids.len()),
-            self.submitter.document.primary().scene(),
-        );
+        let (kind, scene) = (self.kind(), self.submitter.document.primary().scene());
         let is_inactive = kind == NewGroups::Inactive;
         let split = NewGroupIds::of(ids, |id| scene.group(id).is_some(), is_inactive);
         let counts = [
@@ -169,7 +180,7 @@ impl Adder {
         Some(split.unstorable)
     }
 
-    fn kind_field(&self, count: usize) -> Html {
+    fn kind_field(&self) -> Html {
         let chosen = self.chosen.setter();
         let onchange = move |event: Event| {
             let selected = KINDS
@@ -180,7 +191,7 @@ impl Adder {
         html! {
             <label class="field">{ t(keys::EDITOR_KIND) }
                 <select {onchange}>
-                    for (label, kind) in KINDS { <option value={label.id} selected={kind == self.kind(count)}>{ t(label) }</option> }
+                    for (label, kind) in KINDS { <option value={label.id} selected={kind == self.kind()}>{ t(label) }</option> }
                 </select>
             </label>
         }
@@ -190,17 +201,25 @@ impl Adder {
 #[derive(PartialEq, Properties)]
 struct GeneratorProps {
     on_generate: Callback<Vec<Arc<str>>>,
+    /// Receives the number in the form, and `None` when the form closes.
+    on_count: Callback<Option<usize>>,
 }
 
 #[component]
 fn Generator(props: &GeneratorProps) -> Html {
     let (prefix, on_prefix) = use_field("group-");
     let (count, on_count) = use_field("20");
+    let total = count.parse::<usize>().unwrap_or_default();
+    use_effect_with((total, props.on_count.clone()), |(total, on_count)| {
+        on_count.emit(Some(*total));
+        let on_count = on_count.clone();
+        move || on_count.emit(None)
+    });
     let onsubmit = props.on_generate.reform({
-        let (prefix, count) = ((*prefix).clone(), count.parse::<u32>().unwrap_or_default());
+        let prefix = (*prefix).clone();
         move |event: SubmitEvent| {
             event.prevent_default();
-            (1..=count)
+            (1..=total)
                 .map(|number| format!("{prefix}{number}").into())
                 .collect()
         }
