@@ -66,13 +66,14 @@ test("the cross below a closed menu explains itself only once the pointer moves"
   assert.match(await tooltip(), /Remove kaas-0/);
 });
 
-test("a double click on a group to pin does not remove the broker whose cross is below it", async (t) => {
+test("further clicks on a group to pin neither press nor focus the cross below it", async (t) => {
   const page = await openPage(t, { context: { viewport: { width: 1280, height: 720 } } });
   const { cross, x, y } = await coverCross(page);
-  await page.mouse.dblclick(x, y, { delay: 50 });
+  await page.mouse.click(x, y, { clickCount: 3, delay: 50 });
   await settled(page);
   await assertHeadline(page, /^Pinned billing to kaas-0/);
   assert.equal(await cross.count(), 1);
+  assert.equal(await cross.evaluate((node) => node === document.activeElement), false);
 });
 
 test("on a phone, the title of each row opens its entries", async (t) => {

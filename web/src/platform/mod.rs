@@ -2,6 +2,7 @@
 
 pub mod address;
 pub mod browser;
+pub mod clicks;
 pub mod database;
 pub mod dom;
 pub mod files;

@@ -1,12 +1,11 @@
 //! A menu button and its items, after the WAI-ARIA menu button pattern.
 
-use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
+use gloo::events::EventListener;
 use gloo::utils::{document, document_element, window};
-use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
 
-use crate::platform::dom;
+use crate::platform::{clicks, dom};
 use crate::widgets::ui;
 
 #[derive(PartialEq, Properties)]
@@ -125,7 +124,8 @@ pub fn MenuItem(props: &MenuItemProps) -> Html {
         if let Some(CloseMenu(close)) = &menu {
             close.emit(());
         }
-        ignore_second_click();
+        // The second click of a double click would hit the control below the closed menu.
+        clicks::ignore_repeats();
         on_select.emit(());
     };
     let role = match props.checked {
@@ -143,24 +143,6 @@ pub fn MenuItem(props: &MenuItemProps) -> Html {
             if props.checked == Some(true) { { ui::icon("check") } }
         </button>
     }
-}
-
-/// The first click of a double click closes the menu, and the second would hit the control below it.
-fn ignore_second_click() {
-    let options = EventListenerOptions {
-        phase: EventListenerPhase::Capture,
-        passive: false,
-    };
-    let listener = EventListener::once_with_options(&document(), "click", options, |event| {
-        if event
-            .dyn_ref::<MouseEvent>()
-            .is_some_and(|click| click.detail() > 1)
-        {
-            event.prevent_default();
-            event.stop_propagation();
-        }
-    });
-    listener.forget();
 }
 
 #[derive(Clone, PartialEq)]
