@@ -50,9 +50,9 @@ fn emphasised(message: &Message, coordinator: Option<&str>) -> Html {
         Some((broker, (before, after)))
             if !after.starts_with(|next: char| next.is_ascii_digit()) =>
         {
-            html! { <>{ before }<b>{ ui::name(broker) }</b>{ after }</> }
+            html! { <>{ ui::flowing(before) }<b>{ ui::name(broker) }</b>{ ui::flowing(after) }</> }
         }
-        _ => html! { { &text } },
+        _ => ui::flowing(&text),
     }
 }
 
