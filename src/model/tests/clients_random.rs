@@ -15,23 +15,38 @@ fn mixed_groups_end_with_one_owner_per_partition() {
 /// The log is updated only when a consumer reports a change, so this looks for a change that goes unreported.
 #[test]
 fn the_ownership_log_has_what_each_consumer_owns() {
-    every_seed(40, |seed, _| {
-        let scenario = disturbed_group(seed);
-        let end = scenario.steps.last().unwrap().at;
-        let mut playback = Playback::start(scenario).unwrap();
-        while !playback.advance(end, 1).unwrap() {
-            let clients = playback.last_state().clients();
-            for (id, consumer) in clients.iter() {
-                let entries = clients.ownership_log().entries();
-                let logged = entries.filter_map(|(_, entry)| match entry {
-                    Entry::Owned(owner, owned) if owner == id => Some(&owned.partitions),
-                    _ => None,
-                });
-                let owned = Vec::from_iter(consumer.consumed().cloned());
-                assert_eq!(logged.last(), Some(&owned), "{id} at {}", playback.end());
-            }
-        }
+    every_seed(40, |seed, _| check_ownership_log(disturbed_group(seed)));
+}
+
+#[test]
+fn the_ownership_log_notices_a_listener_that_returns_during_a_pause() {
+    let file = json!({
+        "scenario": 1, "name": "n", "title": "t", "flavor": "kafka",
+        "config": {"groupInitialRebalanceDelayMs": 0}, "topics": {"t": 4},
+        "steps": [
+            {"client": "start", "id": "a", "group": "g", "assignMs": 1_000},
+            {"at": 2_000, "client": "pause", "id": "a", "what": "poll"},
+            {"at": 10_000, "client": "resume", "id": "a"},
+        ],
     });
+    check_ownership_log(scenario::parse(&file.to_string()).unwrap());
+}
+
+fn check_ownership_log(scenario: Scenario) {
+    let end = scenario.steps.last().unwrap().at;
+    let mut playback = Playback::start(scenario).unwrap();
+    while !playback.advance(end, 1).unwrap() {
+        let clients = playback.last_state().clients();
+        for (id, consumer) in clients.iter() {
+            let entries = clients.ownership_log().entries();
+            let logged = entries.filter_map(|(_, entry)| match entry {
+                Entry::Owned(owner, owned) if owner == id => Some(&owned.partitions),
+                _ => None,
+            });
+            let owned = Vec::from_iter(consumer.consumed().cloned());
+            assert_eq!(logged.last(), Some(&owned), "{id} at {}", playback.end());
+        }
+    }
 }
 
 fn play(seed: u64, is_verbose: bool) {
