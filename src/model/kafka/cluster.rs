@@ -212,7 +212,8 @@ impl Cluster {
                 None => coordinator.handle(context, &request, topics),
             });
         } else {
-            self.close_connections(broker, &because);
+            self.out
+                .close_connections(self.now, broker, &because, rules::CONNECTION);
         }
     }
 
@@ -388,21 +389,6 @@ impl Cluster {
             out: &mut self.out,
         };
         run(&mut state.coordinator, &mut context, &topics.counts);
-        self.out.complete_requests(answered);
-    }
-
-    /// Closes the connections of all requests pending on a broker.
-    pub(super) fn close_connections(&mut self, broker: &Arc<str>, because: &Cause) {
-        let answered = self.out.answers.len();
-        for correlation_id in self.out.in_flight_at(broker) {
-            self.out.disconnect(
-                self.now,
-                broker,
-                &correlation_id,
-                because,
-                rules::CONNECTION,
-            );
-        }
         self.out.complete_requests(answered);
     }
 

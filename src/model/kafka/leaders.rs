@@ -8,6 +8,7 @@ use std::sync::Arc;
 use super::cluster::{Broker, Cluster, PartitionSelector};
 use super::config::SettingValue;
 use super::context::{BrokerTimer, TimerKind};
+use super::rules;
 use super::shard::Shard;
 use crate::base::cast::{u32_of, u64_of, usize_of};
 use crate::base::error::ModelError;
@@ -101,7 +102,8 @@ impl Cluster {
             broker.demoted = false;
         }
         self.emit_external(Some(id), EventKind::BrokerStopped);
-        self.close_connections(id, &Cause::Command);
+        self.out
+            .close_connections(self.now, id, &Cause::Command, rules::CONNECTION);
         let Some(broker) = self.brokers.get_mut(id) else {
             return;
         };

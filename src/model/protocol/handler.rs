@@ -240,15 +240,22 @@ impl<BrokerTimer> Outbox<BrokerTimer> {
         }
     }
 
-    /// Returns the requests awaiting a response from `broker`, in the order sent.
-    pub(crate) fn in_flight_at(&self, broker: &str) -> Vec<CorrelationId> {
-        let here = self.in_flight.values().filter(|(at, _)| **at == *broker);
-        here.map(|(_, correlation_id)| correlation_id.clone())
-            .collect()
+    /// Closes the connections of all requests pending on a broker, in the order sent.
+    pub(crate) fn close_connections(
+        &mut self,
+        now: Millis,
+        broker: &Arc<str>,
+        because: &Cause,
+        rule: &'static RuleRef,
+    ) {
+        let pending = self.in_flight.extract_if(.., |_, (at, _)| at == broker);
+        for (_, (_, correlation_id)) in Vec::from_iter(pending) {
+            self.disconnect(now, broker, &correlation_id, because, rule);
+        }
     }
 
     /// Closes the connection of a pending request.
-    pub(crate) fn disconnect(
+    fn disconnect(
         &mut self,
         now: Millis,
         broker: &Arc<str>,

@@ -8,6 +8,7 @@ use crate::base::error::ModelError;
 use crate::base::limits::{BROKERS_MAX, within};
 use crate::kaas::command::Config;
 use crate::kaas::coordinator::{Broker, ReportFilter};
+use crate::kaas::rules;
 use crate::protocol::event::{Cause, EventKind};
 use crate::protocol::rules::RuleId;
 
@@ -156,7 +157,8 @@ impl Cluster {
         };
         self.alter(id, stop, EventKind::BrokerStopped);
         self.cancel_timers(id);
-        self.close_connections(id, &Cause::Command);
+        self.out
+            .close_connections(self.now, id, &Cause::Command, rules::CLOSED);
     }
 
     /// Starts a broker process, which reads `assignment.json` before it knows the lease epoch.

@@ -55,7 +55,9 @@ impl Cluster {
             request: request.correlation_id.name.clone(),
         };
         if !self.is_up(broker) {
-            return self.close_connections(broker, &because);
+            return self
+                .out
+                .close_connections(self.now, broker, &because, rules::CLOSED);
         }
         let immediate = match &request.body {
             body if !versions::supported(body).contains(&request.version) => {
@@ -137,16 +139,6 @@ impl Cluster {
         self.out
             .timers
             .retain(|timer| timer.broker != *broker || is_external(timer));
-    }
-
-    /// Closes the connections of all requests pending on a broker.
-    pub(super) fn close_connections(&mut self, broker: &Arc<str>, because: &Cause) {
-        let answered = self.out.answers.len();
-        for correlation_id in self.out.in_flight_at(broker) {
-            self.out
-                .disconnect(self.now, broker, &correlation_id, because, rules::CLOSED);
-        }
-        self.out.complete_requests(answered);
     }
 
     /// Drains the responses, oldest first.
