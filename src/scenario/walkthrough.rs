@@ -156,7 +156,7 @@ pub enum PhaseKind {
     Reconnect,
     /// Consumers join their group again.
     Rejoin,
-    /// Consumers resume at their committed offsets.
+    /// Consumers resume, at their committed offsets if the coordinator has them.
     Offsets,
     /// Consumers resume, and have no committed offsets.
     Resume,

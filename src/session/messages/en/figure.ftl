@@ -88,14 +88,14 @@ phase-text = { $kind ->
         [kafka] The consumers join their group again, and its partitions are assigned anew.
        *[kaas] The consumers find their coordinator and join again. The first JoinGroup makes it load the group's offsets file.
     }
-    [offsets] The consumers resume at their committed offsets.
+    [offsets] The consumers resume at their committed offsets. If the coordinator has none, auto.offset.reset decides where they start.
     [resume] The consumers have their partitions again. They commit no offsets in this run.
     [timer] Until the { $trigger } expires, the member keeps its partitions, although it does not process them.
     [metadata] A classic group's coordinator does not watch topics, so only a consumer's metadata can start this rebalance.
     [request] The coordinator learns of the change from a { $trigger } request.
     [heartbeat] The other members learn of the rebalance when a heartbeat returns REBALANCE_IN_PROGRESS, and then send JoinGroup.
     [revoke] { $consumer } gives up partitions before another member can get them.
-    [owners] The consumers receive their partitions, and start at the committed offsets.
+    [owners] The consumers receive their partitions, and start at the committed offsets. If the coordinator has none, auto.offset.reset decides where they start.
     [commit] The coordinator stores the offsets. The partition's next owner starts there.
     [rejection] The error cannot be retried, so { $consumer } stops.
    *[state] { $state ->

@@ -84,14 +84,14 @@ phase-text = { $kind ->
         [kafka] 消费者重新加入它们的组，由协调器重新分配分区。
        *[kaas] 消费者找到协调器并重新加入。第一个 JoinGroup 使协调器加载该组的 Offset 文件。
     }
-    [offsets] 消费者从已提交的 Offset 继续。
+    [offsets] 消费者从已提交的 Offset 继续。如果协调器没有该 Offset，则由 auto.offset.reset 决定起点。
     [resume] 消费者重新获得分区。它们在本次运行中不提交 Offset。
     [timer] 在{ $trigger }到期之前，该成员虽不处理分区，却一直保留它们。
     [metadata] classic 消费者组的协调器不关注主题，因此只有消费者的元数据能触发这次重平衡。
     [request] 协调器通过 { $trigger } 请求得知变化。
     [heartbeat] 其他成员在心跳返回 REBALANCE_IN_PROGRESS 时得知重平衡，随后发送 JoinGroup。
     [revoke] { $consumer } 先放弃分区，其他成员才能得到它们。
-    [owners] 消费者收到各自的分区，从已提交的 Offset 开始。
+    [owners] 消费者收到各自的分区，从已提交的 Offset 开始。如果协调器没有该 Offset，则由 auto.offset.reset 决定起点。
     [commit] 协调器保存这些 Offset。分区的下一个所有者从那里开始。
     [rejection] 该错误无法重试，{ $consumer } 因此停止。
    *[state] { $state ->
