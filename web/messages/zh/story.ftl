@@ -27,4 +27,4 @@ story-drop = 要查看自己的集群，请把卷或日志拖到这里。数据�
 story-what-happened = 经过
 story-events = 事件
 story-figure = 图
-story-over-time = 随时间
+story-over-time = 随时间变化

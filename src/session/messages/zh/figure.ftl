@@ -429,8 +429,8 @@ outcome-why-skipped = 未设置 autoCommitIntervalMs，{ $name } 从不提交，
 outcome-why-repeated = { $origin }，已处理的记录因此未能提交。
 brief-skipped = 条记录被跳过
 brief-repeated = 条记录被重复处理
-brief-outage = 有组无法提交
-brief-pause = { $count } 个分区{ $owner ->
+brief-outage = 期间有组无法提交
+brief-pause = 期间 { $count } 个分区{ $owner ->
     [stalled] 没有正在 poll 的消费者
    *[none] 没有消费者
 }{ $spread ->
