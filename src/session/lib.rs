@@ -87,7 +87,8 @@ pub use action::is_command;
 pub use action::{Action, ActionKind, ConsumerChange};
 #[doc(hidden)]
 pub use answer::{
-    Brief, Contrast, Headline, MainCost, ScenarioAnswer, SoleAction, consumer_failure, told_time,
+    Brief, Caption, Contrast, Headline, MainCost, ScenarioAnswer, SoleAction, consumer_failure,
+    told_time,
 };
 pub use assignment::{AssignmentCheck, UnknownBroker};
 #[doc(hidden)]

@@ -47,6 +47,13 @@ pub(super) fn filled(step: &ShownStep, text: &str, run: usize, locale: Locale) -
     readable(filled.trim_end())
 }
 
+/// The parts of a text between its blank lines.
+pub(super) fn paragraphs(text: &str) -> Vec<String> {
+    let lines = Vec::from_iter(text.lines());
+    let parts = lines.split(|line| line.trim().is_empty());
+    parts.map(|lines| lines.join(" ")).collect()
+}
+
 /// Makes control characters visible, except the joiners within emoji and in scripts such as Persian.
 pub(super) fn readable(text: &str) -> String {
     let is_wide = |ch: char| !ch.is_ascii() && !needs_escaping(ch);

@@ -5,10 +5,9 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::protocol::rules::RULES;
 use orrery_scenario::walkthrough::FigureKind;
-use orrery_session::{Contrast, Session};
+use orrery_session::{Caption, Contrast, Session};
 
 use super::ShownStep;
-use super::slides::Caption;
 use crate::keys;
 
 impl ShownStep {
@@ -55,7 +54,7 @@ impl ShownStep {
         let ([_, baseline], answer) = (self.pair()?, contrast.answer.clone());
         if !contrast.has_difference() {
             let (title, _) = baseline.action_caption(false)?;
-            return Some((title, Some(sentence(answer.conclusion))));
+            return Some((title, vec![sentence(answer.conclusion)]));
         }
         let (group, example) = self.example().filter(|_| !contrast.is_past).unzip();
         (self.step.figure, self.step.group) = if contrast.is_past {
@@ -65,7 +64,10 @@ impl ShownStep {
         };
         self.step.parts = contrast.is_within_brokers.then(Vec::new);
         let title = Message::new(keys::SLIDE_AFTER).with("action", vec![action]);
-        Some((title.with("title", vec![answer.conclusion]), example))
+        Some((
+            title.with("title", vec![answer.conclusion]),
+            Vec::from_iter(example),
+        ))
     }
 
     /// A group whose coordinator or copies differ, and how. One that the second run leaves in place is preferred.

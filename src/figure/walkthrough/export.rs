@@ -129,8 +129,9 @@ impl ShownStep {
             let label = block.kind.label().text_in(locale);
             format!("**{label}**\n{}", String::from_iter(lines))
         });
+        let paragraphs = self.paragraphs(locale);
         let blocks = [
-            paragraph(&self.text(locale)),
+            Vec::from_iter(paragraphs.iter().map(|text| paragraph(text))).join("\n\n"),
             figure
                 .map(|path| format!("![{}]({path})", escape_markup(&self.title(locale))))
                 .unwrap_or_default(),

@@ -176,6 +176,17 @@ impl ShownStep {
         self.say(&self.step.text, locale)
     }
 
+    /// The paragraphs of [`Self::text`]. None of them is empty.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn paragraphs(&self, locale: Locale) -> Vec<String> {
+        let written = caption::paragraphs(self.step.text.get(locale));
+        let filled = written
+            .iter()
+            .map(|text| caption::filled(self, text, 0, locale));
+        filled.filter(|text| !text.is_empty()).collect()
+    }
+
     /// Fills the placeholders of any text.
     #[must_use]
     pub fn say(&self, text: &Text, locale: Locale) -> String {

@@ -1,12 +1,12 @@
 //! Makes the slides of a history: the setup, one for each action, and the conclusion. Phases get theirs on request.
 
-use orrery_analysis::answer::{Answer, sentence, then, value};
+use orrery_analysis::answer::{Answer, sentence, value};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names;
 use orrery_model::protocol::rules::Rules;
 use orrery_scenario::walkthrough::{FigureKind, STEPS_MAX, Step, TEXT_MAX, Text};
-use orrery_session::{PhaseKind, Session};
+use orrery_session::{Caption, PhaseKind, Session};
 
 use super::caption::LITERAL_BRACE;
 use super::draw::is_chart;
@@ -16,8 +16,6 @@ use crate::keys;
 
 /// With more rows than this, a placement chart leaves no room for the costs.
 const CHART_ROWS_MAX: usize = 8;
-
-pub(super) type Caption = (Message, Option<Message>);
 
 impl ShownStep {
     /// The slides of the whole history, with this step's comparison. If this step shows a group's figure, so do they.
@@ -204,7 +202,7 @@ impl ShownStep {
                     .with("title", vec![title.clone()]),
                 _ => title.clone(),
             };
-            Some((title, text.clone()))
+            Some((title, Vec::from_iter(text.clone())))
         });
         session.seek_step(&step);
         (session.phase_index() == Some(index)).then_some(step)
@@ -251,14 +249,12 @@ impl ShownStep {
         let mut sessions = shown.runs.iter().map(|run| &run.session);
         let condition = sessions.find_map(|session| session.offsets_risk_condition(group));
         let mut step = shown.captioned(&|locale| {
-            let (title, text) = match &answer {
+            let (title, mut paragraphs) = match &answer {
                 Some(answer) => Session::caption_of(answer.clone()),
                 None => shown.worst_run(true, group, locale)?,
             };
-            Some((
-                title,
-                text.into_iter().chain(condition.clone()).reduce(then),
-            ))
+            paragraphs.extend(condition.clone());
+            Some((title, paragraphs))
         });
         // Both runs would have the same chart.
         if contrast.is_some_and(|contrast| contrast.is_within_brokers) {
@@ -293,7 +289,7 @@ impl ShownStep {
         let text = self
             .compared_rule()
             .unwrap_or(keys::SLIDE_COORDINATOR.into());
-        Some(shown.captioned(&|_| Some((title.clone(), Some(text.clone())))))
+        Some(shown.captioned(&|_| Some((title.clone(), vec![text.clone()]))))
     }
 
     /// The answer of the run that fares worst, and then those of the others. Branches differ in their actions,
@@ -399,10 +395,9 @@ impl ShownStep {
             ..self.step.clone()
         };
         for locale in [Locale::English, Locale::Chinese] {
-            let (title, text) = caption(locale).unzip();
-            for (field, message) in [(&mut step.title, title), (&mut step.text, text.flatten())] {
-                let words = message.map(|message| plain(&message).get(locale).to_owned());
-                field.set(locale, words.unwrap_or_default());
+            if let Some((title, paragraphs)) = caption(locale) {
+                step.title.set(locale, as_caption(&[title], locale));
+                step.text.set(locale, as_caption(&paragraphs, locale));
             }
         }
         step
@@ -440,10 +435,13 @@ fn ends(session: &Session) -> Vec<usize> {
 /// A message as a caption. No part of a name in it becomes a placeholder.
 #[must_use]
 pub fn plain(message: &Message) -> Text {
-    Text::translated(|locale| {
-        let text = message.text_in(locale).replace('{', LITERAL_BRACE);
-        shortened(&text.replace('`', ""), TEXT_MAX)
-    })
+    Text::translated(|locale| as_caption(std::slice::from_ref(message), locale))
+}
+
+fn as_caption(paragraphs: &[Message], locale: Locale) -> String {
+    let texts = Vec::from_iter(paragraphs.iter().map(|message| message.text_in(locale)));
+    let text = texts.join("\n\n").replace('{', LITERAL_BRACE);
+    shortened(&text.replace('`', ""), TEXT_MAX)
 }
 
 /// The text in at most this many characters. An ellipsis shows that it was cut.

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 
-use orrery_analysis::answer::{Answer, Metric, Tone, sentence, then};
+use orrery_analysis::answer::{Answer, Metric, Tone, sentence};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
@@ -13,8 +13,11 @@ use orrery_scenario::walkthrough::FigureKind;
 use super::harm::Harm;
 use super::run_summary::RunSummary;
 use super::scope::{Extent, Scope};
-use super::words::{clauses, count, named, sentences, title};
+use super::words::{clauses, count, named, title};
 use crate::{ActionKind, Session, keys};
+
+/// A slide's title, and the paragraphs of its text.
+pub type Caption = (Message, Vec<Message>);
 
 impl Session {
     /// The name and the explanation of the phase at the position.
@@ -35,7 +38,7 @@ impl Session {
     /// otherwise about the first.
     #[doc(hidden)]
     #[must_use]
-    pub fn action_caption(&self, compares: bool) -> Option<(Message, Option<Message>)> {
+    pub fn action_caption(&self, compares: bool) -> Option<Caption> {
         let mut answer = self.slide_answer(false, compares, None, &|subject| subject)?;
         if compares {
             // A comparison states its limits once, on the final slide with the costs.
@@ -50,17 +53,18 @@ impl Session {
             // Cards do not draw the length of a pause, so the text states it.
             let pause = run_summary.harms.clause(Harm::Paused).map(sentence);
             let heading = title(run_summary.subject.clone(), [run_summary.placement(), None]);
-            return Some((heading, sentences([pause, Self::caption_of(answer).1])));
+            let (_, paragraphs) = Self::caption_of(answer);
+            return Some((heading, pause.into_iter().chain(paragraphs).collect()));
         }
         Some(Self::caption_of(answer))
     }
 
-    /// The conclusion as a slide's title, and the reason and the limits as its text.
+    /// The conclusion as a slide's title, and a paragraph for the reason and for each limit.
     #[doc(hidden)]
     #[must_use]
-    pub fn caption_of(answer: Answer) -> (Message, Option<Message>) {
-        let text = answer.reason.into_iter().chain(answer.limits);
-        (answer.conclusion, text.reduce(then))
+    pub fn caption_of(answer: Answer) -> Caption {
+        let paragraphs = answer.reason.into_iter().chain(answer.limits);
+        (answer.conclusion, paragraphs.collect())
     }
 
     /// The answer for the last action or rolling restart, or for all actions so far, in one group or all.
@@ -243,7 +247,7 @@ impl Session {
 
     /// The caption for an added broker that moved no group. The answer would not say so, because it
     /// adds up consecutive additions.
-    fn no_move_caption(&self) -> Option<(Message, Option<Message>)> {
+    fn no_move_caption(&self) -> Option<Caption> {
         let outcome = self.outcome(self.primary().flavor()).filter(|outcome| {
             matches!(outcome.action, ActionKind::AddBrokers(_)) && outcome.no_move.is_none()
         })?;
@@ -257,7 +261,7 @@ impl Session {
             });
         let text = count(keys::OUTCOME_STAYED_TEXT, scene.pinned)
             .with("total", u64_of(scene.groups.len()));
-        has_stayed.then(|| (count(keys::OUTCOME_STAYED, outcome.brokers), Some(text)))
+        has_stayed.then(|| (count(keys::OUTCOME_STAYED, outcome.brokers), vec![text]))
     }
 }
 

@@ -30,6 +30,7 @@ use orrery_model::base::messages::Message;
 use orrery_scenario::Flavor;
 
 pub use self::brief::{Brief, MainCost};
+pub use self::caption::Caption;
 pub use self::contrast::Contrast;
 use self::limit::Limit;
 pub use self::report::ScenarioAnswer;

@@ -226,7 +226,7 @@ fn rules(
         match run.flavor() {
             Flavor::Kaas => {
                 let (_, slide) = session.action_caption(false).unwrap();
-                texts.extend(slide.map(|text| text.text()));
+                texts.extend(slide.iter().map(|paragraph| paragraph.text()));
             }
             Flavor::Kafka => texts.extend(sentences),
         }

@@ -1,6 +1,6 @@
 //! Which slides are made, and where they are inserted.
 
-use orrery_figure::walkthrough::{MadeSlides, add_slides, export, set_figure};
+use orrery_figure::walkthrough::{MadeSlides, ShownStep, add_slides, export, set_figure};
 use orrery_model::base::messages::Locale::English;
 use orrery_scenario::walkthrough::{Comparison, FigureKind, STEPS_MAX, Step, Text};
 
@@ -219,6 +219,17 @@ fn the_costs_before_any_action_say_that_there_is_none() {
     assert!(text.ends_with("no action"), "{text}");
 }
 
+#[test]
+fn only_a_blank_line_starts_a_paragraph() {
+    let step = Step {
+        text: Text::Plain("\none\ntwo\r\n \r\n\n{groups} groups\n\n{costs}".into()),
+        ..Step::default()
+    };
+    let shown = ShownStep::new(&example(), 0, &step, &mut |_| unreachable!()).unwrap();
+    assert_eq!(shown.paragraphs(English), ["one two", "10 groups"]);
+    assert_eq!(shown.text(English), "one two 10 groups");
+}
+
 /// The document, and then each figure.
 fn exported(history: &super::History) -> Vec<String> {
     let (steps, show) = presented(history);
@@ -239,9 +250,18 @@ fn the_slide_of_any_move_has_its_reason_and_warns_of_the_groups_that_it_marks() 
         let (steps, show) = presented(&history);
         let slide = show(&steps[1]);
         let text = slide.text(English);
+        let (paragraphs, document) = (slide.paragraphs(English), slide.markdown(None, English));
+        assert_eq!(
+            document.split("\n\n").count(),
+            paragraphs.len(),
+            "{document}"
+        );
         for sentence in [&headline.answer.reason, &headline.offsets_risk()] {
             let sentence = sentence.as_ref().unwrap().text().replace('`', "");
-            assert!(text.contains(&sentence), "{text:?} lacks {sentence:?}");
+            assert!(
+                paragraphs.contains(&sentence),
+                "{paragraphs:?} lacks {sentence:?}"
+            );
         }
         let marks = slide.svg(English).matches("class=\"at-risk\"").count();
         let in_legend = 1;

@@ -118,7 +118,8 @@ fn caption(step: &ShownStep) -> Html {
     html! {
         <>
             <h1>{ flowing(&step.title(locale())) }</h1>
-            <p>{ flowing(&step.text(locale())) }{ step.warning(locale()).map(|warning| html! { <>{ " " }<span class="pill warn">{ warning }</span></> }) }</p>
+            for paragraph in step.paragraphs(locale()) { <p>{ flowing(&paragraph) }</p> }
+            if let Some(warning) = step.warning(locale()) { <p><span class="pill warn">{ warning }</span></p> }
         </>
     }
 }
