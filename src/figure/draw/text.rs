@@ -92,12 +92,9 @@ impl Text {
         if self.width() > width {
             let text = self.lines.concat();
             let room = width - self.width_of("…");
-            let tail: Vec<char> = self
-                .prefix(text.chars().rev(), room / 3)
-                .chars()
-                .rev()
-                .collect();
-            let head = self.prefix(text.chars(), room - room / 3);
+            let tail = self.prefix(up_to_cut(text.chars().rev()), room / 3);
+            let tail = tail.chars().rev();
+            let head = self.prefix(up_to_cut(text.chars()), room - room / 3);
             self.lines = vec![head.chars().chain(['…']).chain(tail).collect()];
         }
         self
@@ -243,6 +240,13 @@ impl Text {
     }
 }
 
+/// The characters before an earlier cut in the middle, so that a new cut includes it. An ellipsis at the
+/// start is not such a cut.
+fn up_to_cut(mut chars: impl Iterator<Item = char>) -> impl Iterator<Item = char> {
+    let first = chars.next();
+    first.into_iter().chain(chars.take_while(|c| *c != '…'))
+}
+
 const fn is_wide(character: char) -> bool {
     character >= '\u{2e80}'
 }
@@ -267,6 +271,22 @@ mod tests {
     use proptest::prelude::*;
 
     use super::Text;
+
+    #[test]
+    fn a_very_long_name_is_cut_once_and_keeps_both_ends() {
+        let name = Text::name(&format!("start{}end", "x".repeat(300)));
+        for width in 120..name.width() {
+            let text = name.clone().fit(width).plain();
+            assert_eq!(text.replace('x', ""), "start…end", "{width}");
+        }
+    }
+
+    #[test]
+    fn a_number_that_is_too_wide_keeps_the_digits_that_differ() {
+        let names = ["worker-1700000000001-a", "worker-1700000000002-a"];
+        let cut = names.map(|name| Text::name(name).fit_among(90, names.iter()).plain());
+        assert!(cut[0].ends_with("1…") && cut[1].ends_with("2…"), "{cut:?}");
+    }
 
     proptest! {
         #![proptest_config(orrery_testing::random::property(256))]

@@ -65,6 +65,7 @@ pub fn split_number(name: &str) -> (&str, &str) {
 const NAME_BYTES_MAX: usize = 255;
 
 /// A name for display: blank ends and control characters made visible, very long ones cut in the middle.
+/// The length stands at the cut, so that a figure which cuts the name further still shows both of its ends.
 #[must_use]
 pub fn shown(name: &str) -> String {
     if name.is_empty() {
@@ -78,7 +79,10 @@ pub fn shown(name: &str) -> String {
     let (head, tail) = (LONGEST * 2 / 3, LONGEST / 3);
     let start: String = chars.iter().take(head).collect();
     let end: String = chars.iter().skip(chars.len() - tail).collect();
-    format!("{start}…{end} ({} bytes)", grouped(u64_of(name.len())))
+    format!(
+        "{start}…({} bytes in all)…{end}",
+        grouped(u64_of(name.len()))
+    )
 }
 
 /// The whole name with blank ends and control characters made visible.
@@ -158,10 +162,8 @@ mod tests {
     fn a_long_name_keeps_both_ends_and_says_its_length() {
         let name = format!("start{}end", "x".repeat(10_232));
         let shown = shown(&name);
-        assert!(
-            shown.starts_with("startxxx") && shown.ends_with("xxxend (10,240 bytes)"),
-            "{shown}"
-        );
+        let parts = Vec::from_iter(shown.split('…').map(|part| part.trim_matches('x')));
+        assert_eq!(parts, ["start", "(10,240 bytes in all)", "end"]);
         assert_eq!(shown.chars().filter(|c| *c == 'x').count(), LONGEST - 8);
     }
 }
