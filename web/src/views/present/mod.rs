@@ -115,9 +115,15 @@ pub fn Presenter(props: &PresenterProps) -> Html {
 }
 
 fn caption(step: &ShownStep) -> Html {
+    /// A title with more bytes is set smaller, so that it leaves room for the text. A Chinese character has more
+    /// bytes, and is also wider.
+    const LARGE_TITLE_MAX: usize = 150;
+
+    let title = step.title(locale());
+    let is_long = title.len() > LARGE_TITLE_MAX;
     html! {
         <>
-            <h1>{ flowing(&step.title(locale())) }</h1>
+            <h1 class={classes!(is_long.then_some("long"))}>{ flowing(&title) }</h1>
             for paragraph in step.paragraphs(locale()) { <p>{ flowing(&paragraph) }</p> }
             if let Some(warning) = step.warning(locale()) { <p><span class="pill warn">{ warning }</span></p> }
         </>
