@@ -9,9 +9,10 @@ use orrery_session::{PhaseKind, SceneBroker};
 
 use super::layout::{Form, Layout};
 use super::sections::{self, Section, Spacing};
+use super::symbol::Symbol;
 use super::{Context, Density, cells, exchange};
 use crate::draw::{Area, Colour, Shape, Text, scaled};
-use crate::{Figure, Mark, keys};
+use crate::{Figure, keys};
 
 const INSET: i32 = 8;
 /// A note is left out if it would leave the groups less than this height.
@@ -178,12 +179,12 @@ fn sides(context: &Context<'_>) -> &'static [i32] {
     }
 }
 
-/// Draws all cards with one spacing and one size of cells, and adds the marks that they use to `marks`.
+/// Draws all cards with one spacing and one size of cells, and adds the symbols that they use to `symbols`.
 pub(super) fn draw(
     context: &Context<'_>,
     cards: &[Card<'_>],
     layout: &Layout,
-    marks: &mut BTreeSet<Mark>,
+    symbols: &mut BTreeSet<Symbol>,
 ) -> Vec<Figure> {
     let form = layout.form;
     let placed = Vec::from_iter(layout.cards.iter().filter_map(|(index, area)| {
@@ -227,7 +228,14 @@ pub(super) fn draw(
             if !context.has_names() {
                 names.height -= card.cells_height(body.width, side).min(body.height);
             }
-            let mut y = sections::draw(context, &card.sections, spacing, names, &mut figure, marks);
+            let mut y = sections::draw(
+                context,
+                &card.sections,
+                spacing,
+                names,
+                &mut figure,
+                symbols,
+            );
             let blocks = [(card.groups, false), (card.stale.as_slice(), true)];
             for (groups, is_stale) in blocks.into_iter().filter(|_| !context.has_names()) {
                 // Stale copies keep their share of a card that is too small for all.
@@ -242,7 +250,7 @@ pub(super) fn draw(
                 };
                 let room = Area::new(body.x, y, body.width, left - kept);
                 let side = side.unwrap_or(cells::PIXEL);
-                let part = cells::draw(context, groups, is_stale, room, side, marks);
+                let part = cells::draw(context, groups, is_stale, room, side, symbols);
                 y = part.as_ref().map_or(y, |part| part.area.bottom());
                 figure.parts.extend(part);
             }

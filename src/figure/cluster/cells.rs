@@ -9,6 +9,7 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::kaas::assignment::Health;
 use orrery_session::{SceneBroker, SceneGroup};
 
+use super::symbol::Symbol;
 use super::{Context, risk};
 use crate::draw::{Area, Colour, Pattern, Point, Shape, TARGET_SIZE, px, slots};
 use crate::{Figure, Mark, Subject};
@@ -62,14 +63,14 @@ pub(super) fn height(count: usize, width: i32, side: i32) -> i32 {
     }
 }
 
-/// Draws as many of the groups as fit, and adds the marks that it uses to `marks`.
+/// Draws as many of the groups as fit, and adds the symbols that it uses to `symbols`.
 pub(super) fn draw(
     context: &Context<'_>,
     indexes: &[usize],
     is_stale: bool,
     room: Area,
     side: i32,
-    marks: &mut BTreeSet<Mark>,
+    symbols: &mut BTreeSet<Symbol>,
 ) -> Option<Figure> {
     let (scene, columns) = (context.scene, slots(room.width, side));
     let capacity = columns * slots(room.height, side);
@@ -131,7 +132,7 @@ pub(super) fn draw(
         let has_glyph = |cell| shares_cell || mark == Mark::TwoOwners || !is_at_risk(cell);
         let data = outline_of_run(&cells, mark, first..first + run.len(), &has_glyph);
         if !data.is_empty() {
-            marks.insert(mark);
+            symbols.insert(Symbol::Cell(mark));
             part.add(paint(mark, Shape::icon((room.x, room.y), data), side).class("cells"));
         }
         first += run.len();
@@ -184,14 +185,10 @@ fn outline_of_run(
 }
 
 /// The legend's symbol for a mark among cells.
-pub(super) fn symbol(mark: Mark, (x, y): Point) -> Vec<Shape> {
+pub(super) fn symbol(mark: Mark, (x, y): Point) -> Shape {
     let corner = (x - MEDIUM / 2, y - MEDIUM / 2);
     let shape = Shape::icon(corner, format!("M0 0{}", glyph(mark, MEDIUM)));
-    if ORDER.contains(&mark) {
-        vec![paint(mark, shape, MEDIUM)]
-    } else {
-        mark.symbol((x, y))
-    }
+    paint(mark, shape, MEDIUM)
 }
 
 /// A mark's outline within a cell.

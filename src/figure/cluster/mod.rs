@@ -12,6 +12,7 @@ mod route_line;
 mod row;
 mod sections;
 mod state;
+mod symbol;
 mod trails;
 
 use std::collections::BTreeSet;
@@ -31,6 +32,7 @@ pub use self::inputs::{FileControl, Input};
 use self::layout::{FULL_HEIGHT_MIN, Layout};
 pub use self::state::ClusterState;
 pub(super) use self::state::Source;
+use self::symbol::Symbol;
 use super::draw::{Area, Colour, GAP_AFTER_TITLE, LINE_HEIGHT, RUN_TITLE_SIZE, Shape, Text, px};
 use super::legend::legend_in;
 use super::{Figure, Frame, Mark, Subject};
@@ -79,13 +81,6 @@ pub struct ClusterOptions<'a> {
     pub content_height: i32,
     /// Further entries of the legend.
     pub notes: &'a [String],
-}
-
-/// A symbol that the legend explains.
-#[derive(Clone, Copy)]
-enum Symbol {
-    Mark(Mark),
-    AtRisk,
 }
 
 /// What the parts of the figure share.
@@ -338,11 +333,10 @@ impl<'a> Context<'a> {
         };
         figure.add(Shape::panel(area));
         self.draw_caption(layout.caption, &mut figure);
-        let mut marks = BTreeSet::new();
-        let drawn = card::draw(self, cards, &layout, &mut marks);
-        let mut symbols = Vec::from_iter(marks.into_iter().map(Symbol::Mark));
+        let mut symbols = BTreeSet::new();
+        let drawn = card::draw(self, cards, &layout, &mut symbols);
         if drawn.iter().any(risk::is_drawn_in) {
-            symbols.push(Symbol::AtRisk);
+            symbols.insert(Symbol::AtRisk);
         }
         let trails = trails::draw(self, &drawn, area);
         if !self.is_phone() {
@@ -395,23 +389,17 @@ impl<'a> Context<'a> {
         figure.add(summary.at(x, y));
     }
 
-    fn legend(&self, room: Area, symbols: &[Symbol], left_out: usize) -> Figure {
-        let label = |symbol: Symbol| match symbol {
-            Symbol::Mark(Mark::Hashed) if self.state.is_kafka() => keys::FIGURE_MARK_GROUP.into(),
-            Symbol::Mark(mark) => mark.label(),
-            Symbol::AtRisk => risk_label(),
-        };
-        let symbols = symbols.iter().copied();
-        let labels = symbols.map(|symbol| (Some(symbol), self.frame.say(label(symbol))));
+    fn legend(&self, room: Area, symbols: &BTreeSet<Symbol>, left_out: usize) -> Figure {
+        let label = |symbol: Symbol| self.frame.say(symbol.label(self.state.is_kafka()));
+        let labels = symbols.iter().map(|symbol| (Some(*symbol), label(*symbol)));
         let more = Message::new(keys::FIGURE_MORE_BROKERS).with("count", u64_of(left_out));
         let more = (left_out > 0).then(|| self.frame.say(more));
         let notes = more.into_iter().chain(self.options.notes.iter().cloned());
-        let draw = |symbol, centre| match symbol {
-            Symbol::Mark(mark) if self.has_names() => mark.symbol(centre),
-            Symbol::Mark(mark) => cells::symbol(mark, centre),
-            Symbol::AtRisk => risk::symbol(centre),
-        };
-        legend_in(room, labels.chain(notes.map(|note| (None, note))), draw)
+        legend_in(
+            room,
+            labels.chain(notes.map(|note| (None, note))),
+            Symbol::draw,
+        )
     }
 }
 

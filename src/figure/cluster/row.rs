@@ -9,6 +9,7 @@ use orrery_model::protocol::group::GroupState;
 use orrery_session::SceneGroup;
 use orrery_session::view::inspect::Activity;
 
+use super::symbol::Symbol;
 use super::{Context, risk};
 use crate::draw::{Area, CHIP_RADIUS, Colour, LABEL_GAP, Point, Shape, TEXT_SIZE, Text};
 use crate::{Figure, Mark, Subject, keys};
@@ -49,7 +50,7 @@ pub(super) fn draw(
     mark: Option<Mark>,
     area: Area,
     Style { size, is_brief }: Style,
-    marks: &mut BTreeSet<Mark>,
+    legend: &mut BTreeSet<Symbol>,
 ) -> Option<Figure> {
     let group = context.scene.groups.get(index)?;
     let is_traced = is_own && context.group == Some(&*group.id);
@@ -108,11 +109,11 @@ pub(super) fn draw(
         } else {
             room
         };
-        right = consumers(context, group, (right, middle), room, &mut row, marks);
+        right = consumers(context, group, (right, middle), room, &mut row, legend);
         if let Some(pin) = pin
             && right - SYMBOL_WIDTH >= end
         {
-            marks.insert(pin);
+            legend.insert(Symbol::OnRow(pin));
             row.shapes
                 .extend(pin.symbol((right - reserved / 2, middle)));
             right -= reserved;
@@ -169,7 +170,7 @@ fn consumers(
     (mut right, y): Point,
     room: i32,
     row: &mut Figure,
-    marks: &mut BTreeSet<Mark>,
+    legend: &mut BTreeSet<Symbol>,
 ) -> i32 {
     let (mut counts, limit) = (BTreeMap::<_, i32>::new(), right - room);
     for consumer in context.state.consumers(&group.id) {
@@ -188,7 +189,7 @@ fn consumers(
         }
         for _ in 0..if is_counted { 1 } else { count } {
             if right - SYMBOL_WIDTH >= limit {
-                marks.insert(mark);
+                legend.insert(Symbol::OnRow(mark));
                 row.shapes
                     .extend(mark.symbol((right - SYMBOL_WIDTH / 2, y)));
                 right -= SYMBOL_WIDTH;

@@ -9,6 +9,7 @@ use orrery_model::kaas::assignment::Health;
 use orrery_session::{PhaseKind, SceneGroup};
 
 use super::card::Card;
+use super::symbol::Symbol;
 use super::{Context, cells, row};
 use crate::draw::{Area, Colour, LABEL_GAP, TARGET_SIZE, TEXT_SIZE, Text, px, slots};
 use crate::route::naming;
@@ -323,7 +324,7 @@ pub(super) fn draw(
     spacing: Spacing,
     body: Area,
     card: &mut Figure,
-    marks: &mut BTreeSet<Mark>,
+    symbols: &mut BTreeSet<Symbol>,
 ) -> i32 {
     let fits = |level: &u8| height(sections, spacing, body.width, *level) <= body.height;
     let level = (0..=FOLDED).find(fits).filter(|_| context.has_names());
@@ -385,7 +386,7 @@ pub(super) fn draw(
                     width - COLUMN_GAP,
                     spacing.pitch - gap,
                 );
-                let row = row::draw(context, *group, section.mark(), area, style, marks);
+                let row = row::draw(context, *group, section.mark(), area, style, symbols);
                 card.parts.extend(row);
             }
             y += spacing.pitch;
@@ -397,6 +398,7 @@ pub(super) fn draw(
             &rest,
             Area::new(body.x, y, body.width, body.bottom() - y),
             card,
+            symbols,
         );
     }
     for section in folded {
@@ -419,7 +421,13 @@ pub(super) fn draw(
 }
 
 /// Draws the groups that have no row as cells, so that they can still be selected. Returns the height.
-fn draw_rest(context: &Context<'_>, rest: &[usize], room: Area, card: &mut Figure) -> i32 {
+fn draw_rest(
+    context: &Context<'_>,
+    rest: &[usize],
+    room: Area,
+    card: &mut Figure,
+    symbols: &mut BTreeSet<Symbol>,
+) -> i32 {
     let more = Message::new(keys::FIGURE_MORE).with("count", u64_of(rest.len()));
     let more = Text::new(context.frame.say(more)).dim();
     let has_rows = (card.parts.iter()).any(|part| matches!(part.subject, Subject::Group(_)));
@@ -442,7 +450,7 @@ fn draw_rest(context: &Context<'_>, rest: &[usize], room: Area, card: &mut Figur
     let mut sides = [cells::MEDIUM, cells::SMALL].into_iter();
     let side = sides.find(|side| slots(area.width, *side) * slots(height, *side) >= rest.len());
     let side = side.unwrap_or(cells::PIXEL);
-    let part = cells::draw(context, rest, false, area, side, &mut BTreeSet::new());
+    let part = cells::draw(context, rest, false, area, side, symbols);
     card.parts.extend(part);
     MORE_HEIGHT
 }

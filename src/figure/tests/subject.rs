@@ -24,6 +24,23 @@ const fn frame(width: i32, height: i32, locale: Locale) -> Frame {
     }
 }
 
+#[test]
+fn the_legend_explains_the_dots_of_groups_that_have_no_room_for_a_name() {
+    let ids = Vec::from_iter((0..45).map(|number| format!("g{number}"))).join(" ");
+    let edits = [add_groups(&ids, NewGroups::Empty), kill("kaas-1")];
+    let session = after(&example(), edits);
+    let run = session.primary();
+    let options = ClusterOptions::new(frame(900, 280, Locale::English), run.scene());
+    assert_eq!(options.density, Density::Chips);
+    let figure = cluster::draw(&ClusterState::of_run(run), options);
+    let mut parts = figure.parts.iter();
+    let legend = parts.find(|part| part.subject == Subject::Legend).unwrap();
+    assert_eq!(
+        Drawing::of(legend).texts,
+        ["pinned in assignment.json", "moved"]
+    );
+}
+
 const WIDE: Frame = frame(16_000, 0, Locale::English);
 
 fn chart(session: &Session, frame: Frame, followed: &str) -> placement::Chart {
