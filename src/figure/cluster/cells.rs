@@ -19,6 +19,8 @@ pub(super) const PIXEL: i32 = 2;
 pub(super) const SMALL: i32 = 6;
 pub(super) const MEDIUM: i32 = 12;
 pub(super) const LARGE: i32 = 18;
+/// The side of the glyph in a large cell, which leaves a gap for the red corner.
+const LARGE_GLYPH: i32 = 14;
 /// The number of selected groups that are outlined.
 const OUTLINES_MAX: usize = 500;
 const ORDER: [Mark; 7] = [
@@ -121,11 +123,10 @@ pub(super) fn draw(
             .and_then(|(_, index)| scene.groups.get(*index));
         side > PIXEL && !is_stale && group.is_some_and(|group| context.state.is_at_risk(group))
     };
-    // A small cell has room for one symbol, so the corner takes the place of its glyph.
-    let (corner_size, shares_cell) = match side {
-        ..=SMALL => (side - 1, false),
-        _ => (side / 2, true),
-    };
+    // A small cell has room for one symbol, so the corner takes the place of its glyph. In a
+    // larger cell, the corner stays clear of a round glyph.
+    let shares_cell = side > SMALL;
+    let corner_size = (side / 3).max(SMALL - 1);
     let mut first = 0;
     for run in marked.chunk_by(|one, other| one.0 == other.0) {
         let (mark, _) = *run.first()?;
@@ -167,12 +168,14 @@ fn outline_of_run(
     run: Range<usize>,
     has_glyph: &dyn Fn(usize) -> bool,
 ) -> String {
-    let (mut data, mut cell, glyph) = (String::new(), run.start, glyph(mark, cells.side));
+    let side = cells.side.min(LARGE_GLYPH);
+    let (glyph, margin) = (glyph(mark, side), (cells.side - side) / 2);
+    let (mut data, mut cell) = (String::new(), run.start);
     while cell < run.end {
         let (x, y) = cells.corner(cell);
         if cells.side > PIXEL {
             if has_glyph(cell) {
-                let _ = write!(data, "M{x} {y}{glyph}");
+                let _ = write!(data, "M{} {}{glyph}", x + margin, y + margin);
             }
             cell += 1;
         } else {

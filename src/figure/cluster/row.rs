@@ -15,7 +15,8 @@ use crate::draw::{Area, CHIP_RADIUS, Colour, LABEL_GAP, Point, Shape, TEXT_SIZE,
 use crate::{Figure, Mark, Subject, keys};
 
 const INSET: i32 = 7;
-const RIGHT_INSET: i32 = 4;
+/// It keeps a row's symbols clear of the red corner.
+const RIGHT_INSET: i32 = 7;
 const SYMBOL_WIDTH: i32 = 14;
 /// The least distance between a name and a symbol, and between a pin and the other symbols.
 const SYMBOL_GAP: i32 = 2;

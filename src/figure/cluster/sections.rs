@@ -441,15 +441,13 @@ fn draw_rest(
         );
     }
     let height = room.height.min(MORE_HEIGHT) - CELLS_GAP;
-    let area = Area::new(
-        room.x + indent,
-        room.y + CELLS_GAP,
-        room.width - indent,
-        height,
-    );
-    let mut sides = [cells::MEDIUM, cells::SMALL].into_iter();
-    let side = sides.find(|side| slots(area.width, *side) * slots(height, *side) >= rest.len());
+    let width = room.width - indent;
+    let mut sides = [cells::LARGE, cells::MEDIUM, cells::SMALL].into_iter();
+    let side = sides.find(|side| slots(width, *side) * slots(height, *side) >= rest.len());
     let side = side.unwrap_or(cells::PIXEL);
+    // Large cells are centred on the count.
+    let gap = CELLS_GAP.min((COUNT_HEIGHT_MIN - side) / 2);
+    let area = Area::new(room.x + indent, room.y + gap, width, height);
     let part = cells::draw(context, rest, false, area, side, symbols);
     card.parts.extend(part);
     MORE_HEIGHT
