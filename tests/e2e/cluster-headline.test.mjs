@@ -155,6 +155,18 @@ test("a rolling restart in both systems names the worse one, and counts the move
   await assertAccessible(page);
 });
 
+test("the filter counts the groups that their new coordinator has not loaded", async (t) => {
+  const page = await openPage(t);
+  await button(page, "+ Groups").click();
+  await page.getByRole("textbox", { name: "Group ids" }).fill("idle");
+  await page.getByLabel("Each group starts with").selectOption("editor-inactive");
+  await button(page, "Add 1 group").click();
+  await button(page, "Close").click();
+  await page.keyboard.press("/");
+  await button(page, "Not in its coordinator's memory 1").click();
+  await page.getByText("1 group matches").waitFor();
+});
+
 test("a scenario in which no failover can run says what to set", async (t) => {
   const page = await openPage(t);
   await openScenario(page, scenario([start("search"), kill("kaas-1", 20000)], { clock: "manual" }));

@@ -88,7 +88,7 @@ cluster-find = Find a group
 cluster-filter-moved = Moved
 cluster-filter-off-hash = Differs from hash
 cluster-filter-stale = Has a stale copy
-cluster-filter-not-in-memory = Not in memory yet
+cluster-filter-not-in-memory = Not in its coordinator's memory
 cluster-count-in = { $count } in { $system }
 cluster-matches = { $count ->
      [0] No group matches

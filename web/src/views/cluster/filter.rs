@@ -32,7 +32,8 @@ pub enum Criterion {
 }
 
 impl Criterion {
-    const ALL: [Self; 4] = [Self::Moved, Self::OffHash, Self::Stale, Self::NotInMemory];
+    /// The criteria whose matches change only with the scene.
+    const OF_SCENE: [Self; 3] = [Self::Moved, Self::OffHash, Self::Stale];
 
     pub fn label(self) -> Key {
         match self {
@@ -133,23 +134,20 @@ pub fn FilterBar(props: &FilterBarProps) -> Html {
     let run = &runs[0];
     let matches = use_matches(run.clone(), filter.clone());
     let count = matches.iter().filter(|matches| **matches).count();
-    // Memory changes with nearly every frame, so that criterion has no count.
-    let scenes = Vec::from_iter(runs.iter().map(RunState::shared_scene));
-    let totals = use_memo(scenes, |_| {
-        let total = |criterion: Criterion| {
-            let count = |run: &RunState| {
-                let groups = run.scene().groups.iter();
-                groups.filter(|group| criterion.matches(run, group)).count()
-            };
-            Vec::from_iter(runs.iter().map(count))
+    let totals_of = |criterion: Criterion| {
+        let count = |run: &RunState| {
+            let groups = run.scene().groups.iter();
+            groups.filter(|group| criterion.matches(run, group)).count()
         };
-        Criterion::ALL.map(|criterion| {
-            (
-                criterion,
-                (criterion != Criterion::NotInMemory).then(|| total(criterion)),
-            )
-        })
+        (criterion, Vec::from_iter(runs.iter().map(count)))
+    };
+    let scenes = Vec::from_iter(runs.iter().map(RunState::shared_scene));
+    let of_scenes = use_memo(scenes, |_| Criterion::OF_SCENE.map(totals_of));
+    // Memory changes with nearly every frame, so it is counted only while the user filters.
+    let of_memory = use_memo(filter.is_open.then(|| runs.clone()), |runs| {
+        runs.is_some().then(|| totals_of(Criterion::NotInMemory))
     });
+    let totals = of_scenes.iter().chain(of_memory.as_ref());
     // The count and "Select all" are about the first system.
     let status = match runs.len() {
         1 => say(keys::CLUSTER_MATCHES),
@@ -196,7 +194,7 @@ pub fn FilterBar(props: &FilterBarProps) -> Html {
     html! {
         <div class="row cluster-filters" role="search">
             <input type="search" value={filter.text.clone()} placeholder={t(keys::CLUSTER_FIND)} aria-label={t(keys::CLUSTER_FIND)} {oninput} {onkeydown} />
-            { for totals.iter().map(|(criterion, total)| toggle(props, *criterion, total.as_deref())) }
+            { for totals.map(|(criterion, totals)| toggle(props, *criterion, totals)) }
             <span role="status">
                 if filter.is_active() { { status.count("count", count).text() } }
             </span>
@@ -208,7 +206,7 @@ pub fn FilterBar(props: &FilterBarProps) -> Html {
     }
 }
 
-fn toggle(props: &FilterBarProps, criterion: Criterion, totals: Option<&[usize]>) -> Html {
+fn toggle(props: &FilterBarProps, criterion: Criterion, totals: &[usize]) -> Html {
     let is_on = props.filter.criteria.contains(&criterion);
     let toggled = props.filter.toggled(criterion);
     let total = |(run, count): (&RunState, &usize)| match props.runs.len() {
@@ -218,14 +216,12 @@ fn toggle(props: &FilterBarProps, criterion: Criterion, totals: Option<&[usize]>
             .count("count", *count)
             .text(),
     };
-    let text =
-        totals.map(|totals| Vec::from_iter(props.runs.iter().zip(totals).map(total)).join(" · "));
+    let text = Vec::from_iter(props.runs.iter().zip(totals).map(total)).join(" · ");
     let period = (props.moves_period.as_ref()).filter(|_| criterion == Criterion::Moved);
     html! {
-        if is_on || totals.map_or(props.filter.is_open, |totals| totals.iter().any(|count| *count > 0)) {
+        if is_on || totals.iter().any(|count| *count > 0) {
             <button type="button" class={classes!("btn", "small", period.map(|_| "with-period"))} aria-pressed={is_on.to_string()} onclick={props.on_filter.reform(move |_| toggled.clone())}>
-                { t(criterion.label()) }
-                if let Some(text) = text { { " " }<b>{ text }</b> }
+                { t(criterion.label()) }{ " " }<b>{ text }</b>
                 if let Some(period) = period { { " " }{ tell(period) } }
             </button>
         }
