@@ -150,8 +150,19 @@ test("a rolling restart in both systems names the worse one, and counts the move
   const name = /^Moved \d+ in kaas · \d+ in Apache Kafka in the restart's latest step$/;
   await page.getByRole("button", { name }).click();
   await page.getByText(/^\d+ matches in kaas$/).waitFor();
-  for (const label of ["Select all", "Clear"])
-    assert.ok(await button(page, label).evaluate((node) => node.scrollWidth <= node.clientWidth), `${label} is cut`);
+  const controls = page.getByRole("search").getByRole("button");
+  assert.equal(await controls.count(), 3, "a criterion without matches is not offered");
+  for (const width of [1280, 1000]) {
+    await page.setViewportSize({ width, height: 720 });
+    for (const control of await controls.all()) {
+      assert.ok(await control.evaluate((node) => node.scrollWidth <= node.clientWidth), `cut at ${width} px`);
+      await assertInViewport(control);
+    }
+    await page.waitForFunction(() => {
+      const stage = document.querySelector(".cluster-figures");
+      return stage.scrollHeight <= stage.clientHeight;
+    });
+  }
   await assertAccessible(page);
 });
 

@@ -1,10 +1,12 @@
 //! Search and filters over the groups.
 
+use std::cell::Cell;
 use std::collections::BTreeSet;
 
 use orrery::base::messages::{Message, grouped};
 use orrery::figure::Mark;
 use orrery::session::{Run, Scene, SceneGroup};
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::selection::SelectionChange;
@@ -13,6 +15,10 @@ use crate::app::messages::{Key, keys, say, t, tell};
 use crate::platform::dom;
 use crate::platform::dom::is_composing;
 use crate::widgets::same::Same;
+use crate::widgets::size::use_frame;
+
+/// The height of a bar of one line. The style sheet has the same.
+pub const LINE_HEIGHT: i32 = 30;
 
 /// A group matches if its id contains the text and it meets any of the criteria.
 #[derive(Clone, Default, PartialEq)]
@@ -118,6 +124,9 @@ pub struct FilterBarProps {
     pub runs: Vec<RunState>,
     /// What moves are counted from.
     pub moves_period: Option<Message>,
+    pub is_playing: bool,
+    /// Receives the bar's height, which depends on how many lines it needs.
+    pub on_height: Callback<i32>,
     pub filter: Filter,
     pub on_filter: Callback<Filter>,
     pub on_select: Callback<SelectionChange>,
@@ -153,6 +162,11 @@ pub fn FilterBar(props: &FilterBarProps) -> Html {
         1 => say(keys::CLUSTER_MATCHES),
         _ => say(keys::CLUSTER_MATCHES_IN).arg("system", run.flavor().name()),
     };
+    let (bar, lines) = (use_node_ref(), use_node_ref());
+    let height = use_height(bar.clone(), lines.clone(), props.is_playing);
+    use_effect_with((height, props.on_height.clone()), |(height, on_height)| {
+        on_height.emit(*height)
+    });
     let was_requested = filter.is_open && !filter.is_active();
     use_effect_with((), move |()| {
         if was_requested {
@@ -192,7 +206,7 @@ pub fn FilterBar(props: &FilterBarProps) -> Html {
         }
     };
     html! {
-        <div class="row cluster-filters" role="search">
+        <div class="cluster-filters" role="search" ref={bar}><div class="row" ref={lines}>
             <input type="search" value={filter.text.clone()} placeholder={t(keys::CLUSTER_FIND)} aria-label={t(keys::CLUSTER_FIND)} {oninput} {onkeydown} />
             { for totals.map(|(criterion, totals)| toggle(props, *criterion, totals)) }
             <span role="status">
@@ -202,8 +216,25 @@ pub fn FilterBar(props: &FilterBarProps) -> Html {
                 <button type="button" class="btn small" disabled={count == 0} onclick={select_all.reform(|_| ())}>{ t(keys::CLUSTER_SELECT_MATCHES) }</button>
                 <button type="button" class="btn small" onclick={clear.reform(|_| ())}>{ t(keys::CLUSTER_CLEAR_FILTER) }</button>
             }
-        </div>
+        </div></div>
     }
+}
+
+/// Gives the bar the height of its lines, and returns it. It does not shrink while an action plays, so that
+/// the figures stay in place.
+#[hook]
+fn use_height(bar: NodeRef, lines: NodeRef, is_playing: bool) -> i32 {
+    let needed = use_frame(lines).map_or(LINE_HEIGHT, |frame| frame.height);
+    let height = use_memo((), |()| Cell::new(needed));
+    if !is_playing || needed > height.get() {
+        height.set(needed);
+    }
+    use_effect_with((bar, height.get()), |(bar, height)| {
+        if let Some(bar) = bar.cast::<HtmlElement>() {
+            bar.style().set_css_text(&format!("min-height:{height}px"));
+        }
+    });
+    height.get()
 }
 
 fn toggle(props: &FilterBarProps, criterion: Criterion, totals: &[usize]) -> Html {
@@ -220,7 +251,7 @@ fn toggle(props: &FilterBarProps, criterion: Criterion, totals: &[usize]) -> Htm
     let period = (props.moves_period.as_ref()).filter(|_| criterion == Criterion::Moved);
     html! {
         if is_on || totals.iter().any(|count| *count > 0) {
-            <button type="button" class={classes!("btn", "small", period.map(|_| "with-period"))} aria-pressed={is_on.to_string()} onclick={props.on_filter.reform(move |_| toggled.clone())}>
+            <button type="button" class="btn small" aria-pressed={is_on.to_string()} onclick={props.on_filter.reform(move |_| toggled.clone())}>
                 { t(criterion.label()) }{ " " }<b>{ text }</b>
                 if let Some(period) = period { { " " }{ tell(period) } }
             </button>

@@ -12,16 +12,17 @@ use super::{RunState, Stacked, StageProps};
 use crate::views::cluster::filter::{self, FilterBar};
 use crate::views::cluster::state::{Density, Shown};
 
-/// The style sheet has the same.
-const FILTER_HEIGHT: i32 = 30;
-
 #[component]
 pub fn ClusterStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
     let (traced, on_point) = use_traced(stage, runs);
     let has_filter = stage.filter.is_open
         || stage.options.table
         || filter::is_crowded(stage.document.primary().scene());
-    let above = if has_filter { FILTER_HEIGHT + GAP } else { 0 };
+    let filter_height = use_state_eq(|| filter::LINE_HEIGHT);
+    let on_height = use_callback(filter_height.setter(), |height, setter| setter.set(height));
+    // A second line takes its room from the figure, and never from the chart.
+    let [above, taken] = [filter::LINE_HEIGHT, *filter_height]
+        .map(|height| if has_filter { height + GAP } else { 0 });
     let (least, most) = cluster::use_heights(stage, runs, *frame);
     let of_chart = placement::use_heights(runs, *frame);
     let (figure, chart) = use_arrangement(
@@ -40,9 +41,9 @@ pub fn ClusterStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
             if let Some(height) = figure {
                 if has_filter {
                     <FilterBar runs={Vec::from_iter(stage.document.runs().iter().map(RunState::new))} moves_period={stage.document.moves_period()}
-                        filter={stage.filter.clone()} on_filter={&stage.on_filter} on_select={&stage.on_change} />
+                        is_playing={stage.document.is_playing()} {on_height} filter={stage.filter.clone()} on_filter={&stage.on_filter} on_select={&stage.on_change} />
                 }
-                <ClusterFigures stage={stage.clone()} runs={runs.clone()} frame={sized(height - above)} group={traced.clone()} {on_point} />
+                <ClusterFigures stage={stage.clone()} runs={runs.clone()} frame={sized(height - taken)} group={traced.clone()} {on_point} />
             }
             if let Some(height) = chart {
                 <PlacementChart stage={stage.clone()} runs={runs.clone()} frame={sized(height)} {traced} />
