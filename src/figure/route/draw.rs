@@ -23,8 +23,7 @@ const TITLE_Y: i32 = 10;
 const CHEVRON: &str = "M-4 -2l4 4l4 -4";
 const CHEVRON_WIDTH: i32 = 14;
 const PILL_RADIUS: i32 = 11;
-/// A name in the heading that is wider than this may be cut to keep the words before it.
-const HEADING_NAME_WIDTH: i32 = 360;
+const CUT_NAME_WIDTH_MIN: i32 = 110;
 const PILL_PADDING: i32 = 10;
 const BOX_TITLE_Y: i32 = 13;
 const CHEVRON_INSET: i32 = 4;
@@ -105,7 +104,7 @@ impl Route {
         }
     }
 
-    /// Names the group. The words before its name give way if the name needs their room.
+    /// Names the group. The words before its name give way to a whole name, or if little would be left of it.
     pub(crate) fn draw_heading(&self, frame: Frame, area: Area, size: i32, figure: &mut Figure) {
         let label = Text::new(frame.say(keys::FIGURE_ROUTE_OF)).size(size).dim();
         let name = Text::name(&self.group)
@@ -113,8 +112,13 @@ impl Route {
             .bold()
             .colour(Colour::ON_ACCENT);
         let (mut x, y) = (area.x, area.centre_y());
-        let needed = name.width().min(HEADING_NAME_WIDTH);
-        if label.width() + INSET + needed + 2 * PILL_PADDING <= area.width {
+        let room = area.width - 2 * PILL_PADDING;
+        let needed = if name.width() <= room {
+            name.width()
+        } else {
+            CUT_NAME_WIDTH_MIN
+        };
+        if label.width() + INSET + needed <= room {
             x += label.width() + INSET;
             figure.add(label.at(area.x, y));
         }

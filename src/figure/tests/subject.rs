@@ -41,6 +41,21 @@ fn the_legend_explains_the_dots_of_groups_that_have_no_room_for_a_name() {
     );
 }
 
+#[test]
+fn the_heading_says_whose_route_it_is_even_if_the_name_is_cut() {
+    let id = "x".repeat(300);
+    let session = after(&example(), [add_groups(&id, NewGroups::Empty)]);
+    let run = session.primary();
+    for width in (900..1200).step_by(20) {
+        let options = ClusterOptions {
+            group: Some(&id),
+            ..ClusterOptions::new(frame(width, 620, Locale::English), run.scene())
+        };
+        let texts = Drawing::of(&cluster::draw(&ClusterState::of_run(run), options)).texts;
+        assert!(texts.iter().any(|text| text == "Route of"), "{width}");
+    }
+}
+
 const WIDE: Frame = frame(16_000, 0, Locale::English);
 
 fn chart(session: &Session, frame: Frame, followed: &str) -> placement::Chart {
