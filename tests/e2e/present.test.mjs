@@ -114,6 +114,22 @@ test("edited steps stay text, and survive a link and printing", async (t) => {
   assert.equal((await reader.pdf()).toString("latin1").match(/\/Type \/Page\b/g).length, count - 1);
 });
 
+test("a slide shows its paragraphs and a long title whole, and prints on one page", async (t) => {
+  const page = await presentKill(await openPage(t));
+  const count = await steps(page).count();
+  const titleSize = () => stepTitle(page).evaluate((node) => Number.parseFloat(getComputedStyle(node).fontSize));
+  await button(page, "Edit").click();
+  const usualSize = await titleSize();
+  const paragraphs = Array.from({ length: 9 }, (_, n) => `Point ${n}`);
+  await field(page, "Title").fill("A long title. ".repeat(12));
+  await field(page, "Text").fill(paragraphs.join("\n\n"));
+  const shown = page.locator(".present-step .present-caption p");
+  await shown.getByText("Point 8").waitFor();
+  assert.deepEqual(await shown.allTextContents(), paragraphs);
+  assert.ok((await titleSize()) < usualSize);
+  assert.equal((await page.pdf()).toString("latin1").match(/\/Type \/Page\b/g).length, count);
+});
+
 test("a drag that ends outside the overview is forgotten", async (t) => {
   const page = await presentKill(await openPage(t));
   await button(page, "Edit").click();

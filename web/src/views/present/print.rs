@@ -15,6 +15,10 @@ use crate::widgets::same::Same;
 
 /// The printable area of a landscape page, in pixels, below the caption.
 const PAPER: (f64, f64) = (940.0, 500.0);
+/// That area assumes this many paragraphs. Each further one takes a line of it, up to a limit.
+const USUAL_PARAGRAPHS: usize = 3;
+const FURTHER_PARAGRAPHS_MAX: usize = 10;
+const PARAGRAPH_HEIGHT: f64 = 28.0;
 
 #[derive(PartialEq, Properties)]
 pub struct PrintoutProps {
@@ -42,7 +46,11 @@ pub fn Printout(PrintoutProps { document, compared }: &PrintoutProps) -> Html {
                 locale: locale(),
             };
             let drawn = shown.draw(frame, &Vec::from_iter(0..shown.run_count()));
-            let zoom = (PAPER.0 / f64::from(SIZE.0)).min(PAPER.1 / f64::from(drawn.size.1.max(1)));
+            let warnings = usize::from(shown.warning(locale()).is_some());
+            let paragraphs = shown.paragraphs(locale()).len() + warnings;
+            let further = paragraphs.saturating_sub(USUAL_PARAGRAPHS);
+            let height = PAPER.1 - PARAGRAPH_HEIGHT * further.min(FURTHER_PARAGRAPHS_MAX) as f64;
+            let zoom = (PAPER.0 / f64::from(SIZE.0)).min(height / f64::from(drawn.size.1.max(1)));
             html! {
                 <>
                     <div class="present-caption">{ caption(&shown) }</div>
