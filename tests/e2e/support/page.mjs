@@ -11,11 +11,20 @@ export { sampleArchive as snapshot } from "../../node/support/samples.mjs";
 export { ready, rendered, serve, singleFile, unpacked } from "../support.mjs";
 
 const CONTEXT = { viewport: { width: 1280, height: 720 }, permissions: ["clipboard-read", "clipboard-write"] };
+const pagesByTest = new WeakMap();
 
 /** Opens the page and waits for its first render. The test fails if the console shows an error or a warning. */
 export async function openPage(t, { context, ...options } = {}) {
   const page = await open(t, { ...options, context: { ...CONTEXT, ...context } });
-  t.after(() => assert.deepEqual(page.problems, []));
+  const pages = pagesByTest.get(t) ?? [];
+  pagesByTest.set(t, pages);
+  pages.push(page);
+  // A hook that throws skips the later ones, which close the browser. So only the last page's hook asserts.
+  t.after(() => {
+    if (page !== pages.at(-1)) return;
+    const problems = pages.flatMap((opened) => opened.problems);
+    assert.deepEqual(problems, []);
+  });
   await ready(page);
   return page;
 }
