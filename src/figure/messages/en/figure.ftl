@@ -59,7 +59,7 @@ figure-pin-count = { $count ->
    *[other] { $count } pins
 }
 figure-pin-dead = Pinned to { $broker }, which is dead
-figure-not-pinned = No pin overrides the hash
+figure-not-pinned = This group has no pin
 figure-pinned = Pinned to { $broker }
 figure-pin-unknown = Pinned to { $broker }, which is not a broker
 figure-pinned-earlier = The controller has pinned it to { $broker }
