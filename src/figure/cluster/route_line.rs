@@ -1,5 +1,8 @@
 //! The line on which the followed group passes down through the entries to its coordinator's card.
 
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::shown;
+
 use super::entries::{self, PASSAGE};
 use super::{Context, Layout};
 use crate::draw::{Area, Colour, LINE_HEIGHT, Line, Point, Shape, Text};
@@ -8,6 +11,7 @@ use crate::{Figure, keys};
 
 const TURN_RADIUS: i32 = 8;
 const HEAD_LENGTH: i32 = 10;
+const HASH_ARROW_LENGTH: i32 = 14;
 
 pub(super) fn draw(
     context: &Context<'_>,
@@ -39,13 +43,13 @@ pub(super) fn draw(
     }
     let preferred = layout.card(context, route.preferred.as_deref()?)?;
     let slot = entry(slots, preferred);
-    arrow(
-        bottom(entry(pins, preferred)),
-        slot.y,
-        top(slot),
-        "route-hash",
-        figure,
-    );
+    // The line starts at a label, because the pins above it have not chosen the slot.
+    let label = Message::new(keys::FIGURE_HASH_LABEL).with("group", shown(context.group?));
+    let label = Text::new(context.frame.say(label)).bold().centred();
+    let (x, y) = (slot.centre_x(), slot.y - HASH_ARROW_LENGTH);
+    let label = label.fit(preferred.width).colour(Colour::ACCENT);
+    figure.add(label.at(x, y - LINE_HEIGHT / 2));
+    arrow((x, y), slot.y, top(slot), "route-hash", figure);
 
     let card = layout.card(context, route.coordinator.as_deref()?)?;
     if !has_alive_set {

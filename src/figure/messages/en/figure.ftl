@@ -88,6 +88,7 @@ figure-pinned-down = Skipped, although { $broker } is not running
 figure-fallback = { $broker } is { $health }, so the fallback is { $fallback }
 figure-listed-fallback = { $broker } is listed as { $health }, so the fallback is { $fallback }
 figure-fallback-modulo = slot { $slot } mod { $alive } alive = { $index }: the { figure-ordinal }
+figure-hash-label = hash of { $group }
 figure-fallback-label = fallback
 figure-hash-code-title = hashCode
 figure-hash-code = The group id hashes to { $hash }

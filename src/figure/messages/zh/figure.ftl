@@ -95,6 +95,7 @@ figure-listed-fallback = { $broker } 被标记为{ $health ->
    *[alive] 存活
 }，因此改由后备 { $fallback } 协调
 figure-fallback-modulo = 槽位 { $slot } mod { $alive } = { $index }，取{ figure-ordinal }
+figure-hash-label = { $group } 的哈希
 figure-fallback-label = 后备
 figure-hash-code-title = hashCode
 figure-hash-code = 组 ID 的哈希为 { $hash }
