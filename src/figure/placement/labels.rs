@@ -220,6 +220,7 @@ pub(super) fn key(frame: Frame, plots: &[Plot<'_>], traced: Option<&str>) -> Vec
         kinds.retain(|kind| !labelled.contains(kind));
     }
 
+    let has_bands = plots.iter().any(|plot| plot.rows.line_pitch().is_none());
     let entry = |kind: Kind| {
         let (_, colour, _) = kind.style();
         let label = text(match kind {
@@ -234,8 +235,11 @@ pub(super) fn key(frame: Frame, plots: &[Plot<'_>], traced: Option<&str>) -> Vec
             _ => keys::PLACEMENT_KEY_GROUPS,
         });
         match kind {
-            Kind::Pause => Entry::swatch(label, |shape| Mark::Unconsumed.paint(shape)),
-            Kind::Outage | Kind::Stays => Entry::swatch(label, move |shape| shape.fill(colour)),
+            // A line is too thin for hatching.
+            Kind::Pause if has_bands => Entry::swatch(label, |shape| Mark::Unconsumed.paint(shape)),
+            Kind::Pause | Kind::Outage | Kind::Stays => {
+                Entry::swatch(label, move |shape| shape.fill(colour))
+            }
             _ => Entry::new(label, move |centre| {
                 Shape::icon(centre, "M-8 -5C2 -5 -2 5 8 5").stroke(colour, 2)
             }),
