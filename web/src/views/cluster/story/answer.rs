@@ -16,15 +16,17 @@ pub fn laid_out(
     links: Html,
     is_open: &UseStateHandle<bool>,
 ) -> (Html, Html) {
+    let mut costs = brief.map(|brief| html! { <div class="story-costs">{ for brief.costs.iter().map(main_cost) }</div> });
     let risk = brief.and_then(|brief| brief.offsets_risk.as_ref());
     let mut risk =
         risk.map(|risk| html! { <p class="answer-limits story-risk">{ tell(risk) }</p> });
-    // A phone has the cards before the details, and their marks need this warning in view.
-    let early_risk = risk.take_if(|_| browser::is_narrow());
+    // A phone has the cards before the details, so the main costs and the warning move above them.
+    let [early_costs, early_risk] = [&mut costs, &mut risk].map(|part| part.take_if(|_| browser::is_narrow()));
     let top = html! {
         <>
             { brief.map_or_else(|| answer::conclusion(told, "h1"), |brief| conclusion(told, brief)) }
             if let Some(reason) = &told.reason { <p class="answer-reason">{ answer::text(told, reason) }</p> }
+            { early_costs }
             { early_risk }
         </>
     };
@@ -37,7 +39,7 @@ pub fn laid_out(
     let details = html! {
         <>
             if let Some(brief) = brief {
-                <div class="story-costs">{ for brief.costs.iter().map(main_cost) }</div>
+                { costs }
                 if !is_open { { answer::costs(&brief.differences) } }
             } else {
                 { answer::costs(&told.costs) }
