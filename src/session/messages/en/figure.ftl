@@ -690,7 +690,7 @@ outcome-pauses-only-in = { $system } leaves partitions without a consumer for up
 outcome-level = neither system is clearly worse
 outcome-skipped-in = not applied in { $system }
 outcome-no-failover-in = no failover runs in { $system }, so the systems cannot be compared
-outcome-why-kaas-worse = kaas keeps members only in memory, so each move is a rebalance; Kafka replicates its members.
+outcome-why-kaas-worse = kaas keeps members only in memory, so each move is a rebalance; Kafka replicates group membership.
 outcome-why-spared = The systems place groups differently, and no coordinator was affected in { $system }.
 outcome-why-outage = { $system ->
     [kafka] Kafka replaces a crashed leader only after broker.session.timeout.ms.
