@@ -166,6 +166,16 @@ test("a rolling restart in both systems names the worse one, and counts the move
   await assertAccessible(page);
 });
 
+test("the search field keeps the focus while a name is typed", async (t) => {
+  const page = await openPage(t);
+  await button(page, "New").click();
+  await page.getByRole("textbox", { name: "Group ids" }).fill(Array.from({ length: 31 }, (_, n) => `g${n}`).join("\n"));
+  await button(page, "Add 31 groups").click();
+  await page.getByRole("searchbox").click();
+  await page.keyboard.type("g30", { delay: 100 });
+  assert.equal(await page.getByRole("searchbox").inputValue(), "g30");
+});
+
 test("the filter counts the groups that their new coordinator has not loaded", async (t) => {
   const page = await openPage(t);
   await button(page, "+ Groups").click();

@@ -154,9 +154,12 @@ pub fn FilterBar(props: &FilterBarProps) -> Html {
     let of_scenes = use_memo(scenes, |_| Criterion::OF_SCENE.map(totals_of));
     // Memory changes with nearly every frame, so it is counted only while the user filters.
     let of_memory = use_memo(filter.is_open.then(|| runs.clone()), |runs| {
-        runs.is_some().then(|| totals_of(Criterion::NotInMemory))
+        let uncounted = (Criterion::NotInMemory, Vec::new());
+        runs.as_ref()
+            .map_or(uncounted, |_| totals_of(Criterion::NotInMemory))
     });
-    let totals = of_scenes.iter().chain(of_memory.as_ref());
+    // If the number of entries changed, Yew would replace the search field, which would lose the focus.
+    let totals = of_scenes.iter().chain([&*of_memory]);
     // The count and "Select all" are about the first system.
     let status = match runs.len() {
         1 => say(keys::CLUSTER_MATCHES),
