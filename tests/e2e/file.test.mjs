@@ -137,10 +137,20 @@ test("the cards and the table mark the groups that can lose offsets, only in kaa
   assert.equal(await page.locator("td", mark).count(), 0);
 });
 
-test("a phone shows the warning about offsets with the cards that it is about", async (t) => {
+test("the inspector leaves the main costs in view, with those of its group", async (t) => {
+  const page = await openPage(t);
+  await button(page, "Kill kaas-1").click();
+  await settled(page);
+  await page.locator('[data-group="checkout"]').click();
+  await assertInViewport(page.locator(".story-costs").getByText("(246 in checkout)"));
+  await assertInViewport(page.locator(".story-risk"));
+});
+
+test("a phone shows the main costs and the warning about offsets with the cards that they are about", async (t) => {
   const page = await openPage(t, { context: PHONE });
   await button(page, "Kill kaas-1").click();
   await settled(page);
+  await assertInViewport(page.locator(".story-costs"));
   await assertInViewport(page.locator(".story-risk"));
   await assertInViewport(page.locator('[data-group="billing"]'));
 });

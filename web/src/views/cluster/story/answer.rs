@@ -5,29 +5,25 @@ use orrery::session::{Brief, MainCost};
 use yew::prelude::*;
 
 use crate::app::messages::{keys, t, tell};
-use crate::platform::browser;
 use crate::widgets::steps::steps_under_headings;
 use crate::widgets::{answer, ui};
 
-/// The conclusion with its reason, and what stands below them.
+/// The conclusion with its reason and main costs, and the details. A phone has the figure between the two.
 pub fn laid_out(
     told: &Answer,
     brief: Option<&Brief>,
     links: Html,
     is_open: &UseStateHandle<bool>,
 ) -> (Html, Html) {
-    let mut costs = brief.map(|brief| html! { <div class="story-costs">{ for brief.costs.iter().map(main_cost) }</div> });
-    let risk = brief.and_then(|brief| brief.offsets_risk.as_ref());
-    let mut risk =
-        risk.map(|risk| html! { <p class="answer-limits story-risk">{ tell(risk) }</p> });
-    // A phone has the cards before the details, so the main costs and the warning move above them.
-    let [early_costs, early_risk] = [&mut costs, &mut risk].map(|part| part.take_if(|_| browser::is_narrow()));
     let top = html! {
         <>
             { brief.map_or_else(|| answer::conclusion(told, "h1"), |brief| conclusion(told, brief)) }
             if let Some(reason) = &told.reason { <p class="answer-reason">{ answer::text(told, reason) }</p> }
-            { early_costs }
-            { early_risk }
+            if let Some(brief) = brief {
+                // They change with the followed group, which must not repeat the whole headline.
+                <div class="story-costs" aria-live="off">{ for brief.costs.iter().map(main_cost) }</div>
+                if let Some(risk) = &brief.offsets_risk { <p class="answer-limits story-risk">{ tell(risk) }</p> }
+            }
         </>
     };
     let (setter, is_open) = (is_open.setter(), **is_open);
@@ -39,12 +35,10 @@ pub fn laid_out(
     let details = html! {
         <>
             if let Some(brief) = brief {
-                { costs }
                 if !is_open { { answer::costs(&brief.differences) } }
             } else {
                 { answer::costs(&told.costs) }
             }
-            { risk }
             { steps_under_headings(&told.steps, &told.target, told.marks_code, &|_| None) }
             for limit in limits { <p class="answer-limits">{ answer::text(told, limit) }</p> }
             <div class="story-links">

@@ -39,7 +39,7 @@ impl HeadlineProps {
     }
 }
 
-/// The conclusion and its reason are a live region. It is busy during playback, so that screen readers announce the result once.
+/// The conclusion, its reason and the warning about offsets are a live region. It is busy during playback, so that screen readers announce the result once.
 #[component]
 pub fn Headline(props: &HeadlineProps) -> Html {
     let has_notes = use_state_eq(|| false);

@@ -46,7 +46,7 @@ pub struct StoryProps {
     pub ranked: Option<(Comparison, Arc<str>)>,
     pub takeover: Option<u32>,
     pub on_setting: Callback<Setting>,
-    /// An inspector or editor. It takes the place of the costs and of most phases.
+    /// An inspector or editor. It takes the place of the details and of most phases.
     pub panel: Option<Html>,
     /// The playback controls.
     pub children: Html,
