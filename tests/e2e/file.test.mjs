@@ -137,6 +137,21 @@ test("the cards and the table mark the groups that can lose offsets, only in kaa
   assert.equal(await page.locator("td", mark).count(), 0);
 });
 
+test("typing a group's name in the menu of pins selects that group", async (t) => {
+  const page = await openPage(t);
+  await button(page, "New").click();
+  await page.getByRole("textbox", { name: "Group ids" }).fill("billing\nbilling-eu\ninventory");
+  await button(page, "Add 3 groups").click();
+  await settled(page);
+  for (const name of ["billing", "billing-eu"]) {
+    await button(page, "Pin a group to kaas-0").press("Enter");
+    await page.locator("[role=menuitem]:focus").waitFor();
+    await page.keyboard.type(name);
+    assert.equal(await page.locator(":focus").textContent(), name);
+    await page.keyboard.press("Escape");
+  }
+});
+
 test("the inspector leaves the main costs in view, with those of its group", async (t) => {
   const page = await openPage(t);
   await button(page, "Kill kaas-1").click();

@@ -167,6 +167,7 @@ fn Popup(props: &PopupProps) -> Html {
             move || drop(listeners)
         },
     );
+    let typed = use_mut_ref(Typed::default);
     let onkeydown = {
         let (popup, close) = (popup.clone(), props.close.clone());
         move |event: KeyboardEvent| {
@@ -176,7 +177,10 @@ fn Popup(props: &PopupProps) -> Html {
             } else if event.key() == "Escape" {
                 event.prevent_default();
                 close.emit(());
-            } else if let Some(item) = popup.cast().and_then(|popup| item_for_key(&popup, &event)) {
+            } else if let Some(item) = popup
+                .cast()
+                .and_then(|popup| item_for_key(&popup, &event, &mut typed.borrow_mut()))
+            {
                 event.prevent_default();
                 dom::focus_element(&item);
             }
@@ -240,8 +244,32 @@ fn place(popup: &HtmlElement, button: &Element) {
     set("left", left.max(GAP));
 }
 
-/// The item that an arrow key, Home, End or an initial letter moves to.
-fn item_for_key(popup: &Element, event: &KeyboardEvent) -> Option<Element> {
+/// The letters that a user has typed without a pause.
+#[derive(Default)]
+struct Typed {
+    text: String,
+    last_ms: f64,
+}
+
+impl Typed {
+    const PAUSE_MS: f64 = 700.0;
+
+    /// Adds a letter, and returns the start of the label to look for. Repeating one letter looks for that letter again.
+    fn add<'a>(&'a mut self, letter: &'a str, at_ms: f64) -> &'a str {
+        if at_ms - self.last_ms > Self::PAUSE_MS {
+            self.text.clear();
+        }
+        self.text += letter;
+        self.last_ms = at_ms;
+        match self.text.trim_start_matches(letter) {
+            "" => letter,
+            _ => &self.text,
+        }
+    }
+}
+
+/// The item that an arrow key, Home, End or the start of a label moves to.
+fn item_for_key(popup: &Element, event: &KeyboardEvent, typed: &mut Typed) -> Option<Element> {
     let items = dom::elements(popup, ITEMS);
     let target = event.target_dyn_into::<Element>();
     let current = items
@@ -255,11 +283,20 @@ fn item_for_key(popup: &Element, event: &KeyboardEvent) -> Option<Element> {
     if letter.chars().count() != 1 || event.ctrl_key() || event.meta_key() {
         return None;
     }
-    let mut following = items.iter().cycle().skip(current + 1).take(items.len());
+    let start = typed.add(&letter, event.time_stamp());
     let text = |item: &Element| item.text_content().unwrap_or_default().to_lowercase();
-    following
-        .find(|item| text(item).starts_with(&letter))
-        .cloned()
+    let is_match = |item: &&Element| text(item).starts_with(start);
+    // A single letter goes on to the next item. Otherwise the shortest wins, so that a whole name finds its own item.
+    let found = if start == letter {
+        let following = items.iter().cycle().skip(current + 1);
+        following.take(items.len()).find(is_match)
+    } else {
+        items
+            .iter()
+            .filter(is_match)
+            .min_by_key(|item| text(item).len())
+    };
+    found.cloned()
 }
 
 const ITEMS: &str = "[role^=menuitem]:not(:disabled)";
