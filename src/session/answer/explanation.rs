@@ -24,6 +24,8 @@ pub(super) enum Explanation {
     ResetToEnd {
         group: Arc<str>,
     },
+    /// kaas cannot store the offsets of the group with this id.
+    UnstorableId(Arc<str>),
     NoAutoCommit(Arc<str>),
     Uncommitted(Origin),
     UnsupportedProtocol,
@@ -229,6 +231,7 @@ impl Explanation {
             Self::OffsetsOverwritten => keys::OUTCOME_WHY_LOST.into(),
             Self::NewPartitionsMissed => keys::OUTCOME_WHY_MISSED.into(),
             Self::ResetToEnd { group } => named(keys::OUTCOME_WHY_SKIPPED, &group),
+            Self::UnstorableId(group) => named(keys::OUTCOME_WHY_UNSTORABLE, &group),
             Self::NoAutoCommit(consumer) => named(keys::OUTCOME_WHY_NO_COMMIT, &consumer),
             Self::Uncommitted(Origin {
                 names,

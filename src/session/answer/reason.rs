@@ -111,7 +111,11 @@ impl RunSummary {
         let disruption = self.harms.disruption.as_ref();
         self.harms.reason(harm).or_else(|| match harm {
             Harm::NoCoordinator => self.no_move().or_else(|| unavailable(self.run.scene())),
-            Harm::Skipped => self.reset_to_end(disruption?.skipping.first()?),
+            Harm::Skipped => {
+                let group = disruption?.skipping.first()?;
+                self.unstorable_id(group)
+                    .or_else(|| self.reset_to_end(group))
+            }
             Harm::StillPaused | Harm::Paused => self.why_paused(harm)?.ok(),
             Harm::Repeated => match disruption?.rewind.as_ref()? {
                 rewind if self.harms.lost.contains(&rewind.group) => {
@@ -133,6 +137,17 @@ impl RunSummary {
             _ => return None,
         };
         Some(Chain::of(&self.run, &pause.group).explain_pause(&pause.time, harm.is_lasting()))
+    }
+
+    /// Why a group whose commits were only in memory has skipped records, if a coordinator has since created it anew.
+    fn unstorable_id(&self, group: &Arc<str>) -> Option<Explanation> {
+        let events = self.run.events().iter();
+        let mut since_commit = events
+            .filter(|event| event.group.as_ref() == Some(group))
+            .skip_while(|event| event.what != EventKind::OffsetsUnstorable);
+        since_commit
+            .any(|event| event.what == EventKind::GroupCreated && event.at >= self.start)
+            .then(|| Explanation::UnstorableId(group.clone()))
     }
 
     /// Why a group that has never committed has skipped records.

@@ -220,6 +220,22 @@ fn the_costs_before_any_action_say_that_there_is_none() {
 }
 
 #[test]
+fn the_slides_say_that_an_id_which_is_no_file_name_made_its_group_skip_records() {
+    let start = after(&example(), [add_groups("a/b", NewGroups::Consumers(2))]);
+    let moved = after(&start, [pin("a/b", Some("kaas-1"))]);
+    let history = history("id", moved, &Step::default(), 2);
+    let (steps, show) = presented(&history);
+    for slide in steps[steps.len() - 2..].iter().map(show) {
+        let (title, text) = (slide.title(English), slide.text(English));
+        assert!(title.contains("a/b skipped"), "{title}");
+        assert!(
+            text.starts_with("kaas cannot use a/b as a file name"),
+            "{text}"
+        );
+    }
+}
+
+#[test]
 fn only_a_blank_line_starts_a_paragraph() {
     let step = Step {
         text: Text::Plain("\none\ntwo\r\n \r\n\n{groups} groups\n\n{costs}".into()),
