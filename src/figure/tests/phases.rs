@@ -53,7 +53,7 @@ fn a_scale_out_writes_before_it_moves_and_names_the_divisor() {
         &loaded,
         &[
             "The controller pinned it after the hash had chosen",
-            "Its hash selects slot 3. Among 3 brokers it led to kaas-0",
+            "Its hash selects slot 3. With 3 brokers it selected kaas-0",
             "1,544,569,995 mod 4 = 3",
             "4 pins",
             "loads",
