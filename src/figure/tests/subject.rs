@@ -56,6 +56,15 @@ fn the_heading_says_whose_route_it_is_even_if_the_name_is_cut() {
     }
 }
 
+#[test]
+fn a_bar_names_one_move_once() {
+    let session = after(&example(), [Edit::AddBroker(None)]);
+    let drawn = chart(&session, frame(1024, 160, Locale::English), "billing");
+    let mut texts = Drawing::of(&drawn.figure).texts;
+    texts.retain(|text| ["moved", "resumed"].contains(&&**text));
+    assert_eq!(texts, ["moved", "resumed"]);
+}
+
 const WIDE: Frame = frame(16_000, 0, Locale::English);
 
 fn chart(session: &Session, frame: Frame, followed: &str) -> placement::Chart {

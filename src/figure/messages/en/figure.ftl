@@ -544,6 +544,7 @@ bars-length = { $state }: { $time }
 bars-open = { $state }, not ended
 bars-on = on { $broker }
 bars-moved-to = moved to { $broker }
+bars-resumed = resumed
 bars-not-interrupted = no move and no pause
 bars-not-simulated = not moved; consumers are not simulated
 bars-moved-not-simulated = moved; consumers are not simulated

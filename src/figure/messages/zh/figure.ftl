@@ -509,6 +509,7 @@ bars-length = { $state }：{ $time }
 bars-open = { $state }，尚未结束
 bars-on = 位于 { $broker }
 bars-moved-to = 已迁到 { $broker }
+bars-resumed = 已恢复
 bars-not-interrupted = 未迁移，也未暂停
 bars-not-simulated = 未迁移；未模拟消费者
 bars-moved-not-simulated = 已迁移；未模拟消费者
