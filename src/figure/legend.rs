@@ -1,6 +1,6 @@
 //! The symbols that a figure uses, with their meanings.
 
-use super::draw::{Area, LINE_HEIGHT, Point, SWATCH_WIDTH, Shape, Text};
+use super::draw::{Area, LINE_HEIGHT, Point, SWATCH_WIDTH, Shape, Text, px};
 use super::{Figure, Frame, Mark, Subject};
 
 const SYMBOL_WIDTH: i32 = 22;
@@ -17,22 +17,22 @@ pub(super) fn legend(
     notes: &[String],
 ) -> Figure {
     let marks = marks.iter();
-    let labels = marks.map(|mark| (Some(*mark), frame.say(mark.label())));
-    let notes = notes.iter().map(|note| (None, note.clone()));
+    let labels = marks.map(|mark| (vec![*mark], frame.say(mark.label())));
+    let notes = notes.iter().map(|note| (Vec::new(), note.clone()));
     let area = Area::new(0, top, frame.width, 0);
     legend_in(area, labels.chain(notes), symbol)
 }
 
-/// Lays out labels from the top left of `room`, and as far down as they need.
-pub(super) fn legend_in<M: Copy>(
+/// Lays out labels, each after its symbols, from the top left of `room` and as far down as they need.
+pub(super) fn legend_in<M>(
     room: Area,
-    labels: impl Iterator<Item = (Option<M>, String)>,
+    labels: impl Iterator<Item = (Vec<M>, String)>,
     symbol: impl Fn(M, Point) -> Vec<Shape>,
 ) -> Figure {
     let (mut x, mut y, mut bottom) = (room.x, room.y, room.y + ROW_HEIGHT);
     let mut items = Vec::new();
-    for (mark, label) in labels {
-        let indent = mark.map_or(0, |_| SYMBOL_WIDTH);
+    for (marks, label) in labels {
+        let indent = px(marks.len()) * SYMBOL_WIDTH;
         let text = Text::new(label)
             .dim()
             .wrap(room.width - indent, LABEL_LINES_MAX);
@@ -43,9 +43,11 @@ pub(super) fn legend_in<M: Copy>(
         let area = Area::new(x, y, indent + text.width(), height);
         let middle = y + ROW_HEIGHT / 2;
         let mut item = Figure::new(Subject::LegendItem, area);
-        item.shapes = mark.map_or_else(Vec::new, |mark| {
-            symbol(mark, (x + SWATCH_WIDTH / 2, middle))
-        });
+        for (place, mark) in marks.into_iter().enumerate() {
+            let left = x + px(place) * SYMBOL_WIDTH;
+            let centre = (left + SWATCH_WIDTH / 2, middle);
+            item.shapes.extend(symbol(mark, centre));
+        }
         item.add(text.at(x + indent, middle));
         items.push(item);
         (x, bottom) = (area.right() + GAP, bottom.max(area.bottom()));

@@ -390,14 +390,14 @@ impl<'a> Context<'a> {
     }
 
     fn legend(&self, room: Area, symbols: &BTreeSet<Symbol>, left_out: usize) -> Figure {
-        let label = |symbol: Symbol| self.frame.say(symbol.label(self.state.is_kafka()));
-        let labels = symbols.iter().map(|symbol| (Some(*symbol), label(*symbol)));
+        let labels = symbol::labelled(symbols, self.state.is_kafka());
+        let labels = labels.map(|(symbols, label)| (symbols, self.frame.say(label)));
         let more = Message::new(keys::FIGURE_MORE_BROKERS).with("count", u64_of(left_out));
         let more = (left_out > 0).then(|| self.frame.say(more));
         let notes = more.into_iter().chain(self.options.notes.iter().cloned());
         legend_in(
             room,
-            labels.chain(notes.map(|note| (None, note))),
+            labels.chain(notes.map(|note| (Vec::new(), note))),
             Symbol::draw,
         )
     }
