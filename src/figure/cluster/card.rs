@@ -106,6 +106,7 @@ impl<'a> Card<'a> {
 
     fn notes(&self, context: &Context<'_>, form: Form) -> Vec<Text> {
         let mut notes = form.header.texts(context, self, form.width).2;
+        notes.extend(self.filtered_out(context));
         if let Some(broker) = self.broker
             && !self.is_removed
         {
@@ -133,6 +134,14 @@ impl<'a> Card<'a> {
         }
         let wrapped = |note: Text| note.wrap(form.width - 2 * INSET - 2, NOTE_LINES_MAX);
         notes.into_iter().map(wrapped).collect()
+    }
+
+    /// How many of its groups the filter hides. Otherwise the broker would seem not to have them.
+    fn filtered_out(&self, context: &Context<'_>) -> Option<Text> {
+        let hidden = (self.groups.iter()).filter(|index| !context.is_shown(**index));
+        let count = u64_of(hidden.count());
+        let note = Message::new(keys::FIGURE_FILTERED_OUT).with("count", count);
+        (count > 0).then(|| Text::new(context.frame.say(note)).dim())
     }
 
     /// What a running kaas broker has loaded: on request, or if that is not the file's version.

@@ -150,8 +150,11 @@ pub(super) fn of<'a>(
     let (has_names, memory) = (context.has_names(), context.options.memory);
     let mut kinds = BTreeMap::new();
     let mut add = |groups: &[usize], kind: &dyn Fn(&'a SceneGroup) -> Option<Kind<'a>>| {
-        for index in groups.iter().filter(|index| context.is_shown(**index)) {
-            if let Some(kind) = scene.groups.get(*index).and_then(kind) {
+        for index in groups {
+            // The filter hides rows. The groups that have left are only a count, which must stay true.
+            let is_kept =
+                |kind: &Kind<'_>| context.is_shown(*index) || matches!(kind, Kind::Left(_));
+            if let Some(kind) = scene.groups.get(*index).and_then(kind).filter(is_kept) {
                 kinds.entry(*index).or_insert(kind);
             }
         }
@@ -406,8 +409,8 @@ pub(super) fn draw(
         if let Some(heading) = heading
             && y + height <= body.bottom()
         {
-            if let (Kind::Left(Some(_)), Some((first, _))) = (section.kind, section.groups.first())
-            {
+            let shown = (section.groups.iter()).find(|(index, _)| context.is_shown(*index));
+            if let (Kind::Left(Some(_)), Some((first, _))) = (section.kind, shown) {
                 let area = Area::new(body.x, y, heading.width() + 2 * TEXT_INSET, 2 * HEADING_Y);
                 card.parts
                     .push(Figure::new(Subject::GroupCopy(*first), area));

@@ -42,6 +42,28 @@ fn the_legend_explains_the_dots_of_groups_that_have_no_room_for_a_name() {
 }
 
 #[test]
+fn the_counts_of_a_card_include_the_groups_that_the_filter_hides() {
+    let session = after(&example(), [kill("kaas-1")]);
+    let run = session.primary();
+    let counts = |matches: &[bool]| {
+        let options = ClusterOptions {
+            matches,
+            ..ClusterOptions::new(frame(900, 620, Locale::English), run.scene())
+        };
+        let mut texts = Drawing::of(&cluster::draw(&ClusterState::of_run(run), options)).texts;
+        texts.retain(|text| text.ends_with("filtered out") || text.contains("moved to"));
+        texts
+    };
+    let groups = run.scene().groups.iter();
+    let search = Vec::from_iter(groups.map(|group| &*group.id == "search"));
+    assert_eq!(
+        counts(&search),
+        ["3 filtered out", "4 moved to kaas-2", "6 filtered out"]
+    );
+    assert_eq!(counts(&[]), ["4 moved to kaas-2"]);
+}
+
+#[test]
 fn the_heading_says_whose_route_it_is_even_if_the_name_is_cut() {
     let id = "x".repeat(300);
     let session = after(&example(), [add_groups(&id, NewGroups::Empty)]);
