@@ -133,8 +133,12 @@ test("the cards and the table mark the groups that can lose offsets, only in kaa
   assert.deepEqual(await chips.evaluateAll((all) => all.map((chip) => chip.dataset.group)), atRisk);
   await choose(page, "View", "Table");
   assert.deepEqual(await page.locator("td", mark).allTextContents(), atRisk);
+  const legend = page.locator(".cluster-table-legend");
+  assert.equal(await legend.textContent(), "can lose offsets");
+  await assertInViewport(legend);
   await showSystem(page, "Apache Kafka");
   assert.equal(await page.locator("td", mark).count(), 0);
+  assert.equal(await legend.count(), 0);
 });
 
 test("typing a group's name in the menu of pins selects that group", async (t) => {

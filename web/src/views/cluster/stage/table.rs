@@ -51,8 +51,14 @@ pub fn GroupTable(props: &GroupDisplay) -> Html {
     let label = say(keys::CLUSTER_GROUPS_OF)
         .arg("broker", run.flavor().name())
         .text();
+    let is_at_risk = |index: &usize| props.at_risk.contains(&run.scene().groups[*index].id);
     html! {
-        if !rows.is_empty() { <Rows {label} {columns} count={rows.len()} {cells} sort={*sort} {onsort} {selected} {onselect} /> }
+        if !rows.is_empty() {
+            <Rows {label} {columns} count={rows.len()} {cells} sort={*sort} {onsort} {selected} {onselect} />
+            if rows.iter().any(is_at_risk) {
+                <p class="cluster-table-legend"><span class="cluster-at-risk" />{ tell(&risk_label()) }</p>
+            }
+        }
     }
 }
 
