@@ -151,10 +151,7 @@ pub(super) fn of<'a>(
     let mut kinds = BTreeMap::new();
     let mut add = |groups: &[usize], kind: &dyn Fn(&'a SceneGroup) -> Option<Kind<'a>>| {
         for index in groups {
-            // The filter hides rows. The groups that have left are only a count, which must stay true.
-            let is_kept =
-                |kind: &Kind<'_>| context.is_shown(*index) || matches!(kind, Kind::Left(_));
-            if let Some(kind) = scene.groups.get(*index).and_then(kind).filter(is_kept) {
+            if let Some(kind) = scene.groups.get(*index).and_then(kind) {
                 kinds.entry(*index).or_insert(kind);
             }
         }
@@ -203,16 +200,19 @@ pub(super) fn of<'a>(
         lists.entry(kind).or_default().push((index, is_own));
     }
     let section = |(kind, mut groups): (Kind<'a>, Vec<(usize, bool)>)| {
+        // The filter hides rows, and changes no heading's count.
+        let heading = heading(context, kind, &groups, is_down && here.is_some());
+        groups.retain(|(index, _)| context.is_shown(*index));
         groups.sort_by_cached_key(|(index, _)| Some(natural_key(&scene.groups.get(*index)?.id)));
-        let is_dead = is_down && here.is_some();
-        Section {
+        let has_count = matches!(kind, Kind::Stale | Kind::Swept | Kind::Left(_));
+        (has_count || !groups.is_empty()).then(|| Section {
             kind,
-            heading: heading(context, kind, &groups, is_dead),
+            heading,
             stayed: Text::new(context.frame.say(keys::FIGURE_STAYED)).dim(),
             groups,
-        }
+        })
     };
-    let mut sections = Vec::from_iter(lists.into_iter().map(section));
+    let mut sections = Vec::from_iter(lists.into_iter().filter_map(section));
     if context.is_crowded || context.is_phone() {
         sections.sort_by_key(Section::rank);
     }
@@ -272,6 +272,7 @@ impl Section<'_> {
     /// Whether only the heading is drawn. A higher level folds more kinds of section.
     const fn is_folded(&self, level: u8) -> bool {
         match self.kind {
+            _ if self.groups.is_empty() => true,
             Kind::Left(_) => true,
             Kind::Swept => level >= 1,
             Kind::Stale => level >= FOLDED,
@@ -409,8 +410,8 @@ pub(super) fn draw(
         if let Some(heading) = heading
             && y + height <= body.bottom()
         {
-            let shown = (section.groups.iter()).find(|(index, _)| context.is_shown(*index));
-            if let (Kind::Left(Some(_)), Some((first, _))) = (section.kind, shown) {
+            if let (Kind::Left(Some(_)), Some((first, _))) = (section.kind, section.groups.first())
+            {
                 let area = Area::new(body.x, y, heading.width() + 2 * TEXT_INSET, 2 * HEADING_Y);
                 card.parts
                     .push(Figure::new(Subject::GroupCopy(*first), area));

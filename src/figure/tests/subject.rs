@@ -7,7 +7,7 @@ use orrery_figure::cluster::{self, ClusterOptions, ClusterState, Density};
 use orrery_figure::placement::{self, Track};
 use orrery_figure::{Frame, Subject};
 use orrery_model::base::messages::Locale;
-use orrery_session::told_time;
+use orrery_session::{PhaseKind, told_time};
 use orrery_testing::random::{Random, every_seed};
 use serde_json::json;
 
@@ -41,26 +41,38 @@ fn the_legend_explains_the_dots_of_groups_that_have_no_room_for_a_name() {
     );
 }
 
+/// The texts of the cards that contain one of `words`, while the filter shows only the group `only`.
+fn filtered_texts(session: &Session, only: &str, words: &[&str]) -> Vec<String> {
+    let run = session.primary();
+    let groups = run.scene().groups.iter();
+    let options = ClusterOptions {
+        matches: &Vec::from_iter(groups.map(|group| &*group.id == only)),
+        ..ClusterOptions::new(frame(900, 620, Locale::English), run.scene())
+    };
+    let mut texts = Drawing::of(&cluster::draw(&ClusterState::of_run(run), options)).texts;
+    texts.retain(|text| words.iter().any(|word| text.contains(word)));
+    texts
+}
+
 #[test]
 fn the_counts_of_a_card_include_the_groups_that_the_filter_hides() {
-    let session = after(&example(), [kill("kaas-1")]);
-    let run = session.primary();
-    let counts = |matches: &[bool]| {
-        let options = ClusterOptions {
-            matches,
-            ..ClusterOptions::new(frame(900, 620, Locale::English), run.scene())
-        };
-        let mut texts = Drawing::of(&cluster::draw(&ClusterState::of_run(run), options)).texts;
-        texts.retain(|text| text.ends_with("filtered out") || text.contains("moved to"));
-        texts
-    };
-    let groups = run.scene().groups.iter();
-    let search = Vec::from_iter(groups.map(|group| &*group.id == "search"));
+    let killed = after(&example(), [kill("kaas-1")]);
     assert_eq!(
-        counts(&search),
-        ["3 filtered out", "4 moved to kaas-2", "6 filtered out"]
+        filtered_texts(&killed, "search", &["hidden", "moved to"]),
+        [
+            "3 hidden by the filter",
+            "4 moved to kaas-2",
+            "6 hidden by the filter"
+        ]
     );
-    assert_eq!(counts(&[]), ["4 moved to kaas-2"]);
+    let mut sweeping = after(&example(), [Edit::AddBroker(None)]);
+    let mut phases = sweeping.phases().iter();
+    let sweep = phases.position(|phase| phase.kind == PhaseKind::Sweep);
+    sweeping.seek_phase(sweep.unwrap());
+    assert_eq!(
+        filtered_texts(&sweeping, "billing", &["swept", "moved to"]),
+        [3, 2, 3].map(|count| format!("{count} swept from memory"))
+    );
 }
 
 #[test]

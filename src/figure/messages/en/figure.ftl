@@ -167,7 +167,7 @@ figure-group-count = { $count ->
    *[other] { $count } groups
 }
 figure-more = + { $count } more
-figure-filtered-out = { $count } filtered out
+figure-filtered-out = { $count } hidden by the filter
 figure-more-brokers = Brokers without room here: { $count }
 overview-title = { $count ->
     [0] Brokers unknown

@@ -168,7 +168,7 @@ figure-behind = 仍在使用分配 v{ $version }
 figure-placements = 固定 { $count } 个，哈希 { $hashed } 个，内存中 { $resident } 个
 figure-group-count = { $count } 个组
 figure-more = 另有 { $count } 个
-figure-filtered-out = 已筛除 { $count } 个
+figure-filtered-out = { $count } 个组被筛选隐藏
 figure-more-brokers = 另有 { $count } 个 broker 未绘出
 overview-title = { $count ->
     [0] broker 未知
