@@ -142,7 +142,6 @@ impl Bar {
             }
         }
         first.extend(self.working(track, covered..time.end));
-        name_move_once(&mut first);
         [first, second]
             .into_iter()
             .filter(|line| !line.is_empty())
@@ -192,19 +191,6 @@ impl Bar {
         stretches
             .into_iter()
             .filter(|stretch| !stretch.time.is_empty())
-    }
-}
-
-/// A stretch after an interruption that only said "moved" again would read as a second move. It keeps that
-/// word if the stretch of the move is shorter, and so may have no room for it.
-fn name_move_once(stretches: &mut [Stretch]) {
-    let length = |stretch: &Stretch| stretch.time.end - stretch.time.start;
-    let mut moved = stretches.iter_mut().filter(|one| one.state == State::Moved);
-    let Some(of_move) = moved.next().map(|first| length(first)) else {
-        return;
-    };
-    for later in moved.filter(|later| length(later) <= of_move) {
-        later.labels = vec![keys::BARS_RESUMED.into()];
     }
 }
 

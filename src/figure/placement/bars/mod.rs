@@ -89,7 +89,7 @@ pub(super) fn draw(frame: Frame, tracks: &[Track], followed: Option<&str>) -> Op
     } else {
         frame.width / 4
     };
-    let runs = Vec::from_iter(tracks.iter().zip(&bars).map(|(track, bars)| {
+    let mut runs = Vec::from_iter(tracks.iter().zip(&bars).map(|(track, bars)| {
         Vec::from_iter(bars.iter().map(|bar| {
             let name = Text::new(frame.say(bar.name(track, followed))).size(HEADING_SIZE);
             let name = if bar.is_affected() {
@@ -112,14 +112,18 @@ pub(super) fn draw(frame: Frame, tracks: &[Track], followed: Option<&str>) -> Op
             }
         }))
     }));
-    let rows = || runs.iter().flatten();
+    let heading_widths = runs.iter().flatten().map(Row::heading_width);
     // A narrow chart has each name above its bar.
     let (name_width, name_height) = match is_narrow {
         true => (0, LINE_HEIGHT + LABEL_PADDING),
-        false => (rows().map(Row::heading_width).max()? + PADDING, 0),
+        false => (heading_widths.max()? + PADDING, 0),
     };
     let busy = tracks.iter().flat_map(Track::busy).collect();
     let scale = TimeScale::new(time, (PADDING + name_width, frame.width - PADDING), busy);
+    for line in runs.iter_mut().flatten().flat_map(|row| &mut row.lines) {
+        name_move_once(frame, &scale, line);
+    }
+    let rows = || runs.iter().flatten();
     let legend = legend(frame, &scale, rows().flat_map(|row| &row.lines).flatten());
 
     let lines = px(rows().map(|row| row.lines.len()).sum()).max(1);
@@ -304,6 +308,19 @@ fn label(frame: Frame, scale: &TimeScale, stretch: &Stretch) -> Option<(usize, T
     texts
         .enumerate()
         .find(|(_, text)| text.width() + 2 * LABEL_PADDING <= right - left)
+}
+
+/// The same label again after an interruption would read as a second move. A later stretch keeps its label only
+/// if it has room for a longer form than the stretch of the move.
+fn name_move_once(frame: Frame, scale: &TimeScale, line: &mut [Stretch]) {
+    let form = |stretch: &Stretch| label(frame, scale, stretch).map(|(index, _)| index);
+    let mut moved = line.iter_mut().filter(|one| one.state == State::Moved);
+    let Some(of_move) = moved.next().and_then(|first| form(first)) else {
+        return;
+    };
+    for later in moved.filter(|later| form(later).is_none_or(|own| own >= of_move)) {
+        later.labels = vec![keys::BARS_RESUMED.into()];
+    }
 }
 
 fn draw_label(frame: Frame, scale: &TimeScale, stretch: &Stretch, y: i32, figure: &mut Figure) {
