@@ -156,6 +156,19 @@ test("typing a group's name in the menu of pins selects that group", async (t) =
   }
 });
 
+test("a key that opens a menu's item starts the typed name again", async (t) => {
+  const page = await openPage(t);
+  await button(page, "Kill kaas-1").click();
+  await settled(page);
+  for (const key of ["Enter", "Space"]) {
+    await page.locator(".file-menu").first().press("Enter");
+    await page.locator("[role=menuitem]:focus").waitFor();
+    for (const next of ["e", key, "r"]) await page.keyboard.press(next);
+    assert.match(await page.locator(":focus").textContent(), /^Remove/);
+    await page.keyboard.press("Escape");
+  }
+});
+
 test("the inspector leaves the main costs in view, with those of its group", async (t) => {
   const page = await openPage(t);
   await button(page, "Kill kaas-1").click();

@@ -276,12 +276,14 @@ fn item_for_key(popup: &Element, event: &KeyboardEvent, typed: &mut Typed) -> Op
         .iter()
         .position(|item| Some(item) == target.as_ref())
         .unwrap_or_default();
-    if let Some(index) = dom::index_for_key(&event.key(), current, items.len()) {
-        return items.get(index).cloned();
-    }
     let letter = event.key().to_lowercase();
     if letter.chars().count() != 1 || event.ctrl_key() || event.meta_key() {
-        return None;
+        // Shift is pressed within a name. Any other key ends it.
+        if event.key() != "Shift" {
+            typed.text.clear();
+        }
+        let index = dom::index_for_key(&event.key(), current, items.len())?;
+        return items.get(index).cloned();
     }
     let start = typed.add(&letter, event.time_stamp());
     let text = |item: &Element| item.text_content().unwrap_or_default().to_lowercase();
@@ -296,6 +298,10 @@ fn item_for_key(popup: &Element, event: &KeyboardEvent, typed: &mut Typed) -> Op
             .filter(is_match)
             .min_by_key(|item| text(item).len())
     };
+    // A space that is part of no label presses the item, as Enter does.
+    if found.is_none() && letter == " " {
+        typed.text.clear();
+    }
     found.cloned()
 }
 
