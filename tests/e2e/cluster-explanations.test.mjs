@@ -25,11 +25,11 @@ test("a manual pin, its removal and the restart of the generation are explained"
   const page = await openPage(t);
   const inspector = await inspect(page, "search");
   await click(page, "+ Consumer");
-  assert.equal(await inspector.getByText("the count restarted").count(), 0);
+  assert.equal(await inspector.getByText("The generation restarted").count(), 0);
   await choose(inspector, "Pin to broker", "kaas-2");
   await assertInViewport(inspector.getByText("A manual edit pinned it in version 2."));
   await assertInViewport(
-    inspector.getByText(/Generation 1, 3 members\. kaas keeps .* the count restarted\. It had reached 2\./),
+    inspector.getByText(/Generation 1, 3 members\. The generation restarted, .*\. It had reached 2\./),
   );
   await kill(page, "kaas-2");
   await assertInViewport(inspector.getByText("removed its pin to kaas-2 in version 3: that broker was dead."));

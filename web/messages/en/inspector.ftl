@@ -45,7 +45,7 @@ inspector-not-in-memory = Not in memory
 inspector-previous-state = Previous state
 inspector-next-state = Next state
 inspector-no-partitions = No partitions
-inspector-generation-reset = kaas keeps the generation only in memory, so the count restarted. It had reached { $generation }.
+inspector-generation-reset = The generation restarted, because kaas keeps it only in memory. It had reached { $generation }.
 inspector-stale-copy = { $broker } holds a stale copy ({ $state }, generation { $generation }, { $count } { $count ->
         [one] member
        *[other] members

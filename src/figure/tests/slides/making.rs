@@ -229,7 +229,7 @@ fn the_slides_say_that_an_id_which_is_no_file_name_made_its_group_skip_records()
         let (title, text) = (slide.title(English), slide.text(English));
         assert!(title.contains("a/b skipped"), "{title}");
         assert!(
-            text.starts_with("kaas cannot use a/b as a file name"),
+            text.starts_with("kaas cannot use the group id a/b as the name of an offsets file"),
             "{text}"
         );
     }

@@ -568,7 +568,7 @@ outcome-why-no-broker = Consumers can neither fetch nor commit while no broker r
 outcome-why-missed = A new partition has no committed offset, so with auto.offset.reset=latest its first owner starts at its end.
 outcome-read-from-start = Set auto.offset.reset=earliest before you add partitions or create the topic. The group then also rereads any partition whose offset it loses.
 outcome-why-skipped = { $name } never commits, because autoCommitIntervalMs is not set, so with auto.offset.reset=latest each new owner starts at the end.
-outcome-why-unstorable = kaas cannot use { $name } as a file name, so that group lost its offsets when its coordinator moved or restarted. auto.offset.reset=latest then started its consumers at the end.
+outcome-why-unstorable = kaas cannot use the group id { $name } as the name of an offsets file, so that group lost its offsets when its coordinator moved or restarted. auto.offset.reset=latest then started its consumers at the end.
 outcome-why-repeated = { $origin }, which left processed records uncommitted.
 brief-skipped = records skipped
 brief-repeated = records processed twice
