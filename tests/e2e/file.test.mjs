@@ -169,12 +169,13 @@ test("a key that opens a menu's item starts the typed name again", async (t) => 
   }
 });
 
-test("the inspector leaves the main costs in view, with those of its group", async (t) => {
+test("the inspector leaves the reason and the main costs in view, with those of its group", async (t) => {
   const page = await openPage(t);
   await button(page, "Kill kaas-1").click();
   await settled(page);
   await page.locator('[data-group="checkout"]').click();
   await assertInViewport(page.locator(".story-costs").getByText("(246 in checkout)"));
+  await assertInViewport(page.locator(".story .answer-reason"));
   await assertInViewport(page.locator(".story-risk"));
 });
 
