@@ -110,7 +110,16 @@ test("a link of format s opens whole", async (t) => {
   await assertNoProblem(page);
 });
 
-const RELEASES_OF_FORMAT_2 = ["76c84844", "0a1ad0a9", "ac7d05ee", "3f80fc2e", "bc3443c8", "b3cfa9e7", "2d641cc0"];
+const RELEASES_OF_FORMAT_2 = [
+  "76c84844",
+  "0a1ad0a9",
+  "ac7d05ee",
+  "3f80fc2e",
+  "bc3443c8",
+  "b3cfa9e7",
+  "2d641cc0",
+  "d6d55a7e",
+];
 const linksOfFormat2 = RELEASES_OF_FORMAT_2.flatMap((release) =>
   read(`stored-${release}/links.json`).map((link) => ({ ...link, release })),
 );
@@ -128,7 +137,7 @@ for (const { release, description, fragment, visible } of linksOfFormat2) {
   });
 }
 
-for (const release of ["76c84844", "3f80fc2e", "bc3443c8", "b3cfa9e7", "2d641cc0"]) {
+for (const release of ["76c84844", "3f80fc2e", "bc3443c8", "b3cfa9e7", "2d641cc0", "d6d55a7e"]) {
   test(`a stored session of format 2 comes back with its volume and its view: ${release}`, async (t) => {
     const { localStorage, mustComeBack } = read(`stored-${release}/storage.json`);
     const page = await startWithStorage(t, localStorage);
@@ -136,7 +145,8 @@ for (const release of ["76c84844", "3f80fc2e", "bc3443c8", "b3cfa9e7", "2d641cc0
     await shows(page, mustComeBack.visible);
     await assertNoProblem(page, ["Your last cluster was restored. Select its title to open an example."]);
     await button(page, "Dismiss").click();
-    const entry = JSON.parse(Object.values(localStorage)[0]);
+    const [, stored] = Object.entries(localStorage).find(([key]) => key.startsWith("orrery.session."));
+    const entry = JSON.parse(stored);
     const { document, volume } = unpack(`#${entry.session}`);
     assert.deepEqual(differences({ document, volume, look: entry.look }, unpack(await copyLink(page))), []);
   });

@@ -122,3 +122,32 @@ test("a copy of kaas by release 2d641cc0 opens whole, with the readiness of its 
   writeFileSync(join(copy, "kaas-orrery.json"), JSON.stringify(manifest));
   assert.match(cli(["analyze", copy]).stdout, /kaas-1.* not Ready/);
 });
+
+test("a copy of Kafka by release d6d55a7e opens whole, with its quorum", () => {
+  const { groups, brokers, plan } = open("../stored-d6d55a7e/kafka-copy.tar.gz");
+  assert.equal(brokers.length, 3);
+  assert.equal(
+    groups.map(({ groupId, lag }) => `${groupId} ${lag}`).join(", "),
+    "audit 48, billing 16, mailer 46, search 52",
+  );
+  assert.match(plan, /The controllers keep their quorum/);
+});
+
+test("a copy of kaas by release d6d55a7e opens whole, with its StatefulSet", () => {
+  const { groups, brokers, assignmentVersion, plan } = open("../stored-d6d55a7e/kaas-copy.tar.gz");
+  assert.deepEqual(
+    groups.map(({ groupId, offsets }) => [groupId, ...offsets.map(({ offset }) => offset)].join(" ")),
+    [
+      "billing 2017 2015 2015",
+      "carts 2020 2018 2018",
+      "coupons 2016 2014 2014",
+      "nightly 45 45 45",
+      "search 2017 2015 2015",
+      "skew-a 2027 220 220",
+      "skew-c 2026 220 220",
+      "skew-e 2026 220 220",
+    ],
+  );
+  assert.deepEqual([brokers.length, assignmentVersion], [3, 22]);
+  assert.match(plan, /guard --release blue -n staging -- kubectl -n staging delete pod brokers-2/);
+});

@@ -16,6 +16,7 @@ const FIFTH = [...FOURTH, "offsets", "impacts", "symptoms", "runtimes"];
 const SIXTH = [...FIFTH, "rollouts", "failovers", "questions"];
 const SEVENTH = [...SIXTH, "answers", "restores", "copies"];
 const EIGHTH = [...SEVENTH, "replicas", "exit-codes"];
+const NINTH = [...EIGHTH, "harms"];
 
 /**
  * The releases, oldest first, each with a directory in tests/fixtures/release. A suite is a module in this directory
@@ -35,6 +36,7 @@ export const RELEASES = {
     declarations: { types: "kaas-orrery", lab: "kaas-orrery/lab" },
     imported: ["scenario"],
   },
+  d6d55a7e: { suites: NINTH, declarations: { types: "kaas-orrery", lab: "kaas-orrery/lab" }, imported: ["scenario"] },
 };
 
 export const SUITES = [...new Set(Object.values(RELEASES).flatMap(({ suites }) => suites))];
