@@ -61,6 +61,12 @@ impl PartitionOffsets {
     pub const fn is_lost(&self) -> bool {
         self.stored.is_none() && !self.history.is_empty()
     }
+
+    /// Whether storage has an earlier offset than the last one that was committed.
+    fn has_moved_back(&self) -> bool {
+        let both = self.stored.zip(self.history.last());
+        both.is_some_and(|(stored, last)| stored < *last)
+    }
 }
 
 /// A group's offsets at a run's position, by topic and partition.
@@ -287,9 +293,12 @@ fn draw_stored(
     is_log: bool,
     part: &mut Figure,
 ) -> String {
-    if row.is_lost() {
-        let last = number(row.history.last().copied());
-        let text = Message::new(keys::OFFSETS_FIGURE_LOST).with("offset", last);
+    if row.is_lost() || row.has_moved_back() {
+        let text = match row.stored {
+            None => Message::new(keys::OFFSETS_FIGURE_LOST),
+            stored => Message::new(keys::OFFSETS_FIGURE_MOVED_BACK).with("stored", number(stored)),
+        };
+        let text = text.with("offset", number(row.history.last().copied()));
         return cell(pen, area, pen.frame.say(text), Look::Lost, part);
     }
     let widest = pen

@@ -2,6 +2,7 @@
 
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
+use orrery_model::kaas::rules::LOAD_OFFSETS;
 use orrery_model::protocol::event::EventKind;
 use orrery_scenario::Flavor;
 use orrery_session::Run;
@@ -15,6 +16,8 @@ pub(super) const ROW_HEIGHT: i32 = 30;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Request {
     Commit,
+    /// A commit for which the broker first reads the file, as some proposed rules make it do.
+    LoadingCommit,
     Join,
 }
 
@@ -23,22 +26,31 @@ pub(super) fn first_requests(run: &Run, group: &str, coordinator: Option<&str>) 
     if run.flavor() != Flavor::Kaas {
         return Vec::new();
     }
-    let mut since_takeover = None;
+    let (mut since_takeover, mut loaded_by) = (None, None);
     for event in run
         .events()
         .iter()
         .filter(|event| event.group.as_deref() == Some(group))
     {
         let request = match event.what {
+            EventKind::OffsetsStored { .. } if event.rule.as_str() == LOAD_OFFSETS.id => {
+                loaded_by = Some(&event.because);
+                continue;
+            }
+            EventKind::FileWritten { .. } if loaded_by == Some(&event.because) => {
+                Request::LoadingCommit
+            }
             EventKind::FileWritten { .. } => Request::Commit,
             EventKind::MemberAdded { .. } => Request::Join,
             _ => continue,
         };
+        let is_same_kind =
+            |other: &Request| (*other == Request::Join) == (request == Request::Join);
         if event.broker.as_deref() != coordinator {
             since_takeover = Some(Vec::new());
         } else if let Some(requests) = since_takeover
             .as_mut()
-            .filter(|requests| !requests.contains(&request))
+            .filter(|requests| !requests.iter().any(is_same_kind))
         {
             requests.push(request);
         }
@@ -59,6 +71,9 @@ pub(super) fn draw(
             Colour::ERROR,
         ),
         (Request::Commit, _) => ("OffsetCommit", keys::OFFSETS_FIGURE_WRITES, Colour::ACCENT),
+        (Request::LoadingCommit, _) => {
+            ("OffsetCommit", keys::OFFSETS_FIGURE_REREADS, Colour::ACCENT)
+        }
         (Request::Join, _) => ("JoinGroup", keys::OFFSETS_FIGURE_LOADS, Colour::ACCENT),
     };
     let sent = Message::new(keys::OFFSETS_FIGURE_REQUEST)
@@ -74,7 +89,7 @@ pub(super) fn draw(
     figure.description = format!("{} {}", pen.frame.say(sent.clone()), pen.frame.say(effect));
     let (middle, y) = (memory.centre_x(), consumer.bottom() - pen.px(LABEL_GAP));
     let storage = match request {
-        Request::Commit => (middle + LABEL_GAP, file.centre_x()),
+        Request::Commit | Request::LoadingCommit => (middle + LABEL_GAP, file.centre_x()),
         Request::Join => (file.centre_x(), middle + LABEL_GAP),
     };
     for (label, (from, to)) in [
