@@ -34,11 +34,11 @@ pub fn explain(
         volume.extras(),
         volume.options(now, slots),
     );
-    let (volume, rules) = (volume.shared(), parse_rules(rules)?);
-    let view = View::new(accepted_assignment(&volume, "assignment")?, &rules);
+    let (volume, design) = (volume.shared(), parse_rules(rules)?);
+    let view = View::under(accepted_assignment(&volume, "assignment")?, design);
     let analyzed = analysis.finish(&volume);
     let mut findings = analyzed.group_findings(&volume, group);
-    let mut lookup = orrery::explain::explain(&view, group, &rules);
+    let mut lookup = orrery::explain::explain(&view, group, &design.rules);
     let mut notes = orrery::explain::notes(&volume, group);
     let mut unchecked = analyzed.report.verdict.unchecked;
     if redact {

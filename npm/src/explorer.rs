@@ -18,7 +18,7 @@ pub fn explore(head: &str, brokers: u32, groups: u32, depth: u32) -> Result<JsVa
         depth,
         states: STATES_MAX,
     };
-    let mut searches = TwoSearches::new(bounds, rules).map_err(in_argument("options"))?;
+    let mut searches = TwoSearches::new(bounds, rules.into()).map_err(in_argument("options"))?;
     while searches.search(STATES_MAX) {}
     to_js(&localized(searches.bounded_report()))
 }

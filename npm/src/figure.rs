@@ -48,8 +48,8 @@ pub fn volume_figure(
         volume.extras(),
         volume.options(now, slots),
     );
-    let (volume, rules, style) = (volume.shared(), parse_rules(rules)?, parse_options(style)?);
-    let view = View::new(accepted_assignment(&volume, "assignment")?, &rules);
+    let (volume, design, style) = (volume.shared(), parse_rules(rules)?, parse_options(style)?);
+    let view = View::under(accepted_assignment(&volume, "assignment")?, design);
     let analyzed = analysis.finish(&volume);
     let findings = analyzed
         .group_findings(&volume, group)
@@ -60,7 +60,12 @@ pub fn volume_figure(
         .chain(analyzed.report.verdict.unchecked.iter().cloned())
         .collect();
     Ok(figure::of_volume(
-        &volume, &view, rules, group, &findings, &style,
+        &volume,
+        &view,
+        design.rules,
+        group,
+        &findings,
+        &style,
     ))
 }
 

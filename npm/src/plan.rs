@@ -45,10 +45,10 @@ pub fn plan(
     style: Option<String>,
     language: &str,
 ) -> Result<String, JsValue> {
-    let ((volume, extras), rules) = (read_copy(files), parse_rules(rules)?);
+    let ((volume, extras), design) = (read_copy(files), parse_rules(rules)?);
     let assignment = accepted_assignment(&volume, "files")?;
     let options = PlanOptions {
-        rules,
+        rules: design.rules,
         ..parse_options(active, consumers, &limits)?
     };
     let ignore = parse_ignore(&ignore, redact)?;
@@ -60,6 +60,7 @@ pub fn plan(
             &extras,
             &changes,
             &options,
+            design.proposals,
             &ignore,
             redaction.as_mut(),
         )

@@ -23,10 +23,10 @@ pub fn recompute(
 ) -> Result<JsValue, JsValue> {
     let previous = previous.as_deref().map(Assignment::parse).transpose();
     let previous = previous.map_err(in_argument("previous"))?;
-    let rules = parse_rules(rules)?;
+    let design = parse_rules(rules)?;
     let inputs = json::parse(inputs).map_err(in_argument("inputs"))?;
     let inputs = read(&inputs, |node| node.parse()).map_err(in_argument("inputs"))?;
-    let next = controller::recompute(completed(inputs, previous.as_ref()), &rules);
+    let next = controller::recompute_under(completed(inputs, previous.as_ref()), design);
     to_js(&Recomputed {
         text: next.assignment.to_text(),
         json: for_javascript(&next.assignment.to_json()).to_text(),

@@ -122,8 +122,8 @@ impl InvariantCheck {
             depth,
             states: 5_000_000,
         };
-        let head = scenario::head_from_json(json!({"rules": self.rules}).into())?;
-        let mut explorer = Explorer::new(bounds, head.setup.rules)?;
+        let head = scenario::scenario_from_head(json!({"rules": self.rules}).into())?;
+        let mut explorer = Explorer::under(bounds, head.design())?;
         explorer.search(bounds.states);
         let mut verdicts = explorer.report().verdicts.into_iter();
         Ok(verdicts

@@ -14,10 +14,11 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::client::ImpactTotals;
 use orrery_model::kaas::ownership::View;
+use orrery_model::protocol::design::Design;
 use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::protocol::rules::Rules;
+use orrery_scenario::variant_name;
 use orrery_scenario::{Playback, Scenario};
-use orrery_scenario::{variant_name, variants_in};
 use orrery_session::{Headline, Job, Scene, Session, status};
 
 use super::chart::{self, Track};
@@ -87,7 +88,15 @@ pub fn of_volume(
         }
         _ => Message::new(keys::FIGURE_UNSERVED),
     };
-    let warnings = [faulty_rules(rules).as_slice(), findings].concat();
+    let warnings = [
+        changed_rules(Design {
+            rules,
+            ..view.design()
+        })
+        .as_slice(),
+        findings,
+    ]
+    .concat();
     image(
         &title.with("group", shown(group)),
         &warnings,
@@ -158,7 +167,7 @@ const fn changes_routing(event: &Event) -> bool {
 /// The run exceeds a limit, or it has no such group.
 pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Message> {
     let end = scenario.settled_end().max(options.at.unwrap_or_default());
-    let (title, rules) = (scenario.head.title.clone(), scenario.head.setup.rules);
+    let (title, design) = (scenario.head.title.clone(), scenario.design());
     let playback =
         Playback::new(scenario.clone(), end).map_err(|error: ModelError| error.message())?;
     let now = options.at.unwrap_or(end);
@@ -235,7 +244,7 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
             .with("step", step + 1)
             .with("reason", vec![reason.clone()])
     });
-    for warning in faulty_rules(rules)
+    for warning in changed_rules(design)
         .into_iter()
         .chain(risk)
         .chain(rejected.take(REJECTED_STEPS_MAX))
@@ -299,11 +308,15 @@ fn draw_placement(session: &Session, group: Option<&str>, options: &Options, she
 
 /// One warning for each rule that is not kaas' own.
 #[must_use]
-fn faulty_rules(rules: Rules) -> Vec<Message> {
+fn changed_rules(design: Design) -> Vec<Message> {
     let warning = |(rule, variant)| {
-        Message::new(keys::FIGURE_FAULTY_RULE).with("name", vec![variant_name(rule, variant)])
+        let key = match design.proposals.get(rule) {
+            Some(_) => keys::FIGURE_PROPOSED_RULE,
+            None => keys::FIGURE_FAULTY_RULE,
+        };
+        Message::new(key).with("name", vec![variant_name(rule, variant)])
     };
-    variants_in(rules).map(warning).collect()
+    design.changes().map(warning).collect()
 }
 
 fn image(

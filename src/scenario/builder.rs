@@ -2,6 +2,7 @@
 
 use orrery_model::base::json::Json;
 use orrery_model::base::time::Millis;
+use orrery_model::protocol::design::Proposals;
 use orrery_model::sim::Simulation;
 
 use super::check::Context;
@@ -17,12 +18,13 @@ pub struct ScenarioBuilder {
 }
 
 impl ScenarioBuilder {
-    pub fn new(head: Head) -> Self {
+    pub fn new(head: Head, proposals: Proposals) -> Self {
         Self {
             context: Context::new(&head),
             scenario: Scenario {
                 added: Vec::new(),
                 head,
+                proposals,
                 steps: Vec::new(),
                 source: None,
             },

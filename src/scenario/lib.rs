@@ -48,6 +48,7 @@ use orrery_model::base::names::split_number;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::command::Setup;
 use orrery_model::kafka::cluster as kafka;
+use orrery_model::protocol::design::{Design, Proposals};
 use orrery_model::sim::System;
 use std::sync::Arc;
 
@@ -68,7 +69,7 @@ pub use play::*;
 pub(crate) use read::as_written;
 pub use read::{ParseOptions, head_from_json, parse, parse_head, parse_with, setup, snapshot_of};
 #[doc(hidden)]
-pub use read::{checked, read_json};
+pub use read::{checked, read_json, scenario_from_head};
 pub use reference::reference;
 pub use request::answer;
 use serde::{Deserialize, Serialize};
@@ -84,7 +85,7 @@ pub use touch::{is_touch_step, touched_group};
 pub use value::for_javascript;
 pub use variation::{RebalanceProtocol, Variation};
 #[doc(hidden)]
-pub use variation::{rules_title, variant_name, variant_names, variants_in};
+pub use variation::{design_title, overridden_rules, variant_name, variant_names, variant_title};
 #[doc(hidden)]
 pub use write::{head_json, lines_to_text, rules_json, to_text, with_at};
 
@@ -95,6 +96,9 @@ pub struct Scenario {
     pub head: Head,
     /// The steps in file order.
     pub steps: Vec<Step>,
+    /// The part of the head's `rules` for which [`Head`] has no field.
+    #[doc(hidden)]
+    pub proposals: Proposals,
     /// The head as written, without the steps. `None` if the scenario was built in memory.
     source: Option<Json>,
     /// The indexes of the steps that continue a `rollingRestart`, and so have no place of their own in the file.
@@ -213,7 +217,7 @@ impl Scenario {
     /// The head or a step violates a rule or limit of the format.
     pub fn compose(head: &Head, steps: &[Step]) -> Result<Self, ScenarioError> {
         parse(&to_text(
-            &write::head_json(head),
+            &write::head_json(head, Proposals::default()),
             steps.iter().map(|step| &step.source),
         ))
     }
@@ -247,7 +251,26 @@ impl Scenario {
 
     #[doc(hidden)]
     pub fn head_source(&self) -> Json {
-        self.source.clone().unwrap_or_else(|| head_json(&self.head))
+        self.source
+            .clone()
+            .unwrap_or_else(|| head_json(&self.head, self.proposals))
+    }
+
+    /// The variants of all of kaas' rules.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn design(&self) -> Design {
+        Design {
+            rules: self.head.setup.rules,
+            proposals: self.proposals,
+        }
+    }
+
+    /// Whether both start the same cluster.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn starts_like(&self, head: &Head, proposals: Proposals) -> bool {
+        self.head == *head && self.proposals == proposals
     }
 }
 

@@ -2,7 +2,8 @@
 
 use orrery_model::assignor::Assignor;
 use orrery_model::base::messages::Message;
-use orrery_model::protocol::rules::{Rules, explored_variants, faulty_variants};
+use orrery_model::protocol::design::{Choice, Design, Proposals, proposed_variants};
+use orrery_model::protocol::rules::{Rules, explored_variants};
 use serde::Serialize;
 
 use super::Flavor;
@@ -78,6 +79,22 @@ impl Comparison {
     /// The comparisons that need no input, for a run of this system.
     #[must_use]
     pub fn offered(flavor: Flavor, rules: Rules) -> Vec<(Self, Message)> {
+        let mut offered = Self::offered_beside(flavor, rules.into());
+        let is_proposal = |rule: &String| Proposals::default().get(rule).is_some();
+        offered.retain(|(other, _)| {
+            !other
+                .rules
+                .iter()
+                .flat_map(|rules| rules.keys())
+                .any(is_proposal)
+        });
+        offered
+    }
+
+    /// Like [`Self::offered`], with the proposed rules too.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn offered_beside(flavor: Flavor, design: Design) -> Vec<(Self, Message)> {
         let system = Message::new(keys::WALKTHROUGH_SYSTEM).with("name", flavor.other().name());
         let mut offered = vec![(
             Self {
@@ -107,7 +124,7 @@ impl Comparison {
                 Variation::StaticMembers(is_static).title(),
             )
         }));
-        if rules != Rules::default() {
+        if !design.is_kaas() {
             offered.push((
                 Self {
                     rules: Some([].into()),
@@ -116,47 +133,67 @@ impl Comparison {
                 Variation::RealRules.title(),
             ));
         } else if flavor == Flavor::Kaas {
-            offered.extend(explored_variants().map(|(rule, variant)| {
-                (
-                    Self {
-                        rules: Some([(rule.to_owned(), variant.to_owned())].into()),
-                        ..Self::default()
-                    },
-                    faulty_title(variant_name(rule, variant)),
-                )
-            }));
+            offered.extend(proposed_variants().chain(explored_variants()).map(
+                |(rule, variant)| {
+                    (
+                        Self {
+                            rules: Some([(rule.to_owned(), variant.to_owned())].into()),
+                            ..Self::default()
+                        },
+                        variant_title((rule, variant)),
+                    )
+                },
+            ));
         }
         offered
     }
 }
 
-/// The name of a faulty variant.
+/// The name of a variant that is not kaas' own.
 #[must_use]
 pub fn variant_name(rule: &str, variant: &str) -> Message {
     Message::new(keys::VARIANT_NAME).with("variant", format!("{rule}-{variant}"))
 }
 
-/// The faulty variants among `rules`, each with its rule.
-pub fn variants_in(rules: Rules) -> impl Iterator<Item = (&'static str, &'static str)> {
-    faulty_variants().filter(move |(rule, variant)| rules.get(rule) == Some(variant))
+/// The name of a variant, after what kind of change it is.
+#[must_use]
+pub fn variant_title((rule, variant): Choice) -> Message {
+    design_title(Design::only(rule, variant).unwrap_or_default())
 }
 
-/// The names of the faulty variants among `rules`, if there are any.
+/// The names of the variants in which a design differs from kaas, if there are any.
 #[must_use]
-pub fn variant_names(rules: Rules) -> Option<Message> {
-    let names = variants_in(rules).map(|(rule, variant)| variant_name(rule, variant));
+pub fn variant_names(design: Design) -> Option<Message> {
+    let names = design
+        .changes()
+        .map(|(rule, variant)| variant_name(rule, variant));
     names.reduce(|first, second| {
         let both = Message::new(keys::VARIANT_NAMES).with("first", vec![first]);
         both.with("second", vec![second])
     })
 }
 
-/// The name of a run under these rules.
+/// The name of a run under this design.
 #[must_use]
-pub fn rules_title(rules: Rules) -> Message {
-    variant_names(rules).map_or_else(|| Variation::RealRules.title(), faulty_title)
+pub fn design_title(design: Design) -> Message {
+    let key = match design.has_proposal() {
+        true => keys::WALKTHROUGH_PROPOSAL,
+        false => keys::WALKTHROUGH_FAULTY,
+    };
+    match variant_names(design) {
+        Some(names) => Message::new(key).with("rules", vec![names]),
+        None => Variation::RealRules.title(),
+    }
 }
 
-fn faulty_title(names: Message) -> Message {
-    Message::new(keys::WALKTHROUGH_FAULTY).with("rules", vec![names])
+/// A sentence for each change of a design that another one makes ineffective.
+#[must_use]
+pub fn overridden_rules(design: Design) -> Vec<Message> {
+    let overridden = design.changes().filter_map(|(rule, variant)| {
+        let (other, other_variant) = design.overriding(rule)?;
+        let message =
+            Message::new(keys::VARIANT_OVERRIDDEN).with("name", vec![variant_name(rule, variant)]);
+        Some(message.with("other", vec![variant_name(other, other_variant)]))
+    });
+    overridden.collect()
 }

@@ -7,7 +7,7 @@ use orrery_model::base::json::{self, Json, Kind};
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::command::{Clock, Config, Start};
 use orrery_model::protocol::Elections;
-use orrery_model::protocol::rules::{RULES, Rules};
+use orrery_model::protocol::design::{Design, Proposals};
 use serde::Serialize;
 use serde_json::{Map, Value, json};
 
@@ -69,8 +69,9 @@ struct HeadFields<'h> {
 
 /// The head as JSON, without the fields that have their default.
 #[doc(hidden)]
-pub fn head_json(head: &Head) -> Json {
+pub fn head_json(head: &Head, proposals: Proposals) -> Json {
     let setup = &head.setup;
+    let rules = setup.rules;
     let mut json = without_nulls(json!(HeadFields {
         scenario: 1,
         name: &head.name,
@@ -86,7 +87,9 @@ pub fn head_json(head: &Head) -> Json {
         start: unless_default(&setup.start),
         volume: unless_default(&setup.volume),
         started_at: setup.started_at.as_ref(),
-        rules: unless_default(&setup.rules).map(changed_rules),
+        rules: unless_default(&Design { rules, proposals })
+            .copied()
+            .map(changed_rules),
         seed: head.seed,
         recording: head.is_recording.then_some(true),
     }));
@@ -117,15 +120,12 @@ fn changed_settings(config: &Config) -> Map<String, Value> {
 
 /// The rule variants that differ from kaas' own.
 #[doc(hidden)]
-pub fn rules_json(rules: &Rules) -> Json {
-    changed_rules(rules).into()
+pub fn rules_json(design: Design) -> Json {
+    changed_rules(design).into()
 }
 
-fn changed_rules(rules: &Rules) -> Value {
-    let ids = RULES.iter().map(|rule| rule.id);
-    ids.filter(|id| rules.get(id) != Rules::default().get(id))
-        .map(|id| (id, rules.get(id)))
-        .collect()
+fn changed_rules(design: Design) -> Value {
+    design.changes().collect()
 }
 
 /// A volume file as JSON if that preserves its bytes, otherwise as a string.

@@ -75,7 +75,7 @@ impl Session {
             unknown_fields: file.unknown_fields(),
             unknown_groups: unknown_groups(scene, &file),
             #[allow(deprecated, reason = "a released field")]
-            moves: scene.moves_under(&View::new(file, &self.rules())),
+            moves: scene.moves_under(&View::under(file, self.design())),
         })
     }
 

@@ -20,9 +20,9 @@ use crate::keys;
 
 /// The least time between a kill and the next edit, so that the failover is also complete in a
 /// system that is shown only later. The slowest is that of kaas' controller.
-const FAILOVER_MS: Millis = 25_000;
+pub(super) const FAILOVER_MS: Millis = 25_000;
 /// The same for the other changes of brokers and groups, which end with a rebalance.
-const REBALANCE_MS: Millis = 10_000;
+pub(super) const REBALANCE_MS: Millis = 10_000;
 
 /// One undoable change.
 #[derive(Clone, Debug, PartialEq)]
@@ -293,11 +293,8 @@ impl Session {
         };
         Ok(match edit {
             Edit::SetRule { rule, variant } => {
+                self.timed_design().set(rule, variant)?;
                 let (rule, variant) = (rule.clone(), variant.clone());
-                if self.rules().set(&rule, &variant).is_none() {
-                    let message = Message::new(keys::SESSION_NO_VARIANT);
-                    return Err(message.with("rule", rule).with("variant", variant).into());
-                }
                 Change::Rule { rule, variant }
             }
             Edit::SetWorkload(workload) => Change::Workload(*workload),

@@ -149,12 +149,15 @@ impl Session {
 
     fn file_head(&self, title: &str) -> Json {
         let origin = &self.history.origin;
-        let mut head = self.primary().playback.scenario().head.clone();
+        let scenario = self.primary().playback.scenario();
+        let mut head = scenario.head.clone();
         head.name = self.file_name(title);
         head.title = title.chars().take(TITLE_MAX).collect();
-        let mut json = head_json(&head);
+        let mut json = head_json(&head, scenario.proposals);
         if head.flavor == origin.head.flavor {
-            for field in members(&without(&origin.source, &["name", "title", "rules"])) {
+            let mut edited = vec!["name", "title", "rules"];
+            edited.extend((head.setup.config != origin.head.setup.config).then_some("config"));
+            for field in members(&without(&origin.source, &edited)) {
                 json = with(json, &field.key, field.value.clone());
             }
         }

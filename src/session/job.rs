@@ -130,6 +130,12 @@ impl Job {
         self
     }
 
+    /// Has the completed session play from the start of an action.
+    pub(super) const fn playing(mut self, action: usize) -> Self {
+        self.destination = Destination::Play(action);
+        self
+    }
+
     /// Sets whether the session is an unchanged scenario file.
     pub(super) const fn opened(mut self, is_as_opened: bool) -> Self {
         self.session.is_as_opened = is_as_opened;

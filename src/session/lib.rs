@@ -28,6 +28,7 @@ mod census;
 mod checkpoint;
 mod consumers;
 mod demonstration;
+mod design;
 mod difference;
 mod edit;
 mod effects;
@@ -50,6 +51,8 @@ mod ranking;
 mod real_members;
 mod record;
 mod released;
+#[doc(hidden)]
+pub mod review;
 mod rolling;
 mod run;
 mod scene;
@@ -94,6 +97,8 @@ pub use assignment::{AssignmentCheck, UnknownBroker};
 #[doc(hidden)]
 pub use checkpoint::Checkpoint;
 pub use consumers::default_settings;
+#[doc(hidden)]
+pub use design::{DesignChange, TIMERS, TimedDesign};
 pub use difference::{Difference, Milestone};
 pub use edit::{Edit, NewGroups};
 pub use effects::SideEffects;
@@ -249,7 +254,7 @@ impl Session {
     /// kaas' rule variants.
     #[must_use]
     pub fn rules(&self) -> Rules {
-        self.script.rules
+        self.design().rules
     }
 
     /// The initial files of the shared volume.

@@ -3,6 +3,7 @@
 use orrery_input::policy::is_secret;
 use orrery_model::base::json::Json;
 use orrery_model::base::time::Millis;
+use orrery_model::protocol::design::Proposals;
 use orrery_model::sim::Simulation;
 use orrery_scenario::value::{members, object, string, text_of, with, without};
 use orrery_scenario::written::{ClusterCommand, ClusterStep, WrittenStep};
@@ -39,10 +40,10 @@ pub struct Prelude {
 
 impl InitialState {
     /// Starts the cluster. The returned head has no volume.
-    pub fn start(&self) -> Result<(Head, Simulation), SessionError> {
+    pub fn start(&self) -> Result<(Head, Proposals, Simulation), SessionError> {
         let mut origin = Origin::new(self.head.clone(), self.files.clone())?;
         origin.head.setup.volume.clear();
-        Ok((origin.head, origin.start))
+        Ok((origin.head, origin.proposals, origin.start))
     }
 
     /// The head and the files as a JSON array.
@@ -90,7 +91,7 @@ impl Prelude {
         let head = if flavor == origin.head.flavor {
             without(&origin.source, &DESCRIPTION)
         } else {
-            without(&head_json(&scenario.head), &DESCRIPTION)
+            without(&head_json(&scenario.head, scenario.proposals), &DESCRIPTION)
         };
         let setup = 0..projection
             .steps

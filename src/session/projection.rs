@@ -36,7 +36,8 @@ pub(super) fn project(
     flavor: Flavor,
 ) -> Result<(Scenario, Projection), SessionError> {
     let is_other = flavor != origin.head.flavor;
-    let mut builder = ScenarioBuilder::new(origin.head_for(flavor, script.rules));
+    let (head, proposals) = origin.head_for(flavor, script.design);
+    let mut builder = ScenarioBuilder::new(head, proposals);
     if is_other && !origin.head.setup.volume.is_empty() {
         let step = ClusterStep::add_groups(origin.start.cluster().all_groups());
         builder.push(0, &WrittenStep::from(step).into_json())?;

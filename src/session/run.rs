@@ -69,7 +69,7 @@ impl Run {
         let (scenario, projection) = project(origin, script, flavor)?;
         let mut playback = match earlier {
             Some(earlier) => earlier.playback.branch(scenario)?,
-            None if scenario.head == origin.head => {
+            None if scenario.starts_like(&origin.head, origin.proposals) => {
                 Playback::start_from(scenario, origin.start.clone())
             }
             None => Playback::start(scenario)?,

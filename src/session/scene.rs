@@ -12,6 +12,7 @@ use orrery_model::kaas::cluster::{self as kaas, ASSIGNMENT, offsets_group};
 use orrery_model::kaas::ownership::{Tier, View};
 use orrery_model::kafka::cluster as kafka;
 use orrery_model::protocol::api::node_id;
+use orrery_model::protocol::design::Fallback;
 use orrery_model::protocol::event::{Cause, Event, EventKind};
 use orrery_model::sim::System;
 
@@ -105,6 +106,17 @@ impl Scene {
     pub fn usual_group(&self) -> Option<&SceneGroup> {
         let busiest = self.brokers.iter().max_by_key(|broker| broker.groups.len());
         self.groups.get(*busiest?.groups.first()?)
+    }
+
+    /// The index of the running broker that coordinates the most groups, if one has any.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn busiest_broker(&self) -> Option<usize> {
+        let brokers = self.brokers.iter().enumerate();
+        let running = brokers
+            .filter(|(_, broker)| broker.health != Health::Dead && !broker.groups.is_empty());
+        let busiest = running.max_by_key(|(_, broker)| broker.groups.len());
+        busiest.map(|(index, _)| index)
     }
 
     /// Whether a broker has an id as kaas gives them.
@@ -482,10 +494,11 @@ pub(super) fn is_manual_write(event: &Event) -> bool {
 }
 
 /// The broker that serves a slot whose own broker is not alive. There is none under a rule variant
-/// that hashes over the alive brokers only.
+/// that hashes over the alive brokers only, or that selects a fallback for each group.
 fn fallback(view: &View, slot: u32) -> Option<Arc<str>> {
     let brokers = view.brokers();
-    if brokers.is_alive(slot) || brokers.slots() != brokers.len() {
+    let is_by_id = view.design().proposals.fallback == Fallback::ById;
+    if brokers.is_alive(slot) || brokers.slots() != brokers.len() || is_by_id {
         return None;
     }
     brokers

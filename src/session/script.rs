@@ -7,10 +7,10 @@ use std::sync::Arc;
 use orrery_analysis::ownership::Workload;
 use orrery_model::base::time::Millis;
 use orrery_model::base::undo::UndoStack;
-use orrery_model::protocol::rules::Rules;
 use orrery_scenario::walkthrough;
 
 use super::Action;
+use super::design::TimedDesign;
 use super::origin::Origin;
 use super::rolling::is_rolling_restart;
 use super::workload::with_rates;
@@ -63,7 +63,7 @@ pub(super) struct Script {
     pub(super) actions: Vec<Arc<Action>>,
     /// The actions of each rolling restart, with any that were inserted into it.
     pub(super) rolling_restarts: Vec<Range<usize>>,
-    pub(super) rules: Rules,
+    pub(super) design: TimedDesign,
     pub(super) end: Millis,
 }
 
@@ -108,7 +108,7 @@ impl EditHistory {
         let mut script = Script {
             actions: self.origin.actions.clone(),
             rolling_restarts: Vec::new(),
-            rules: self.origin.head.setup.rules,
+            design: self.origin.design(),
             end: self.end,
         };
         for (change, end) in self.changes.applied() {
@@ -141,9 +141,8 @@ impl Script {
                 }
                 self.insert(*index, actions);
             }
-            Change::Rule { rule, variant } => {
-                self.rules.set(rule, variant);
-            }
+            // A later release may have stored a rule that this one does not know.
+            Change::Rule { rule, variant } => _ = self.design.set(rule, variant),
             Change::Workload(workload) => {
                 for action in &mut self.actions {
                     *action = with_rates(action, *workload);

@@ -7,7 +7,7 @@ use orrery_model::assignor::Assignor;
 use orrery_model::base::json::Json;
 use orrery_model::base::time::Millis;
 use orrery_model::client::{GroupProtocol, Settings};
-use orrery_model::protocol::rules::{RULES, Rules};
+use orrery_model::protocol::design::{Design, all_rules};
 use orrery_scenario::value::{text_of, with, without};
 use orrery_scenario::{Flavor, Variation};
 use serde_json::json;
@@ -68,20 +68,15 @@ impl Session {
     /// # Errors
     /// The cluster cannot start, or the session follows a lab.
     pub fn vary(&self, variation: Variation) -> Result<Job, SessionError> {
-        let mut history = EditHistory::clone(&self.history);
         let changes = match variation {
             Variation::RealRules => real_rules(),
             _ => varied_starts(self.actions(), &|step| varied(step, variation)),
         };
-        history.push(changes, self.end());
-        let systems = self.primary().flavor().into();
-        let settles = self
-            .actions()
-            .last()
-            .is_some_and(|last| last.kind.settles());
-        Ok(
-            Job::new(history, systems, Some(&self.as_branch()), Destination::END)?
-                .settling(settles),
+        self.replay(
+            changes,
+            self.end(),
+            self.primary().flavor().into(),
+            &self.as_branch(),
         )
     }
 
@@ -133,10 +128,10 @@ pub(super) fn real_rules() -> Vec<Change> {
     let real = |id: &str| {
         Some(Change::Rule {
             rule: id.to_owned(),
-            variant: Rules::default().get(id)?.to_owned(),
+            variant: Design::default().get(id)?.to_owned(),
         })
     };
-    RULES.iter().filter_map(|rule| real(rule.id)).collect()
+    all_rules().filter_map(|rule| real(rule.id)).collect()
 }
 
 pub(super) fn varied_starts(actions: &[Arc<Action>], vary: &dyn Fn(&Json) -> Json) -> Vec<Change> {

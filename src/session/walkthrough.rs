@@ -12,6 +12,7 @@ use orrery_scenario::{self as scenario, Failure, ParseOptions, Scenario, StepPar
 use serde_json::{Map, Value};
 
 use super::action::is_start;
+use super::design::{TIMERS, TimedDesign};
 use super::job::Destination;
 use super::origin::time_of;
 use super::script::EditHistory;
@@ -125,6 +126,23 @@ impl Session {
         let earlier =
             (other.scenario.is_empty() && self.runs().len() > 1).then(|| self.as_branch());
         Ok(Job::new(history, flavor.into(), earlier.as_ref(), Destination::END)?.settling(settles))
+    }
+
+    /// The comparison with kaas' own rules and timers.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn comparison_with_kaas(&self) -> Comparison {
+        let mut scenario = Map::new();
+        if self.timed_design().intervals != TimedDesign::default().intervals {
+            let config = self.history.origin.source.get("config");
+            let others = config.map(|config| to_serde(without(config, &TIMERS)));
+            scenario.insert("config".to_owned(), others.unwrap_or_default());
+        }
+        Comparison {
+            rules: Some([].into()),
+            scenario,
+            ..Comparison::default()
+        }
     }
 
     /// The comparison that repeats a branch: the fields in which its scenario differs from this one.

@@ -3,11 +3,16 @@
 //! `model` is the transition relation, [`invariant`] judges one transition, and [`explore`] searches.
 //! Each imports only from those before it.
 //!
-//! It does not use `Simulation`, except to check the scenarios that it exports.
+//! They do not use `Simulation`, except to check the scenarios that they export. `offsets` is a second search,
+//! of the full simulation, for the guarantees about committed offsets.
 
 pub mod explore;
 pub mod invariant;
 mod model;
+#[doc(hidden)]
+pub mod offsets;
+#[doc(hidden)]
+pub mod search;
 
 /// The keys of the messages in `messages/`.
 #[doc(hidden)]

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { chooseBadRule, openDesign, showBadRules } from "./support/design.mjs";
 import { PHONE } from "./support/drawer.mjs";
 import { assertAccessible, assertInViewport, button, choose, openPage, singleFile } from "./support/page.mjs";
 import {
@@ -255,29 +256,20 @@ test("a topic is created, grows, cannot shrink, and is deleted", async (t) => {
   await partitions.waitFor({ state: "detached" });
 });
 
-test("a rule variant costs what the editor predicted", async (t) => {
+test("a faulty rule replays the user's own actions, and leads to its argument", async (t) => {
   const page = await openPage(t);
   await button(page, "Kill kaas-1").click();
-  await choose(page, "View", "Rule variants…");
-  const rule = page.getByRole("group", { name: "Brokers in the hash" });
-  await rule.getByRole("radio", { name: "Hash over all brokers kaas 4 moves" }).waitFor();
-  const moves = Number.parseInt(
-    await rule
-      .getByText(/\d+ moves/)
-      .nth(1)
-      .innerText(),
-    10,
-  );
-  assert.ok(moves > 4, `${moves}`);
-  await assertAccessible(page);
-  await rule.getByRole("radio", { name: "Hash over alive brokers" }).click();
-  await assertInViewport(page.getByRole("heading", { level: 1, name: `${moves} groups move instead of 4` }));
-  await button(rule, "Why?").click();
+  await openDesign(page);
+  await chooseBadRule(page, "Hash over alive brokers");
+  await assertInViewport(page.getByRole("heading", { level: 1, name: "7 groups move instead of 4" }));
+  await openDesign(page);
+  await button(page.getByRole("group", { name: "Brokers in the hash" }), "Why?").click();
   await page.waitForURL(/design-stable-divisor/);
 });
 
 test("one click shows a variant on a fresh page, with its stale copies drawn", async (t) => {
   const page = await openPage(t, { path: "/#cluster.panel=rules" });
+  await showBadRules(page);
   await button(page, "Example: Sweep of owned groups only").click();
   await assertInViewport(page.getByRole("heading", { level: 1, name: "4 stale copies instead of none" }));
   await assertInViewport(
@@ -290,6 +282,7 @@ test("one click shows a variant on a fresh page, with its stale copies drawn", a
 
 test("a phone shows the faulty run first, and both runs with their brokers in order", async (t) => {
   const page = await openPage(t, { path: "/#cluster.panel=rules", context: PHONE });
+  await showBadRules(page);
   await button(page, "Example: Sweep of owned groups only").click();
   const real = page.getByRole("radio", { name: "kaas' rules", exact: true });
   await real.waitFor();

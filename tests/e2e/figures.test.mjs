@@ -4,6 +4,7 @@ import { test } from "node:test";
 
 import { cli } from "../node/support/project.mjs";
 import { legend } from "./support/cluster.mjs";
+import { chooseBadRule } from "./support/design.mjs";
 import {
   assertAccessible,
   assertInViewport,
@@ -183,9 +184,8 @@ test("a consumer has one state on its card, in the inspector and in the group fi
 
 test("a rule and its variant play one above the other, and the export has both with the warning", async (t) => {
   const page = await openPage(t);
-  await choose(page, "Compare", "A faulty rule with kaas' rules");
-  await page.getByRole("radio", { name: /^No sweep/ }).click();
-  await button(page, "Close").click();
+  await choose(page, "Compare", "A changed design with kaas");
+  await chooseBadRule(page, /^No sweep/);
   await choose(page, "Actions for kaas-1", "Drain");
   await settled(page);
   await region(page, "Faulty rule: No sweep").getByText("4 moves in this step, 4 stale copies").waitFor();

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-
 import { assertHeadline, staleCopies } from "./support/cluster.mjs";
+import { chooseBadRule, openDesign } from "./support/design.mjs";
 import { assertAccessible, assertInViewport, button, choose, openPage } from "./support/page.mjs";
 import { brokerCard } from "./support/panels.mjs";
 
@@ -11,8 +11,8 @@ test("journey 7: after a manual recompute, read and sweep, a faulty variant leav
   const page = await openPage(t);
   const drained = brokerCard(page, "kaas-1");
   await choose(page, "View", "Manual recompute, read and sweep");
-  await choose(page, "View", "Rule variants…");
-  await page.getByRole("radio", { name: /^No sweep/ }).click();
+  await openDesign(page);
+  await chooseBadRule(page, /^No sweep/);
   await assertInViewport(button(page, "Faulty rule · No sweep"));
   await button(page, "Show a case where they differ").waitFor();
   await choose(page, "Compare", "No other run");
@@ -34,10 +34,9 @@ test("journey 7: after a manual recompute, read and sweep, a faulty variant leav
   await assertInViewport(staleCopies(drained).last());
   await assertAccessible(page);
 
-  await page
-    .getByRole("radio", { name: /^Sweep of all groups in memory/ })
-    .first()
-    .click();
+  await button(page, "Faulty rule · No sweep").click();
+  await page.getByRole("radio", { name: /^Sweep of all groups in memory/ }).click();
+  await button(page, "Back to the cluster").click();
   await assertHeadline(page, "Brokers swept their memory: no stale copy remains");
   assert.equal(await staleCopies(page).count(), 0);
 });

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { openDesign, showBadRules } from "./support/design.mjs";
 import { coordinators, download, pasteOnPage } from "./support/documents.mjs";
 import { button, choose, clipboard, copyLink, downloaded, openPage, openScenario } from "./support/page.mjs";
 import { settled } from "./support/panels.mjs";
@@ -104,7 +105,8 @@ test("Share has link, file and picture in front, and the keyboard reaches the re
 
 test("the Markdown of a comparison states its difference", async (t) => {
   const page = await openPage(t);
-  await choose(page, "View", "Rule variants…");
+  await openDesign(page);
+  await showBadRules(page);
   await button(page, "Example: No sweep").click();
   await page.getByRole("heading", { name: "No sweep: 4 stale copies instead of none" }).waitFor();
   assert.match(await copied(page, "Copy as Markdown"), /^### No sweep: 4 stale copies instead of none$/m);

@@ -16,8 +16,9 @@ const headings = (page) => page.getByRole("heading", { level: 3 }).allTextConten
 const statements = (list, language = "en") => list.map(({ says }) => says[language].replaceAll("`", ""));
 
 /** One line per invariant: a dot where it holds, else the length of the counterexample. */
-function matrix(page) {
+function matrix(page, name = /^Coordinators/) {
   return page
+    .getByRole("region", { name })
     .locator("tbody tr")
     .evaluateAll((rows) =>
       rows.map((row) =>
@@ -30,7 +31,7 @@ function matrix(page) {
 
 test("every invariant is checked under every variant, and a counterexample is presented", async (t) => {
   const page = await openPage(t, { path: "/#view=verify&verify.depth=2" });
-  await assertInViewport(page.getByRole("heading", { level: 1, name: "kaas breaks 2 of 12 guarantees" }));
+  await assertInViewport(page.getByRole("heading", { level: 1, name: /^kaas breaks \d+ of 21 guarantees$/ }));
   await button(page, "Check").waitFor();
   await page.getByRole("combobox", { name: "Steps" }).selectOption("4");
   await button(page, "Check").click();
@@ -53,6 +54,7 @@ test("every invariant is checked under every variant, and a counterexample is pr
   assert.deepEqual(await matrix(page), expected);
   await assertAccessible(page);
   const row = page
+    .getByRole("region", { name: /^Coordinators/ })
     .getByRole("row")
     .filter({ has: button(page, "1 step") })
     .first();
@@ -71,10 +73,22 @@ test("every invariant is checked under every variant, and a counterexample is pr
   assert.deepEqual(await matrix(page), expected);
 });
 
+test("the search finds a hole of after-move without a transaction, and plays it", async (t) => {
+  const page = await openPage(t, { path: "/#view=verify" });
+  const row = page.getByRole("row", { name: /^When a group returns to a broker/ });
+  await page.getByText(/guarantees hold\. Searched: 6 steps for one group .* \([\d,]+ states\)/).waitFor();
+  await row.getByRole("cell").nth(2).getByRole("button", { name: "6 steps" }).click();
+  await atStep(page, 1);
+  const steps = await page.getByRole("button", { name: /^Step \d+ of/ }).count();
+  await goToStep(page, steps);
+  assert.match(await stepTitle(page).innerText(), /^Violated: When a group returns to a broker/);
+  await assertInViewport(page.getByText("10, was 60", { exact: true }).first());
+});
+
 test("a stopped search does not claim that an invariant holds", async (t) => {
   const page = await openPage(t, { path: "/#view=verify&verify.depth=9", context: PHONE });
   await button(page, "Stop").click();
-  const lines = await matrix(page);
+  const lines = await matrix(page, /^Committed offsets/);
   const stopped = lines.find((line) => line.includes("s")).indexOf("s");
   for (const line of lines) assert.match(line.slice(stopped), /^[s\d]n*$/);
   await assertNoHorizontalScroll(page);

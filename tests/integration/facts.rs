@@ -75,6 +75,7 @@ fn a_message_is_formatted_only_for_output() {
         "diagnose/incident/expectation.rs",
         "diagnose/report.rs",
         "session/error.rs",
+        "session/review/markdown.rs",
     ];
     assert_eq!(
         files(r"\.text\(\)|\.text_in\(|Message::text|\.format\(Locale"),

@@ -5,9 +5,10 @@ use std::sync::Arc;
 
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::{Assignment, BrokerRow, GroupEntry, Health};
-use orrery_model::kaas::controller::{Inputs, recompute};
+use orrery_model::kaas::controller::{Inputs, recompute_under};
 use orrery_model::kaas::ownership::View;
 use orrery_model::localize_fields;
+use orrery_model::protocol::design::Design;
 use orrery_model::protocol::rules::{ListedBrokers, Rules};
 use serde::Serialize;
 
@@ -61,11 +62,12 @@ pub enum Change {
 /// which neither suffices alone. Sorted by number of changes, kind and broker.
 #[must_use]
 pub fn counterfactual(view: &View, group: &str, rules: &Rules) -> Vec<Counterfactual> {
+    let design = design_of(view, rules);
     let now = view.owner(group).broker.map(ToOwned::to_owned);
     // The group's entries are looked up once, because a file may have a million entries.
     let entries: Vec<GroupEntry> = view.assignment().entries_of(group).cloned().collect();
     let outcome = |changes: Vec<Change>| {
-        let coordinator = coordinator_after(view, group, &entries, &changes, rules);
+        let coordinator = coordinator_after(view, group, &entries, &changes, design);
         if coordinator == now {
             return Err(changes);
         }
@@ -93,6 +95,14 @@ pub fn counterfactual(view: &View, group: &str, rules: &Rules) -> Vec<Counterfac
         }
     }
     found
+}
+
+/// The given rules, with the proposed ones under which the view was made.
+pub(super) fn design_of(view: &View, rules: &Rules) -> Design {
+    Design {
+        rules: *rules,
+        ..view.design()
+    }
 }
 
 pub(super) fn candidates(view: &View, group: &str) -> Vec<Change> {
@@ -143,7 +153,7 @@ pub(super) fn coordinator_after(
     group: &str,
     entries: &[GroupEntry],
     changes: &[Change],
-    rules: &Rules,
+    design: Design,
 ) -> Option<String> {
     let mut rows = view.assignment().brokers.clone();
     let mut entries = entries.to_vec();
@@ -168,7 +178,7 @@ pub(super) fn coordinator_after(
             }
         }
     }
-    coordinator_under(rows, entries, health_changed, group, rules)
+    coordinator_under(rows, entries, health_changed, group, design)
 }
 
 /// The group's coordinator under these brokers and entries, optionally after a recompute.
@@ -177,7 +187,7 @@ pub(super) fn coordinator_under(
     consumer_groups: Vec<GroupEntry>,
     is_recomputed: bool,
     group: &str,
-    rules: &Rules,
+    design: Design,
 ) -> Option<String> {
     let edited = Assignment {
         brokers,
@@ -185,25 +195,25 @@ pub(super) fn coordinator_under(
         ..Assignment::default()
     };
     let next = if is_recomputed {
-        next_version(edited, group, rules)
+        next_version(edited, group, design)
     } else {
         edited
     };
-    View::new(Arc::new(next), rules)
+    View::under(Arc::new(next), design)
         .owner(group)
         .broker
         .map(ToOwned::to_owned)
 }
 
 /// Runs the controller's recompute on an edited assignment.
-fn next_version(edited: Assignment, group: &str, rules: &Rules) -> Assignment {
+fn next_version(edited: Assignment, group: &str, design: Design) -> Assignment {
     // Brokers use the first entry, so its broker holds and reports the group while running.
     let holder = edited.consumer_groups.first().map(|entry| &*entry.broker);
     let runs = edited
         .brokers
         .iter()
         .any(|row| Some(row.id.as_str()) == holder && row.health != Health::Dead);
-    let rows = match rules.listed_brokers {
+    let rows = match design.rules.listed_brokers {
         ListedBrokers::All => edited.brokers.clone(),
         ListedBrokers::AliveOnly => edited
             .brokers
@@ -212,7 +222,7 @@ fn next_version(edited: Assignment, group: &str, rules: &Rules) -> Assignment {
             .cloned()
             .collect(),
     };
-    recompute(
+    recompute_under(
         Inputs {
             previous: Some(&edited),
             rows,
@@ -223,7 +233,7 @@ fn next_version(edited: Assignment, group: &str, rules: &Rules) -> Assignment {
             generated_at: String::new(),
             controller: String::new(),
         },
-        rules,
+        design,
     )
     .assignment
 }

@@ -5,6 +5,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::{Ownership, Tier, View};
 use orrery_model::localize_fields;
+use orrery_model::protocol::design::Fallback;
 use orrery_model::protocol::rules::{Divisor, RuleId};
 use serde::{Serialize, Serializer, ser::SerializeStruct};
 
@@ -142,7 +143,10 @@ fn entry_step(view: &View, group: &str) -> Step {
 
 fn hash_steps(view: &View, group: &str) -> Vec<Step> {
     let brokers = view.brokers();
-    let route = brokers.route(group);
+    let route = view.route(group);
+    if let Some(step) = score_step(view, route.coordinator) {
+        return vec![step];
+    }
     let mut steps = vec![Step {
         message: Message::new(keys::EXPLAIN_HASH)
             .with("bytes", u64_of(group.len()))
@@ -206,11 +210,15 @@ fn hash_steps(view: &View, group: &str) -> Vec<Step> {
         .zip(route.coordinator.and_then(|index| brokers.id(index)));
     let (message, finding) = match alternate {
         Some((index, broker)) => (
-            Message::new(keys::EXPLAIN_ALTERNATE)
-                .with("slot", slot)
-                .with("alive", u32_of(brokers.alive().len()))
-                .with("index", index)
-                .with("broker", broker),
+            match view.design().proposals.fallback {
+                Fallback::BySlot => Message::new(keys::EXPLAIN_ALTERNATE).with("slot", slot),
+                Fallback::ById => {
+                    Message::new(keys::EXPLAIN_ALTERNATE_BY_ID).with("hash", route.hash)
+                }
+            }
+            .with("alive", u32_of(brokers.alive().len()))
+            .with("index", index)
+            .with("broker", broker),
             StepDetail::Alternate {
                 slot,
                 strip: BrokerChoice::of(view, false, index),
@@ -229,8 +237,21 @@ fn hash_steps(view: &View, group: &str) -> Vec<Step> {
     steps
 }
 
+/// The one step of rendezvous hashing, if that is the rule and a broker is alive.
+fn score_step(view: &View, highest: Option<u32>) -> Option<Step> {
+    let broker = view.brokers().id(highest.filter(|_| !view.has_slots())?)?;
+    Some(Step {
+        message: Message::new(keys::EXPLAIN_SCORE).with("broker", broker),
+        rule: RuleId::Divisor,
+        finding: StepDetail::Preferred {
+            broker: broker.to_owned(),
+            health: view.health(broker),
+        },
+    })
+}
+
 fn answer_step(view: &View, group: &str, owner: Ownership<'_>) -> Step {
-    let route = view.brokers().route(group);
+    let route = view.route(group);
     let rule = match owner.tier {
         Tier::Explicit => RuleId::ExplicitEntryWins,
         Tier::Hash if route.alternate.is_some() => RuleId::Alternate,

@@ -75,7 +75,7 @@ pub fn explain(view: &View, group: &str, rules: &Rules) -> Explanation {
 #[must_use]
 pub fn explain_lookup(view: &View, group: &str) -> Explanation {
     let owner = view.owner(group);
-    let route = view.brokers().route(group);
+    let route = view.route(group);
     Explanation {
         system: "kaas",
         group_id: group.to_owned(),

@@ -9,7 +9,7 @@ use orrery_model::base::json::{self, Json, Kind};
 use orrery_model::base::limits::{BROKERS_MAX, within};
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Assignment;
-use orrery_model::protocol::rules::RULES;
+use orrery_model::protocol::design::{all_rules, find_rule};
 use serde::Deserialize;
 
 use super::play::DryRun;
@@ -204,12 +204,12 @@ fn rule_change(node: Node<'_>) -> Option<Change> {
     node.deny_unknown_fields(&["rule", "variant"]);
     let rule = node
         .get("rule")?
-        .one_of(&Vec::from_iter(RULES.iter().map(|rule| rule.id)))?;
+        .one_of(&Vec::from_iter(all_rules().map(|rule| rule.id)))?;
     let Some(variant) = node.get("variant") else {
         node.mismatch(Mismatch::MissingField("variant"));
         return None;
     };
-    let variant = variant.one_of(RULES.iter().find(|known| known.id == rule)?.variants)?;
+    let variant = variant.one_of(find_rule(rule)?.variants)?;
     Some(Change::Rule { rule, variant })
 }
 

@@ -2,7 +2,7 @@
 //! class.
 //!
 //! Two groups move identically if they agree in activity, in the brokers of their entries, and in
-//! their hash modulo every divisor that can occur.
+//! their hash modulo every divisor that can occur. They lose offsets alike if both ids can name a file, or neither.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
@@ -14,8 +14,10 @@ use orrery_model::base::limits::BROKERS_MAX;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::{Assignment, GroupEntry, Health};
 use orrery_model::kaas::cluster::DEFAULT_BROKERS;
+use orrery_model::kaas::files::is_file_name;
 use orrery_model::kaas::movement::Move;
-use orrery_model::protocol::rules::{Divisor, FirstEntry, ListedBrokers, Rules};
+use orrery_model::protocol::design::Design;
+use orrery_model::protocol::rules::{Divisor, ListedBrokers};
 
 use super::impact::GroupCount;
 use super::{Active, Change, GroupFacts, LastUse, PlanOptions, PlanStart, ShutdownMode};
@@ -166,22 +168,23 @@ pub(super) fn reduced_assignment(given: &Assignment, entries: Vec<GroupEntry>) -
 }
 
 impl<'g> GroupClasses<'g> {
-    pub(super) fn for_changes(groups: &'g Groups<'g>, changes: &[Change], rules: Rules) -> Self {
+    pub(super) fn for_changes(groups: &'g Groups<'g>, changes: &[Change], design: Design) -> Self {
         Self::of(
             groups,
-            hash_period(&groups.start.assignment, changes, &rules),
+            hash_period(&groups.start.assignment, changes, design),
         )
     }
 
     pub(super) fn of(groups: &'g Groups<'g>, period: Option<u64>) -> Self {
         let mut members: Vec<(&Group<'_>, GroupCount)> = Vec::new();
-        let mut class_indexes: BTreeMap<(bool, bool, u64, usize), usize> = BTreeMap::new();
+        let mut class_indexes: BTreeMap<(bool, bool, bool, u64, usize), usize> = BTreeMap::new();
         let class = |(at, group): (u64, &'g Group<'_>)| {
             let residue = period.map_or(at, |period| group.hash % period);
             let next = members.len();
             let key = (
                 group.has_members,
                 group.is_resident,
+                is_file_name(group.id),
                 residue,
                 group.pinned_to,
             );
@@ -233,6 +236,15 @@ impl<'g> GroupClasses<'g> {
         counts.map(|size| size.groups).sum()
     }
 
+    /// All groups in the classes of these representatives, sorted.
+    pub(super) fn expand(&self, representatives: &BTreeSet<Arc<str>>) -> Vec<Arc<str>> {
+        let ids = self.representatives.keys();
+        let is_chosen = Vec::from_iter(ids.map(|id| representatives.contains(id)));
+        let all = self.groups.all.iter().zip(&self.class_of);
+        let chosen = all.filter(|(_, class)| is_chosen.get(**class) == Some(&true));
+        chosen.map(|(group, _)| group.id.clone()).collect()
+    }
+
     /// Expands the moves of representatives, sorted by id, to the moves of all groups.
     pub(super) fn expand_moves(&self, representatives: &[Move]) -> Vec<Move> {
         // Id order equals class order, because each representative is the first group of its class.
@@ -258,9 +270,9 @@ impl<'g> GroupClasses<'g> {
 /// congruent modulo this value always share a slot.
 ///
 /// Returns `None` if the rules use more of the group id than its hash.
-pub(super) fn hash_period(given: &Assignment, changes: &[Change], rules: &Rules) -> Option<u64> {
+pub(super) fn hash_period(given: &Assignment, changes: &[Change], design: Design) -> Option<u64> {
     let batch_size = |batch: NonZeroU32| usize_of(batch.get().min(BROKERS_MAX));
-    let mut rule_sets = vec![*rules];
+    let mut designs = vec![design];
     let (mut added, mut gone, mut down, mut away) = (0, 0, 0, 0);
     for change in changes {
         match change {
@@ -274,21 +286,21 @@ pub(super) fn hash_period(given: &Assignment, changes: &[Change], rules: &Rules)
             Change::Remove { .. } => gone += 1,
             Change::Add { .. } => added += 1,
             Change::Rule { rule, variant } => {
-                let mut next = *rule_sets.last()?;
+                let mut next = *designs.last()?;
                 next.set(rule, variant)?;
-                rule_sets.push(next);
+                designs.push(next);
             }
         }
     }
-    let any = |is: fn(&Rules) -> bool| rule_sets.iter().any(is);
-    if any(|rules| rules.first_entry != FirstEntry::default()) {
+    let any = |is: fn(&Design) -> bool| designs.iter().any(is);
+    if any(|design| !design.places_by_slot()) {
         return None;
     }
     let rows = given.brokers.iter();
     let ids: BTreeSet<&str> = rows.clone().map(|row| row.id.as_str()).collect();
     let (mut least, mut most) = (ids.len(), given.brokers.len());
-    if any(|rules| rules.divisor != Divisor::default())
-        || any(|rules| rules.listed_brokers != ListedBrokers::default())
+    if any(|design| design.rules.divisor != Divisor::default())
+        || any(|design| design.rules.listed_brokers != ListedBrokers::default())
     {
         // A broker may be listed more than once.
         let others = rows.filter(|row| row.health != Health::Alive);
@@ -326,9 +338,9 @@ mod tests {
             brokers: ["a", "b", "c", "c", "c"].map(row).to_vec(),
             ..Assignment::default()
         };
-        let mut rules = Rules::default();
-        assert_eq!(hash_period(&given, &[], &rules), Some(60));
-        rules.divisor = Divisor::AliveCount;
-        assert_eq!(hash_period(&given, &[], &rules), Some(60));
+        let mut design = Design::default();
+        assert_eq!(hash_period(&given, &[], design), Some(60));
+        design.rules.divisor = Divisor::AliveCount;
+        assert_eq!(hash_period(&given, &[], design), Some(60));
     }
 }

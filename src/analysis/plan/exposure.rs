@@ -1,43 +1,131 @@
 //! Which groups can lose committed offsets while kaas' brokers change.
-//!
-//! A commit that reaches a new coordinator before the first JoinGroup erases the group's other offsets.
-//! Which of the two comes first depends on timing, so every group that can move is at risk.
 
 use std::collections::BTreeSet;
 use std::num::NonZeroU32;
 use std::sync::Arc;
 
-use orrery_model::protocol::rules::Rules;
+use orrery_model::kaas::cluster::{Caches, Cluster, Committer};
+use orrery_model::kaas::movement::Move;
+use orrery_model::protocol::design::Design;
 
-use super::classes::Groups;
+use super::classes::{GroupClasses, Groups};
+use super::play::play;
 use super::{
-    BrokerSelection, Change, ModelError, PlanOptions, PlanStart, ShutdownMode, Uninterrupted,
-    complete, kaas,
+    BrokerSelection, Change, ModelError, PlanOptions, PlanStart, PlanStep, Progress, ShutdownMode,
+    Uninterrupted, complete,
 };
 
-/// The groups whose consumers a plan says to stop before these brokers are restarted in turn.
+/// What is assumed of the consumers and brokers when a move is tried.
+#[derive(Clone, Copy, Debug)]
+pub struct Exposure {
+    /// Whose commit comes first.
+    pub committer: Committer,
+    /// What brokers have cached at the start.
+    pub caches: Caches,
+}
+
+impl Exposure {
+    /// A snapshot shows neither how consumers get their partitions nor what brokers have cached.
+    pub const OF_SNAPSHOT: Self = Self {
+        committer: Committer::Assigned,
+        caches: Caches::Unknown,
+    };
+
+    /// The moved groups that can lose offsets. None of them has joined its new coordinator yet.
+    pub(super) fn of(self, cluster: &Cluster, moved: &[Move]) -> BTreeSet<Arc<str>> {
+        // A group without a coordinator goes to whichever broker starts next.
+        let takeover = |one: &Move| (one.group_id.clone(), one.to.clone().unwrap_or_default());
+        let takeovers = Vec::from_iter(moved.iter().map(takeover));
+        cluster.offsets_at_risk(&takeovers, self.committer, self.caches)
+    }
+}
+
+/// The groups that can lose offsets if pods leave the broker list after SIGTERM, and the number of moves in that case.
+/// `None` if there is no such restart.
+pub(super) async fn if_pods_are_replaced<P: Progress>(
+    groups: &Groups<'_>,
+    changes: &[Change],
+    design: Design,
+    exposure: Exposure,
+    progress: &P,
+) -> Result<Option<(Vec<Arc<str>>, u32)>, P::Error> {
+    let mut replaced = changes.to_vec();
+    for change in &mut replaced {
+        if let Change::Restart {
+            how: how @ ShutdownMode::Crash,
+            ..
+        } = change
+        {
+            *how = ShutdownMode::Replace;
+        }
+    }
+    if replaced == changes {
+        return Ok(None);
+    }
+    let classes = GroupClasses::for_changes(groups, &replaced, design);
+    let played = play(&classes, &replaced, design, Some(exposure), progress).await?;
+    let at_risk = played.at_risk.into_iter().flatten().collect();
+    Ok(Some((classes.expand(&at_risk), played.plan.moves)))
+}
+
+/// The groups that can lose offsets if these brokers' pods are replaced in turn, and leave the broker list meanwhile.
 ///
 /// # Errors
 /// A broker is unknown.
 pub fn exposed_by_restart(
     start: &PlanStart,
     brokers: Vec<String>,
-    rules: Rules,
-) -> Result<BTreeSet<Arc<str>>, ModelError> {
-    let options = PlanOptions {
-        rules,
-        ..PlanOptions::default()
-    };
+    design: Design,
+    exposure: Exposure,
+) -> Result<Vec<Arc<str>>, ModelError> {
     let changes = [Change::Restart {
         restart: BrokerSelection::These(brokers),
         how: ShutdownMode::default(),
         batch: NonZeroU32::MIN,
     }];
-    let (_, facts) = complete(kaas::predict(
-        &Groups::of(start, &options),
-        &changes,
-        &options,
+    let options = PlanOptions::default();
+    let groups = Groups::of(start, &options);
+    let replaced = if_pods_are_replaced(&groups, &changes, design, exposure, &Uninterrupted);
+    Ok(complete(replaced)?
+        .map(|(groups, _)| groups)
+        .unwrap_or_default())
+}
+
+/// A step of a plan, and the groups that can lose offsets in it.
+pub struct StepRisk {
+    /// The step, with the moves of all groups.
+    pub step: PlanStep,
+    /// Sorted by id.
+    pub at_risk: Vec<Arc<str>>,
+}
+
+/// Simulates the changes under a design.
+///
+/// # Errors
+/// As [`plan`](super::plan()).
+pub fn steps_with_risk(
+    start: &PlanStart,
+    changes: &[Change],
+    design: Design,
+    exposure: Exposure,
+) -> Result<Vec<StepRisk>, ModelError> {
+    let options = PlanOptions::default();
+    let groups = Groups::of(start, &options);
+    let classes = GroupClasses::for_changes(&groups, changes, design);
+    let played = complete(play(
+        &classes,
+        changes,
+        design,
+        Some(exposure),
         &Uninterrupted,
     ))?;
-    Ok(facts.exposed.iter().map(|id| id.as_str().into()).collect())
+    let steps = played.plan.steps.into_iter().zip(played.at_risk);
+    let steps = steps.map(|(step, at_risk)| StepRisk {
+        step: PlanStep {
+            moved: classes.expand_moves(&step.moved),
+            ..step
+        },
+        at_risk: classes.expand(&at_risk),
+    });
+    Ok(steps.collect())
 }

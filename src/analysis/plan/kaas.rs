@@ -2,14 +2,16 @@
 
 use std::collections::BTreeSet;
 
+use orrery_model::protocol::design::{Design, Proposals};
 use orrery_model::sim::Progress;
 
 use super::classes::{GroupClasses, Groups};
 use super::decision::{Objections, Outage, Uncertainty, Veto, has_restart};
+use super::exposure::{Exposure, if_pods_are_replaced};
 use super::facts::{Assumption, Effect, Facts, System, Warning};
 use super::failover::Failover;
 use super::gate::{Check, Condition};
-use super::play::{simulate, simulate_with_kinds};
+use super::play::{play, simulate};
 use super::{
     Active, Change, Consumers, Metric, Plan, PlanOptions, PlanStart, ShutdownMode, VolumeHealth,
     impact,
@@ -19,42 +21,36 @@ pub(super) async fn predict<P: Progress>(
     groups: &Groups<'_>,
     changes: &[Change],
     options: &PlanOptions,
+    proposals: Proposals,
     progress: &P,
 ) -> Result<(Plan, Facts), P::Error> {
     let (start, rules) = (groups.start, options.rules);
-    let classes = GroupClasses::for_changes(groups, changes, rules);
-    let (mut plan, step_kinds) = simulate_with_kinds(&classes, changes, rules, progress).await?;
+    let (design, exposure) = (Design { rules, proposals }, Exposure::OF_SNAPSHOT);
+    let classes = GroupClasses::for_changes(groups, changes, design);
+    let played = play(&classes, changes, design, Some(exposure), progress).await?;
+    let (mut plan, step_kinds) = (played.plan, played.kinds);
     plan.moved = classes.expand_moves(&plan.moved);
     for step in &mut plan.steps {
         step.moved = classes.expand_moves(&step.moved);
     }
     impact::estimate(&mut plan, &options.consumers, progress).await?;
 
-    let mut effects = effects(&plan, start.health);
-    let moves = plan.steps.iter().flat_map(|step| &step.moved);
-    let mut exposed = BTreeSet::from_iter(moves.map(|one| one.group_id.clone()));
-    if let Some(changes) = with_replaced_pods(changes) {
-        let classes = GroupClasses::for_changes(groups, &changes, rules);
-        let Plan { moves, steps, .. } = simulate(&classes, &changes, rules, progress).await?;
-        effects.extend((moves != plan.moves).then_some(Effect::IfReplaced { moves }));
-        // Whether a pod leaves the broker list depends on timing, so these groups can move too.
-        for step in steps.iter().filter(|_| plan.touched < plan.groups) {
-            exposed.extend(
-                classes
-                    .expand_moves(&step.moved)
-                    .into_iter()
-                    .map(|one| one.group_id),
-            );
-        }
-    }
+    let at_risk = played.at_risk.into_iter().flatten().collect();
+    let mut exposed = BTreeSet::from_iter(classes.expand(&at_risk));
+    let replaced = if_pods_are_replaced(groups, changes, design, exposure, progress).await?;
+    let (also_exposed, moves) = replaced.unwrap_or((Vec::new(), plan.moves));
+    // Whether a pod leaves the broker list depends on timing, so these groups can move too.
+    exposed.extend(also_exposed);
+    let mut effects = effects(&plan, start.health, !exposed.is_empty());
+    effects.extend((moves != plan.moves).then_some(Effect::IfReplaced { moves }));
 
     // A limit must also hold if the groups of doubtful activity do have members.
     let activity = doubtful_activity(groups, &options.active);
     let mut cautious = None;
     if !options.limits.is_empty() && activity.is_some() {
         let groups = groups.with_doubtful_active();
-        let classes = GroupClasses::for_changes(&groups, changes, rules);
-        let plan = simulate(&classes, changes, rules, progress).await?;
+        let classes = GroupClasses::for_changes(&groups, changes, design);
+        let plan = simulate(&classes, changes, design, progress).await?;
         impact::estimate(cautious.insert(plan), &options.consumers, progress).await?;
     }
 
@@ -116,7 +112,7 @@ fn headline(plan: &Plan, start: &PlanStart) -> Effect {
     }
 }
 
-fn effects(plan: &Plan, health: VolumeHealth) -> Vec<Effect> {
+fn effects(plan: &Plan, health: VolumeHealth, has_exposed: bool) -> Vec<Effect> {
     let impact = &plan.bill;
     let (has_outage, has_moves) = (plan.unserved() > 0, plan.moves > 0);
     let is_exact = !has_outage && !health.has_frozen_broker;
@@ -137,7 +133,7 @@ fn effects(plan: &Plan, health: VolumeHealth) -> Vec<Effect> {
     if !plan.moved.is_empty() {
         effects.push(Effect::EndsElsewhere);
     }
-    if (has_outage || has_moves) && health.corrupt_groups == 0 {
+    if (has_outage || (has_moves && has_exposed)) && health.corrupt_groups == 0 {
         effects.push(Effect::OffsetsCanBeLost);
     }
     effects
@@ -215,19 +211,4 @@ fn doubtful_activity(groups: &Groups<'_>, active: &Active) -> Option<Warning> {
         (count, Active::Inferred) => Some(Warning::InferredInactive(count)),
         (count, _) => Some(Warning::DeclaredInactive(count)),
     }
-}
-
-/// The same changes if pods leave the broker list after SIGTERM. `None` if there is no such restart.
-fn with_replaced_pods(changes: &[Change]) -> Option<Vec<Change>> {
-    let mut replaced = changes.to_vec();
-    for change in &mut replaced {
-        if let Change::Restart {
-            how: how @ ShutdownMode::Crash,
-            ..
-        } = change
-        {
-            *how = ShutdownMode::Replace;
-        }
-    }
-    (replaced != changes).then_some(replaced)
 }

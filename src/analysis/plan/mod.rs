@@ -33,6 +33,7 @@ use orrery_model::base::error::ModelError;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::movement::Move;
 use orrery_model::localize_fields;
+use orrery_model::protocol::design::Proposals;
 use orrery_model::protocol::rules::Rules;
 pub use orrery_model::sim::Progress;
 use orrery_model::sim::{Uninterrupted, complete};
@@ -44,7 +45,7 @@ pub use self::changes::{StepError, check_steps, parse_changes};
 use self::classes::Groups;
 pub use self::decision::Decision;
 #[doc(hidden)]
-pub use self::exposure::exposed_by_restart;
+pub use self::exposure::{Exposure, StepRisk, exposed_by_restart, steps_with_risk};
 pub use self::failover::Consumers;
 pub use self::gate::{Gate, GateStatus, Limit, Metric};
 pub use self::health::VolumeHealth;
@@ -56,7 +57,7 @@ pub use self::order::Order;
 #[doc(hidden)]
 pub use self::repairs::Repairs;
 #[doc(hidden)]
-pub use self::rollout::{AnsweredRollout, answered_rollout};
+pub use self::rollout::{AnsweredRollout, answered_rollout, rollout_under};
 pub use self::rollout::{
     Rollout, VariantOutcome, rollout, rollout_of_volume, rollout_with_progress,
 };
@@ -102,7 +103,7 @@ pub enum Change {
     },
     /// All brokers switch to another variant of a rule.
     Rule {
-        /// One of [`RULES`](orrery_model::protocol::rules::RULES).
+        /// A key of a scenario's `rules`, such as one of [`RULES`](orrery_model::protocol::rules::RULES).
         rule: &'static str,
         /// One of its variants.
         variant: &'static str,
@@ -364,6 +365,7 @@ pub async fn plan_with_progress<P: Progress>(
     progress: &P,
 ) -> Result<Forecast, P::Error> {
     let groups = Groups::of(start, options);
-    let (plan, facts) = kaas::predict(&groups, changes, options, progress).await?;
+    let (plan, facts) =
+        kaas::predict(&groups, changes, options, Proposals::default(), progress).await?;
     Ok(facts.forecast(plan))
 }

@@ -7,7 +7,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::{Assignment, Health};
 use orrery_model::localize_fields;
 use orrery_model::protocol::api::node_id;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Design;
 use orrery_model::sim::Progress;
 use serde::Serialize;
 
@@ -44,7 +44,7 @@ pub(super) fn rollout_order<'a>(ids: impl Iterator<Item = &'a str>) -> Vec<Strin
 pub(super) async fn search_orders<P: Progress>(
     groups: &Groups<'_>,
     changes: &[Change],
-    rules: Rules,
+    design: Design,
     progress: &P,
 ) -> Result<Option<Order>, P::Error> {
     let Some((
@@ -65,8 +65,8 @@ pub(super) async fn search_orders<P: Progress>(
     if given.len() <= usize_of(batch.get()) {
         return Ok(None);
     }
-    let classes = GroupClasses::for_changes(groups, changes, rules);
-    let plan = simulate(&classes, changes, rules, progress).await?;
+    let classes = GroupClasses::for_changes(groups, changes, design);
+    let plan = simulate(&classes, changes, design, progress).await?;
     let exhaustive = given.len() <= PERMUTED_MAX;
     let orders = if exhaustive {
         permutations(&given)
@@ -84,7 +84,7 @@ pub(super) async fn search_orders<P: Progress>(
             batch: *batch,
         };
         let changes = [&[restart], later].concat();
-        let simulated = simulate(&classes, &changes, rules, progress).await?;
+        let simulated = simulate(&classes, &changes, design, progress).await?;
         if simulated.moves < moves {
             (best, moves) = (order, simulated.moves);
         }

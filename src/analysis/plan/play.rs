@@ -8,15 +8,16 @@ use orrery_model::base::error::ModelError;
 use orrery_model::base::limits::{PLAN_STEPS_MAX, within};
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::{Assignment, Health};
-use orrery_model::kaas::cluster::{ASSIGNMENT, Cluster};
+use orrery_model::kaas::cluster::{ASSIGNMENT, Cluster, offsets_path};
 use orrery_model::kaas::command::{Command, Setup};
 use orrery_model::kaas::movement::{self, Move};
 use orrery_model::kaas::ownership::{Tier, View};
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Design;
 use orrery_model::sim::Progress;
 
 use super::action::StepKind;
 use super::classes::{GroupClasses, reduced_assignment};
+use super::exposure::Exposure;
 use super::failover::Failover;
 use super::impact::{GroupCount, Impact};
 use super::order::rollout_order;
@@ -27,26 +28,38 @@ use super::{BrokerSelection, Change, Load, Plan, PlanStep, ShutdownMode};
 pub(super) async fn simulate<P: Progress>(
     classes: &GroupClasses<'_>,
     changes: &[Change],
-    rules: Rules,
+    design: Design,
     progress: &P,
 ) -> Result<Plan, P::Error> {
-    let (plan, _) = simulate_with_kinds(classes, changes, rules, progress).await?;
-    Ok(plan)
+    Ok(play(classes, changes, design, None, progress).await?.plan)
 }
 
-/// Like [`simulate`], with the kind of each step.
-pub(super) async fn simulate_with_kinds<P: Progress>(
+/// A plan, and more about each of its steps.
+pub(super) struct Played {
+    pub(super) plan: Plan,
+    pub(super) kinds: Vec<StepKind>,
+    /// The representatives that can lose offsets.
+    pub(super) at_risk: Vec<BTreeSet<Arc<str>>>,
+}
+
+/// Like [`simulate`]. With an `exposure`, it also tries at each move whether the group can lose offsets.
+pub(super) async fn play<P: Progress>(
     classes: &GroupClasses<'_>,
     changes: &[Change],
-    rules: Rules,
+    design: Design,
+    exposure: Option<Exposure>,
     progress: &P,
-) -> Result<(Plan, Vec<StepKind>), P::Error> {
-    let cluster = start_cluster(&classes.start, rules)?;
+) -> Result<Played, P::Error> {
+    // A broker caches only offsets that it finds in a file.
+    let stored = classes.active.iter().filter(|_| exposure.is_some());
+    let cluster = start_cluster(&classes.start, stored, design)?;
     let mut run = PlanRun {
         cluster,
         classes,
         coordinators: vec![None; classes.active.len()],
         joined: Impact::default(),
+        exposure,
+        at_risk: Vec::new(),
     };
     for group in &classes.empty {
         touch(&mut run.cluster, group);
@@ -77,15 +90,29 @@ pub(super) async fn simulate_with_kinds<P: Progress>(
         load,
         bill: run.joined,
     };
-    Ok((plan, kinds))
+    Ok(Played {
+        plan,
+        kinds,
+        at_risk: run.at_risk,
+    })
 }
 
-fn start_cluster(assignment: &Assignment, rules: Rules) -> Result<Cluster, ModelError> {
-    Cluster::new(&Setup {
-        volume: [(ASSIGNMENT.to_owned(), assignment.to_text())].into(),
-        rules,
+/// `stored` has the groups that get an offsets file.
+fn start_cluster<'g>(
+    assignment: &Assignment,
+    stored: impl IntoIterator<Item = &'g Arc<str>>,
+    design: Design,
+) -> Result<Cluster, ModelError> {
+    let paths = stored.into_iter().filter_map(|group| offsets_path(group));
+    let files = paths.map(|path| (path, r#"{"offsets":{}}"#.to_owned()));
+    let setup = Setup {
+        volume: files
+            .chain([(ASSIGNMENT.to_owned(), assignment.to_text())])
+            .collect(),
+        rules: design.rules,
         ..Setup::default()
-    })
+    };
+    Cluster::with_proposals(&setup, design.proposals)
 }
 
 pub(super) fn check_step_count(steps: usize) -> Result<(), ModelError> {
@@ -102,7 +129,8 @@ impl DryRun {
     pub(super) fn new(assignment: &Assignment) -> Result<Self, ModelError> {
         let cluster = start_cluster(
             &reduced_assignment(assignment, Vec::new()),
-            Rules::default(),
+            [],
+            Design::default(),
         )?;
         Ok(Self { cluster, steps: 0 })
     }
@@ -125,6 +153,9 @@ struct PlanRun<'k> {
     coordinators: Vec<Option<Arc<str>>>,
     /// Accumulated over all steps.
     joined: Impact,
+    exposure: Option<Exposure>,
+    /// By step.
+    at_risk: Vec<BTreeSet<Arc<str>>>,
 }
 
 impl PlanRun<'_> {
@@ -132,6 +163,11 @@ impl PlanRun<'_> {
         let before = self.cluster.reference().cloned();
         let stopped = step.failover(self.cluster.lease().0.as_deref());
         step.apply(&mut self.cluster)?;
+        let moved = self.moved_since(before.as_deref());
+        let at_risk = self
+            .exposure
+            .map(|exposure| exposure.of(&self.cluster, &moved));
+        self.at_risk.extend(at_risk);
         let joined = self.join(&step.commands, stopped);
         let after = self.cluster.reference();
         let (load, unserved) = self.loads();
@@ -141,7 +177,7 @@ impl PlanRun<'_> {
             action,
             brokers: step.brokers,
             version: after.map(|view| view.assignment().assignment_version),
-            moved: self.moved_since(before.as_deref()),
+            moved,
             unserved,
             load,
             bill: joined,
@@ -272,11 +308,11 @@ impl StepAction {
         for command in &self.commands {
             cluster.apply(command)?;
         }
-        let mut rules = *cluster.rules();
+        let mut design = cluster.design();
         if let Some((rule, variant)) = self.rule
-            && rules.set(rule, variant).is_some()
+            && design.set(rule, variant).is_some()
         {
-            cluster.set_rules(rules);
+            cluster.set_design(design);
         }
         if let Some(command) = cluster.refresh_command() {
             cluster.apply(&command)?;

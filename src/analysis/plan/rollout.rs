@@ -7,7 +7,8 @@ use orrery_model::base::collect::grouped;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::messages::Message;
 use orrery_model::localize_fields;
-use orrery_model::protocol::rules::{Rules, faulty_variants};
+use orrery_model::protocol::design::{Design, Proposals};
+use orrery_model::protocol::rules::faulty_variants;
 use orrery_model::sim::{Progress, Uninterrupted, complete};
 use serde::Serialize;
 
@@ -135,6 +136,7 @@ pub fn rollout_of_volume(
         &Extras::default(),
         changes,
         options,
+        Proposals::default(),
         &Ignore::default(),
         None,
     )?
@@ -148,6 +150,7 @@ pub fn answered_rollout(
     extras: &Extras,
     changes: &[Change],
     options: &PlanOptions,
+    proposals: Proposals,
     ignore: &Ignore,
     redaction: Option<&mut Redaction>,
 ) -> Result<AnsweredRollout, ArgumentError> {
@@ -169,7 +172,8 @@ pub fn answered_rollout(
     let mut start = PlanStart::of_copy(volume, extras, health)
         .ok_or(Message::new(keys::REQUEST_ASSIGNMENT_MISSING))?;
     start.exempt(ignore);
-    let (mut rollout, mut facts) = complete(compare(&start, changes, options, &Uninterrupted))?;
+    let (mut rollout, mut facts) =
+        complete(compare(&start, changes, options, proposals, &Uninterrupted))?;
     if facts.requires_go() && facts.has_restart && redaction.is_none() {
         culprits.extend(start.rollout());
         if !start.health.accepts_outage {
@@ -193,6 +197,7 @@ pub fn answered_rollout(
         repairs: &repairs,
         changes,
         options,
+        proposals,
     };
     let mut answer = inputs.answer(&rollout.plan, &facts);
     if let Some(set) = &extras.rollout {
@@ -217,20 +222,36 @@ pub async fn rollout_with_progress<P: Progress>(
     options: &PlanOptions,
     progress: &P,
 ) -> Result<Rollout, P::Error> {
-    Ok(compare(start, changes, options, progress).await?.0)
+    rollout_under(start, changes, options, Proposals::default(), progress).await
+}
+
+/// Like [`rollout_with_progress`], with the proposed rules too.
+pub async fn rollout_under<P: Progress>(
+    start: &PlanStart,
+    changes: &[Change],
+    options: &PlanOptions,
+    proposals: Proposals,
+    progress: &P,
+) -> Result<Rollout, P::Error> {
+    Ok(compare(start, changes, options, proposals, progress)
+        .await?
+        .0)
 }
 
 async fn compare<P: Progress>(
     start: &PlanStart,
     changes: &[Change],
     options: &PlanOptions,
+    proposals: Proposals,
     progress: &P,
 ) -> Result<(Rollout, Facts), P::Error> {
+    let rules = options.rules;
+    let design = Design { rules, proposals };
     let groups = &Groups::of(start, options);
-    let (plan, facts) = predict(groups, changes, options, progress).await?;
+    let (plan, facts) = predict(groups, changes, options, proposals, progress).await?;
     let rollout = Rollout {
-        wrong: compare_variants(groups, changes, options.rules, &plan, progress).await?,
-        order: search_orders(groups, changes, options.rules, progress).await?,
+        wrong: compare_variants(groups, changes, design, &plan, progress).await?,
+        order: search_orders(groups, changes, design, progress).await?,
         ..facts.rollout(plan, &options.consumers)
     };
     Ok((rollout, facts))
@@ -239,18 +260,18 @@ async fn compare<P: Progress>(
 async fn compare_variants<P: Progress>(
     groups: &Groups<'_>,
     changes: &[Change],
-    rules: Rules,
+    design: Design,
     plan: &Plan,
     progress: &P,
 ) -> Result<Vec<VariantOutcome>, P::Error> {
     let variants = (0..)
         .zip(faulty_variants())
         .map(|(index, (rule, variant))| {
-            let mut rules = rules;
+            let mut design = design;
             // Cannot fail: the variant comes from the rule table.
-            let _ = rules.set(rule, variant);
-            let period = hash_period(&groups.start.assignment, changes, &rules);
-            (period, (index, rule, variant, rules))
+            let _ = design.set(rule, variant);
+            let period = hash_period(&groups.start.assignment, changes, design);
+            (period, (index, rule, variant, design))
         });
     let mut all = Vec::new();
     for (period, variants) in grouped(variants) {
@@ -259,9 +280,9 @@ async fn compare_variants<P: Progress>(
         let classes = (period.is_some() || is_affordable(groups.len()))
             .then(|| GroupClasses::of(groups, period));
         let classes = classes.filter(|classes| is_affordable(classes.representatives.len()));
-        for (index, rule, variant, rules) in variants {
+        for (index, rule, variant, design) in variants {
             let simulated = match &classes {
-                Some(classes) => Some(simulate(classes, changes, rules, progress).await?),
+                Some(classes) => Some(simulate(classes, changes, design, progress).await?),
                 None => None,
             };
             let mut wrong = VariantOutcome {

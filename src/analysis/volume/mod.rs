@@ -22,14 +22,14 @@ pub use orrery_input::volume::{
 pub use crate::released::commands::command_legend;
 pub use crate::wording::shell_word;
 pub(crate) use clock::{Clock, PRECISION_MS};
-#[doc(hidden)]
-pub use findings::catalog;
 pub use findings::{
     Finding, Kind as FindingKind, KindSummary, Severity, kinds as finding_kinds, lint,
 };
 pub(crate) use findings::{
     NO_BROKER, Precondition, Skew, WorstProblem, frozen_brokers, worst_problem,
 };
+#[doc(hidden)]
+pub use findings::{catalog, lint_under};
 pub use forecast::{RecomputeForecast, next_recompute};
 
 /// Compares two volumes: which groups change coordinator, and why.

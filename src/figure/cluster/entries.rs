@@ -1,7 +1,7 @@
 //! The entries of the three rows, one above each card. In the page, each entry of `assignment.json` is a control.
 
 use orrery_analysis::answer::value;
-use orrery_model::base::cast::u64_of;
+use orrery_model::base::cast::{u64_of, usize_of};
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kafka::cluster::Cluster;
@@ -268,6 +268,12 @@ fn switch((x, y): Point, is_on: bool) -> [Shape; 2] {
 }
 
 fn in_broker_set(context: &Context<'_>, broker: &SceneBroker) -> Entry {
+    if let Some(view) = context.state.view().filter(|view| !view.has_slots()) {
+        return match view.health(&broker.id) {
+            Some(_) => Entry::new(keys::FIGURE_LISTED_BROKERS, true),
+            None => Entry::new(keys::FIGURE_UNLISTED, false),
+        };
+    }
     let Some(slot) = context.state.slot_of(broker) else {
         return Entry::new(keys::FIGURE_NO_SLOT, false);
     };
@@ -285,11 +291,11 @@ fn in_alive_set(context: &Context<'_>, broker: &SceneBroker) -> Entry {
         .state
         .view()
         .and_then(|view| view.health(&broker.id));
-    let has_fallback = context
-        .scene
-        .brokers
-        .iter()
-        .any(|other| other.fallback.is_some());
+    // A fallback is selected by its place in the alive set.
+    let has_fallback = context.state.view().is_some_and(|view| {
+        let (slots, alive) = (view.brokers().slots(), view.brokers().alive());
+        view.has_slots() && alive.len() < usize_of(slots)
+    });
     match (listed, context.state.alive_index(broker)) {
         (None, _) => Entry::new(keys::FIGURE_UNLISTED, false),
         (_, Some(index)) if has_fallback => Entry {

@@ -8,6 +8,7 @@ use orrery_model::base::names::shown;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::{Ownership, Tier, View};
 use orrery_model::kaas::routing;
+use orrery_model::protocol::design::Fallback;
 use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::protocol::rules::Divisor;
 use orrery_session::{Scene, broker_order};
@@ -69,7 +70,7 @@ impl<'v> Lookup<'v> {
             view,
             pin: view.entry(group),
             owner: view.owner(group),
-            route: view.brokers().route(group),
+            route: view.route(group),
         }
     }
 
@@ -123,7 +124,7 @@ impl<'v> Lookup<'v> {
     fn slot_stage(self, old: Self, is_pinned: bool) -> Stage {
         let (title, brokers) = (keys::FIGURE_BROKER_SET, self.view.brokers());
         let slot = match self.route.slot {
-            None => return Stage::new(title, keys::FIGURE_NO_SLOTS, Colour::FAINT),
+            None => return self.score_stage(is_pinned),
             Some(_) if self.owner.tier == Tier::None && self.route.coordinator.is_some() => {
                 return Stage::new(title, keys::FIGURE_HASH_UNUSED, Colour::ERROR);
             }
@@ -160,6 +161,21 @@ impl<'v> Lookup<'v> {
         }
     }
 
+    /// The broker set where the hash selects no slot, as under rendezvous hashing.
+    fn score_stage(self, is_pinned: bool) -> Stage {
+        let (words, colour) = match self.preferred() {
+            None => (keys::FIGURE_NO_SLOTS.into(), Colour::FAINT),
+            Some(id) if is_pinned => (naming(keys::FIGURE_SLOT_UNUSED, id), Colour::FAINT),
+            Some(id) => (naming(keys::FIGURE_SCORE_SELECTED, id), Colour::DIM),
+        };
+        Stage::new(keys::FIGURE_BROKER_SET, words, colour)
+    }
+
+    /// Whether another broker stands in for the preferred one.
+    fn falls_back(self) -> bool {
+        self.route.coordinator.is_some() && self.route.coordinator != self.route.preferred
+    }
+
     fn alive_stage(self, old: Self, is_pinned: bool, scene: &Scene) -> Stage {
         let alive = u32_of(self.view.brokers().alive().len());
         let stage = |words: Message, colour| Stage::new(keys::FIGURE_ALIVE_SET, words, colour);
@@ -184,24 +200,38 @@ impl<'v> Lookup<'v> {
             }
             _ => return stage(keys::FIGURE_UNUSED.into(), Colour::FAINT),
         };
-        let fallback = self.route.slot.zip(self.route.alternate);
-        if let Some(((slot, index), preferred)) = fallback.zip(self.preferred()) {
+        if let Some(preferred) = self.preferred().filter(|_| self.falls_back()) {
             let listed = self.view.health(preferred).unwrap_or(Health::Dead);
-            let key = if listed == real(preferred) {
+            let key = if !self.view.has_slots() {
+                keys::FIGURE_SCORE_NEXT
+            } else if listed == real(preferred) {
                 keys::FIGURE_FALLBACK
             } else {
                 keys::FIGURE_LISTED_FALLBACK
             };
             let words = naming(key, preferred).with("health", listed.as_str());
-            let arithmetic = Message::new(keys::FIGURE_FALLBACK_MODULO)
-                .with("slot", slot)
-                .with("alive", alive);
+            let arithmetic = self
+                .route
+                .slot
+                .zip(self.route.alternate)
+                .map(|(slot, index)| {
+                    let modulo = match self.view.design().proposals.fallback {
+                        Fallback::BySlot => {
+                            Message::new(keys::FIGURE_FALLBACK_MODULO).with("slot", slot)
+                        }
+                        Fallback::ById => keys::FIGURE_FALLBACK_MODULO_BY_ID.into(),
+                    };
+                    modulo
+                        .with("alive", alive)
+                        .with("index", index)
+                        .with("place", index + 1)
+                });
             return Stage {
-                arithmetic: Some(arithmetic.with("index", index).with("place", index + 1)),
+                arithmetic,
                 ..stage(words.with("fallback", shown(broker)), Colour::ACCENT)
             };
         }
-        let has_returned = old.route.alternate.is_some() && old.preferred() == Some(broker);
+        let has_returned = old.falls_back() && old.preferred() == Some(broker);
         match real(broker) {
             Health::Alive if has_returned => {
                 stage(naming(keys::FIGURE_ALIVE_AGAIN, broker), Colour::ACCENT)

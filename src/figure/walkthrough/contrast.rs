@@ -3,7 +3,7 @@
 use orrery_analysis::answer::sentence;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
-use orrery_model::protocol::rules::RULES;
+use orrery_model::protocol::design::all_rules;
 use orrery_scenario::walkthrough::FigureKind;
 use orrery_session::{Caption, Contrast, Session};
 
@@ -21,9 +21,12 @@ impl ShownStep {
     /// How the first run differs from the second by the step's time.
     pub(super) fn contrast(&self) -> Option<&Contrast> {
         let pair @ [own, other] = self.pair()?;
-        let titles = match (self.compares_actions(), own.rules() == other.rules()) {
+        let titles = match (
+            self.compares_actions(),
+            own.timed_design() == other.timed_design(),
+        ) {
             (true, _) => [self.total_of(None), self.total_of(None)],
-            (false, false) => pair.map(Session::rules_title),
+            (false, false) => pair.map(|session| session.timed_design().title()),
             (false, true) => return None,
         };
         Some(
@@ -34,12 +37,11 @@ impl ShownStep {
 
     /// What kaas does under the first rule in which the runs differ.
     pub(super) fn compared_rule(&self) -> Option<Message> {
-        let [own, other] = self.pair()?.map(Session::rules);
-        let rule = RULES
-            .iter()
-            .find(|rule| own.get(rule.id) != other.get(rule.id))?;
+        let [own, other] = self.pair()?.map(Session::design);
+        let rule = all_rules().find(|rule| own.get(rule.id) != other.get(rule.id))?;
         Some(Message::new(match rule.id {
             "sweep" | "ownershipCheck" | "readFilter" => keys::SLIDE_SWEEP,
+            "offsetsLoad" | "commitCheck" => keys::SLIDE_OFFSETS,
             "bootstrap" => return None,
             _ => keys::SLIDE_HASH,
         }))

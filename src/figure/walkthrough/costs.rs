@@ -4,7 +4,6 @@ use orrery_analysis::answer::{Amount, Metric, Tone};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names::shown;
-use orrery_model::protocol::rules::Rules;
 use orrery_scenario::walkthrough::{FigureKind, Step, TEXT_MAX, Text as Caption};
 
 use super::ShownStep;
@@ -129,7 +128,17 @@ impl ShownStep {
                         .for_each(|value| value.1 = Tone::Ok);
                 }
             }
-            if let Some(contrast) = self
+            if let Some(at_risk) = self.contrast().and_then(|contrast| contrast.at_risk) {
+                let values = at_risk.map(|count| {
+                    let tone = if count == 0 {
+                        Tone::Neutral
+                    } else {
+                        Tone::Warning
+                    };
+                    Some((Amount::count(u64_of(count)).text, tone))
+                });
+                some.insert(0, (keys::SLIDE_AT_RISK.into(), values.into()));
+            } else if let Some(contrast) = self
                 .contrast()
                 .filter(|contrast| contrast.is_within_brokers)
             {
@@ -145,7 +154,7 @@ impl ShownStep {
                     ),
                 };
                 let values = values.into_iter().zip(&self.runs).map(|(value, run)| {
-                    let is_real = run.session.rules() == Rules::default();
+                    let is_real = run.session.design().is_kaas();
                     Some((
                         value,
                         if is_real {

@@ -269,7 +269,8 @@ impl ShownStep {
     /// Whether the cards mark the groups that can lose offsets. In a question, the marks would give
     /// away which groups move.
     fn marks_risk(&self) -> bool {
-        Parts(self.step.parts.as_deref()).has(Part::Storage)
+        let is_repaired = |run: &ShownRun| run.session.design().changes_offsets();
+        (Parts(self.step.parts.as_deref()).has(Part::Storage) || self.runs.iter().any(is_repaired))
             && self.step.answers.is_empty()
             && !self.is_playing()
     }

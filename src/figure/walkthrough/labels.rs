@@ -2,7 +2,6 @@
 
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Locale, Message};
-use orrery_model::protocol::rules::Rules;
 use orrery_scenario::walkthrough::Comparison;
 use orrery_session::Variation;
 
@@ -75,10 +74,10 @@ impl ShownStep {
     pub fn warning(&self, locale: Locale) -> Option<String> {
         let run = self.runs.first()?;
         let compares_rules = self.step.compare.iter().any(|other| other.rules.is_some());
-        (run.session.rules() != Rules::default() && !compares_rules).then(|| rules(run, locale))
+        (!run.session.design().is_kaas() && !compares_rules).then(|| rules(run, locale))
     }
 }
 
 fn rules(run: &ShownRun, locale: Locale) -> String {
-    run.session.rules_title().text_in(locale)
+    run.session.timed_design().title().text_in(locale)
 }

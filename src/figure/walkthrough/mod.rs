@@ -32,7 +32,6 @@ use orrery_analysis::ownership::Ownership;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names::shown;
-use orrery_model::protocol::rules::Rules;
 use orrery_scenario::walkthrough::{Comparison, FigureKind, Step, Text};
 use orrery_session::{Contrast, Job, Run, Scene, Session};
 
@@ -283,7 +282,7 @@ impl ShownStep {
 
     /// The run under kaas' own rules, against which a faulty variant's moves are judged.
     fn baseline(&self, run: &ShownRun) -> Option<&Scene> {
-        let is_real = |run: &ShownRun| run.session.rules() == Rules::default();
+        let is_real = |run: &ShownRun| run.session.design().is_kaas();
         let is_alike = |other: &&ShownRun| other.run().flavor() == run.run().flavor();
         let real = self
             .runs

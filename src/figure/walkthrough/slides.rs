@@ -4,7 +4,6 @@ use orrery_analysis::answer::{Answer, sentence, value};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names;
-use orrery_model::protocol::rules::Rules;
 use orrery_scenario::walkthrough::{FigureKind, STEPS_MAX, Step, TEXT_MAX, Text};
 use orrery_session::{Caption, PhaseKind, Session};
 
@@ -317,7 +316,7 @@ impl ShownStep {
             let action = self.for_group(action, group);
             if is_total {
                 in_run(self.total_of(group), worst)
-            } else if session.rules() != Rules::default() && !names_actions {
+            } else if !session.design().is_kaas() && !names_actions {
                 // The answer already names a faulty variant, so it needs no label of the run.
                 action
             } else {

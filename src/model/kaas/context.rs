@@ -11,9 +11,10 @@ use crate::base::messages::Arg;
 use crate::base::time::TimerId;
 use crate::protocol::Timer;
 use crate::protocol::api::Response;
+use crate::protocol::design::Design;
 use crate::protocol::event::EventKind;
 use crate::protocol::handler::{CorrelationId, InboundRequest};
-use crate::protocol::rules::{RuleRef, Rules};
+use crate::protocol::rules::RuleRef;
 
 /// A timer of a broker.
 #[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
@@ -44,7 +45,7 @@ pub(crate) type HandlerContext<'t> =
 /// The shared volume and the settings available to a handler.
 pub(crate) struct BrokerEnv<'t> {
     pub(crate) files: &'t mut Files,
-    pub(crate) rules: &'t Rules,
+    pub(crate) design: Design,
     /// Number of transaction slots.
     pub(crate) slots: NonZeroU32,
     /// The start of the member id counter, or `None` for unique ids.
@@ -107,7 +108,7 @@ impl HandlerContext<'_> {
         let what = if works {
             self.env
                 .files
-                .put(&path, Content::Text(text), self.env.rules);
+                .put(&path, Content::Text(text), self.env.design);
             EventKind::FileWritten { path }
         } else {
             EventKind::FileWriteFailed { path }

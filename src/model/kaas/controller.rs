@@ -13,6 +13,7 @@ use serde::Serialize;
 use crate::kaas::assignment::{Assignment, BrokerRow, GroupEntry, Health, PartitionEntry};
 use crate::kaas::coordinator::Broker;
 use crate::kaas::routing::Brokers;
+use crate::protocol::design::{Design, FailoverPin};
 use crate::protocol::event::EventKind;
 use crate::protocol::rules::{FirstEntry, ListedBrokers, RetireEntry, RuleId, Rules};
 
@@ -121,7 +122,14 @@ pub enum DecisionKind {
 /// controller uses the last while brokers use the first.
 #[must_use]
 pub fn recompute(inputs: Inputs<'_>, rules: &Rules) -> Recompute {
-    let picker = BrokerSelector::new(&inputs.rows, rules);
+    recompute_under(inputs, Design::from(*rules))
+}
+
+/// Like [`recompute`], with the proposed rules too. `failoverPin: fallback` retires no entry whose broker is not alive.
+#[doc(hidden)]
+#[must_use]
+pub fn recompute_under(inputs: Inputs<'_>, design: Design) -> Recompute {
+    let picker = BrokerSelector::new(&inputs.rows, design);
     let previous = inputs.previous.iter();
     let entries: BTreeMap<Arc<str>, &GroupEntry> = previous
         .flat_map(|previous| &previous.consumer_groups)
@@ -129,7 +137,7 @@ pub fn recompute(inputs: Inputs<'_>, rules: &Rules) -> Recompute {
         .collect();
     let groups = merge_groups(&entries, &inputs.reported);
     let decisions: Vec<Decision> = groups
-        .filter_map(|(group, entry, reported)| decide(group, entry, reported, &picker, rules))
+        .filter_map(|(group, entry, reported)| decide(group, entry, reported, &picker, design))
         .collect();
     let consumer_groups = decisions
         .iter()
@@ -224,15 +232,17 @@ impl<'a> ControllerView<'a> {
 
     /// Returns the groups in at least one broker's status report.
     pub(crate) fn reported(&self) -> BTreeSet<Arc<str>> {
-        let mut groups = BTreeSet::new();
-        for broker in self.reaches_controller() {
-            if self.reports_are_fresh {
-                groups.extend(broker.report());
-            } else {
-                groups.extend(broker.reported.iter().flat_map(|state| state.report()));
-            }
+        let reports = self.reaches_controller();
+        reports.flat_map(|broker| self.report_of(broker)).collect()
+    }
+
+    /// Returns the groups in a connected broker's last status report.
+    pub(crate) fn report_of(&self, broker: &Broker) -> BTreeSet<Arc<str>> {
+        match &broker.reported {
+            _ if self.reports_are_fresh => broker.report(),
+            Some(state) => state.report(),
+            None => BTreeSet::new(),
         }
-        groups
     }
 
     fn drains(&self, broker: &Broker) -> bool {
@@ -306,7 +316,7 @@ fn decide(
     entry: Option<&GroupEntry>,
     reported: bool,
     picker: &BrokerSelector<'_>,
-    rules: &Rules,
+    Design { rules, proposals }: Design,
 ) -> Option<Decision> {
     let from = entry.map(|entry| entry.broker.clone());
     let health = entry.and_then(|entry| picker.health(&entry.broker));
@@ -350,7 +360,7 @@ fn decide(
             Some(entry.epoch),
             RuleId::RetireEntry,
         ),
-        (false, true) => {
+        (false, _) if reported || proposals.failover_pin == FailoverPin::Fallback => {
             // Release builds of kaas wrap on overflow. Only an edited file reaches `u32::MAX`.
             let epoch = entry.epoch.wrapping_add(1);
             decided(
@@ -360,7 +370,7 @@ fn decide(
                 RuleId::FirstEntry,
             )
         }
-        (_, false) => decided(DecisionKind::Retired, None, None, RuleId::RetireEntry),
+        _ => decided(DecisionKind::Retired, None, None, RuleId::RetireEntry),
     }
 }
 
@@ -369,19 +379,19 @@ struct BrokerSelector<'a> {
     rows: &'a [BrokerRow],
     health: BTreeMap<&'a str, Health>,
     brokers: Brokers,
-    first_entry: FirstEntry,
+    design: Design,
 }
 
 impl<'a> BrokerSelector<'a> {
-    fn new(rows: &'a [BrokerRow], rules: &Rules) -> Self {
+    fn new(rows: &'a [BrokerRow], design: Design) -> Self {
         Self {
             rows,
             health: rows
                 .iter()
                 .map(|row| (row.id.as_str(), row.health))
                 .collect(),
-            brokers: Brokers::of(rows, rules.divisor),
-            first_entry: rules.first_entry,
+            brokers: Brokers::of(rows, design.rules.divisor),
+            design,
         }
     }
 
@@ -390,8 +400,11 @@ impl<'a> BrokerSelector<'a> {
     }
 
     fn pick(&self, group: &str) -> Arc<str> {
-        let index = match self.first_entry {
-            FirstEntry::SameHash => self.brokers.route(group).coordinator,
+        let index = match self.design.rules.first_entry {
+            FirstEntry::SameHash => {
+                let route = self.brokers.route_group(group, self.design.proposals);
+                route.coordinator
+            }
             FirstEntry::Rendezvous => self.brokers.rendezvous(group),
         };
         index

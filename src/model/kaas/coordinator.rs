@@ -22,6 +22,8 @@ pub struct Broker {
     pub(crate) id: Arc<str>,
     /// Whether the process is running.
     pub(crate) up: bool,
+    /// Whether the process has run since before the simulation started.
+    pub(crate) is_original: bool,
     /// Whether FindCoordinator can return the broker's address.
     pub(crate) registered: bool,
     /// Whether the broker has announced its shutdown.
@@ -107,6 +109,7 @@ impl Broker {
         Self {
             id,
             up: true,
+            is_original: true,
             registered: true,
             draining: false,
             report_filter: ReportFilter::OmitNone,
@@ -127,9 +130,21 @@ impl Broker {
         }
     }
 
+    /// A broker with the same groups and offsets in memory, which accepts every group.
+    pub(crate) fn accepting_all(&self) -> Self {
+        Self {
+            is_original: self.is_original,
+            source: OwnershipSource::AlwaysTrue,
+            resident: self.resident.clone(),
+            offsets: self.offsets.clone(),
+            ..Self::fresh(self.id.clone())
+        }
+    }
+
     /// Stops the process. In-memory state and connections are lost; the log is kept.
     pub(crate) fn stop(&mut self) {
         self.up = false;
+        self.is_original = false;
         self.draining = false;
         self.applied = None;
         self.unswept = None;

@@ -11,7 +11,7 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use crate::kaas::assignment::Assignment;
 use crate::kaas::lost_offsets::LostOffsets;
 use crate::kaas::ownership::View;
-use crate::protocol::rules::Rules;
+use crate::protocol::design::Design;
 
 /// Path of the assignment below `__cluster`.
 pub const ASSIGNMENT: &str = "assignment.json";
@@ -49,7 +49,7 @@ struct WriteFault {
 }
 
 impl Files {
-    pub(crate) fn new(texts: &BTreeMap<String, String>, rules: &Rules) -> Self {
+    pub(crate) fn new(texts: &BTreeMap<String, String>, design: Design) -> Self {
         let contents = texts.iter().map(|(path, text)| {
             let content = Content::Text(Arc::from(text.as_str()));
             (Arc::from(path.as_str()), content)
@@ -64,7 +64,7 @@ impl Files {
         for path in texts.keys() {
             files.make_directories(path);
         }
-        files.parse_assignment(rules);
+        files.parse_assignment(design);
         files
     }
 
@@ -80,24 +80,24 @@ impl Files {
         })
     }
 
-    pub(crate) fn put(&mut self, path: &Arc<str>, content: Content, rules: &Rules) {
+    pub(crate) fn put(&mut self, path: &Arc<str>, content: Content, design: Design) {
         let replaced = Arc::make_mut(&mut self.contents).insert(path.clone(), content);
         if replaced.is_none() {
             self.make_directories(path);
         }
         if **path == *ASSIGNMENT {
-            self.parse_assignment(rules);
+            self.parse_assignment(design);
         }
     }
 
     /// Removes a file. Returns whether it existed.
-    pub(crate) fn remove(&mut self, path: &str, rules: &Rules) -> bool {
+    pub(crate) fn remove(&mut self, path: &str, design: Design) -> bool {
         if !self.contents.contains_key(path) {
             return false;
         }
         Arc::make_mut(&mut self.contents).remove(path);
         if path == ASSIGNMENT {
-            self.parse_assignment(rules);
+            self.parse_assignment(design);
         }
         true
     }
@@ -135,6 +135,10 @@ impl Files {
     pub(crate) fn clear_write_fault(&mut self, path: &str, broker: Option<&str>) {
         self.write_faults
             .retain(|fault| *fault.path != *path || fault.broker.as_deref() != broker);
+    }
+
+    pub(crate) fn clear_write_faults(&mut self) {
+        self.write_faults.clear();
     }
 
     /// Returns the groups that have an offsets file.
@@ -205,7 +209,7 @@ impl Files {
         }
     }
 
-    fn parse_assignment(&mut self, rules: &Rules) {
+    fn parse_assignment(&mut self, design: Design) {
         let assignment = match self.contents.get(ASSIGNMENT) {
             None => {
                 self.assignment = AssignmentFile::Missing;
@@ -216,7 +220,7 @@ impl Files {
         };
         self.assignment = match assignment {
             None => AssignmentFile::Unreadable,
-            Some(assignment) => AssignmentFile::Read(Arc::new(View::new(assignment, rules))),
+            Some(assignment) => AssignmentFile::Read(Arc::new(View::under(assignment, design))),
         };
     }
 }
@@ -236,6 +240,13 @@ pub fn offsets_group(path: &str) -> Option<&str> {
 pub fn offsets_path(group: &str) -> Option<String> {
     let path = format!("{OFFSETS}/{group}.json");
     (offsets_group(&path).is_some() && !group.contains('\0')).then_some(path)
+}
+
+/// Whether a group id names an offsets file on every volume. An id with a `/` does so only if its directory exists.
+#[doc(hidden)]
+#[must_use]
+pub fn is_file_name(group: &str) -> bool {
+    group.len() <= NAME_MAX && !group.contains(['/', '\0'])
 }
 
 fn matches_path(pattern: &str, path: &str) -> bool {
@@ -266,7 +277,7 @@ mod tests {
     fn group_ids_are_paths() {
         let mut texts = BTreeMap::new();
         texts.insert("__consumer_offsets/team/x.json".to_owned(), String::new());
-        let files = Files::new(&texts, &Rules::default());
+        let files = Files::new(&texts, Design::default());
         let longest = "x".repeat(246);
         let cases = [
             ("orders", Some("__consumer_offsets/orders.json")),

@@ -8,6 +8,7 @@ use std::sync::Arc;
 use super::context::{GroupContext, HandlerContext, TimerKind};
 use super::coordinator::Broker;
 use super::group::Group;
+use super::offset_store::CacheUse;
 use super::offsets::Fence;
 use super::rules;
 use crate::protocol::event::EventKind;
@@ -21,7 +22,7 @@ impl Broker {
         }
         Arc::make_mut(&mut self.resident).insert(id.clone(), Arc::default());
         context.emit(Some(id), EventKind::GroupCreated, rules::LAZY_CREATION);
-        self.offsets.load(context, id);
+        self.offsets.prepare(context, id, CacheUse::FirstJoin);
     }
 
     /// Drops a group from memory. Returns whether it was present.

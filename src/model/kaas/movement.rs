@@ -224,13 +224,17 @@ fn retired_entry_message(key: Key, view: &View, group: &str, broker: &str, state
 
 /// The reason the hash selects a different broker.
 fn hash_reason(before: &View, after: &View, group: &str) -> (Message, RuleId) {
+    let hashing = |view: &View| (view.has_slots(), view.design().proposals.fallback);
+    if hashing(before) != hashing(after) {
+        return (keys::MOVE_HASH_CHANGED.into(), RuleId::Divisor);
+    }
     if before.brokers().ids() != after.brokers().ids() {
         let message = Message::new(keys::MOVE_ROWS_CHANGED)
             .with("before", before.brokers().len())
             .with("after", after.brokers().len());
         return (message, RuleId::Divisor);
     }
-    if divisors_differ(before, after) {
+    if after.has_slots() && divisors_differ(before, after) {
         let message = Message::new(keys::MOVE_DIVISOR_CHANGED)
             .with("before", before.brokers().slots())
             .with("after", after.brokers().slots());
@@ -271,7 +275,7 @@ fn divisors_differ(before: &View, after: &View) -> bool {
 
 /// The slot and home broker of a group, regardless of health.
 fn preferred<'a>(view: &'a View, group: &str) -> (u32, &'a str) {
-    let route = view.brokers().route(group);
+    let route = view.route(group);
     let broker = route.preferred.and_then(|index| view.brokers().id(index));
     (route.slot.unwrap_or_default(), broker.unwrap_or_default())
 }

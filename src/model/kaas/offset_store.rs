@@ -1,7 +1,7 @@
 //! A broker's cache of committed offsets, and the reading and writing of offsets files.
 //!
 //! The cache outlives the group: a broker keeps the offsets of groups that it no longer
-//! coordinates.
+//! coordinates. The proposed rule `offsetsLoad` changes when it is filled and dropped.
 //!
 //! Source: kaas-rs/kaas 44f5471, offset_store.rs.
 
@@ -15,6 +15,7 @@ use super::context::HandlerContext;
 use super::rules;
 use crate::kaas::offsets::{Fence, OffsetsFile, key_of, parse_key};
 use crate::protocol::api::{CommittedOffset, FetchedOffset, Topic};
+use crate::protocol::design::{Design, OffsetsLoad};
 use crate::protocol::event::{EventKind, PartitionOffset};
 use crate::protocol::rules::RuleRef;
 
@@ -60,9 +61,59 @@ pub(crate) enum WriteOutcome {
     Failed,
 }
 
+/// What a broker is about to do with a group's cached offsets.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum CacheUse {
+    FirstJoin,
+    Commit,
+    Fetch,
+    EndTxn,
+    /// DeleteGroups or OffsetDelete.
+    Delete,
+    TopicPurge,
+}
+
 impl OffsetStore {
+    /// Reads the group's offsets file, if the rule `offsetsLoad` asks for that before this use.
+    pub(crate) fn prepare(
+        &mut self,
+        context: &mut HandlerContext<'_>,
+        group: &Arc<str>,
+        next: CacheUse,
+    ) {
+        use {CacheUse::*, OffsetsLoad::*};
+        match (context.env.design.proposals.offsets_load, next) {
+            (Always, _) => self.reload(context, group),
+            (_, FirstJoin) => self.load(context, group),
+            (IfUncached | AfterMove, Commit | Fetch) | (_, TopicPurge) if !self.has(group) => {
+                self.load(context, group)
+            }
+            _ => {}
+        }
+    }
+
+    /// Drops the cached offsets of the groups that a newly loaded assignment gives to others, if the rule
+    /// `offsetsLoad` asks for that. Pending transactional offsets stay.
+    pub(crate) fn on_assignment(&mut self, design: Design, is_own: impl Fn(&str) -> bool) {
+        if design.proposals.offsets_load == OffsetsLoad::AfterMove {
+            Arc::make_mut(&mut self.cache).retain(|group, _| is_own(group));
+        }
+    }
+
+    /// Replaces the group's cache with its file, or with nothing if there is no valid file.
+    fn reload(&mut self, context: &mut HandlerContext<'_>, group: &Arc<str>) {
+        let is_current = self.cache.get(group).is_some_and(|cached| {
+            let written = cached.path.as_ref().zip(cached.written.as_ref());
+            written.is_some_and(|(path, (text, _))| context.read(path).as_ref() == Some(text))
+        });
+        if !is_current {
+            self.forget_group(group);
+            self.load(context, group);
+        }
+    }
+
     /// Loads the group's offsets file. A missing or invalid file leaves the cache unchanged.
-    pub(crate) fn load(&mut self, context: &mut HandlerContext<'_>, group: &Arc<str>) {
+    fn load(&mut self, context: &mut HandlerContext<'_>, group: &Arc<str>) {
         let path = context.env.files.offsets_path(group);
         let Some(text) = path.and_then(|path| context.read(&path)) else {
             return;
@@ -149,6 +200,7 @@ impl OffsetStore {
         keys: &[String],
         fence: Fence,
     ) -> Vec<bool> {
+        self.prepare(context, group, CacheUse::Delete);
         if !self.has(group) {
             return vec![false; keys.len()];
         }
@@ -173,7 +225,7 @@ impl OffsetStore {
         }
     }
 
-    /// Removes a topic's offsets, first loading the file if the group is not cached.
+    /// Removes a topic's offsets.
     pub(crate) fn purge(
         &mut self,
         context: &mut HandlerContext<'_>,
@@ -181,9 +233,7 @@ impl OffsetStore {
         topic: &str,
         fence: Fence,
     ) {
-        if !self.has(group) {
-            self.load(context, group);
-        }
+        self.prepare(context, group, CacheUse::TopicPurge);
         let Some(cached) = self.cache.get(group) else {
             return;
         };
@@ -227,7 +277,7 @@ impl OffsetStore {
         context.env.files.lost_offsets.remove_group(group);
         let path = context.env.files.offsets_path(group);
         if let Some(path) = path.filter(|_| !context.env.volume_lost)
-            && context.env.files.remove(&path, context.env.rules)
+            && context.env.files.remove(&path, context.env.design)
         {
             let path = Arc::from(path);
             context.emit(
@@ -284,6 +334,7 @@ impl OffsetStore {
         };
         context.emit(Some(group), ended, rule);
         if let Some(offsets) = staged.filter(|_| commit) {
+            self.prepare(context, group, CacheUse::EndTxn);
             self.commit(context, group, offsets, fence, rules::TXN_END);
         }
     }
@@ -419,7 +470,7 @@ impl Offsets {
     }
 
     /// Serializes the offsets file with the fence of the writer's assignment.
-    fn to_text(&self, fence: Fence) -> String {
+    pub(crate) fn to_text(&self, fence: Fence) -> String {
         #[derive(Serialize)]
         struct File<'a> {
             offsets: &'a BTreeMap<String, i64>,

@@ -14,7 +14,8 @@ use serde::Serialize;
 use crate::base::cast::{u32_of, usize_of};
 use crate::base::lookup::Lookup;
 use crate::kaas::assignment::{Assignment, GroupEntry, Health};
-use crate::kaas::routing::Brokers;
+use crate::kaas::routing::{Brokers, Route};
+use crate::protocol::design::{Design, Placement};
 use crate::protocol::rules::{OwnershipCheck, Rules};
 
 /// How the coordinator was determined.
@@ -38,7 +39,7 @@ pub struct View {
     entries: Lookup<Arc<str>, u32>,
     /// Each broker's health, from its last occurrence in the list.
     health: Lookup<Arc<str>, Health>,
-    explicit_only: bool,
+    design: Design,
 }
 
 /// The result of a coordinator lookup.
@@ -84,6 +85,13 @@ impl View {
     /// Indexes an assignment under the given rules.
     #[must_use]
     pub fn new(assignment: Arc<Assignment>, rules: &Rules) -> Self {
+        Self::under(assignment, Design::from(*rules))
+    }
+
+    /// Like [`Self::new`], with the proposed rules too.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn under(assignment: Arc<Assignment>, design: Design) -> Self {
         let mut entries = Lookup::with_capacity(assignment.consumer_groups.len());
         for (at, entry) in assignment.consumer_groups.iter().enumerate() {
             // Brokers use the first of duplicate entries.
@@ -97,9 +105,9 @@ impl View {
         }
         Self {
             health,
-            brokers: Brokers::of(&assignment.brokers, rules.divisor),
+            brokers: Brokers::of(&assignment.brokers, design.rules.divisor),
             entries,
-            explicit_only: rules.ownership_check == OwnershipCheck::ExplicitEverywhere,
+            design,
             assignment,
         }
     }
@@ -114,6 +122,27 @@ impl View {
     #[must_use]
     pub fn brokers(&self) -> &Brokers {
         &self.brokers
+    }
+
+    /// Returns the rules by which it places groups.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn design(&self) -> Design {
+        self.design
+    }
+
+    /// Returns whether the hash selects a slot. Rendezvous hashing has none.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_slots(&self) -> bool {
+        self.design.proposals.placement == Placement::Modulo
+    }
+
+    /// Places a group by hash, ignoring entries.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn route(&self, group: &str) -> Route {
+        self.brokers.route_group(group, self.design.proposals)
     }
 
     /// Returns the broker to which the group is pinned.
@@ -138,7 +167,7 @@ impl View {
     /// Returns the group's coordinator, slot and entry, with one hash and one entry lookup.
     #[must_use]
     pub fn place(&self, group: &str) -> GroupPlacement<'_> {
-        let route = self.brokers.route(group);
+        let route = self.route(group);
         let hash_broker = route.coordinator.and_then(|index| self.brokers.id(index));
         let entry = self.entry_of(group);
         let (broker, tier) = self.resolve(entry, || hash_broker);
@@ -168,7 +197,9 @@ impl View {
     ) -> (Option<&'a str>, Tier) {
         match entry {
             Some(entry) => (Some(&entry.broker), Tier::Explicit),
-            None if self.explicit_only => (None, Tier::None),
+            None if self.design.rules.ownership_check == OwnershipCheck::ExplicitEverywhere => {
+                (None, Tier::None)
+            }
             None => {
                 let broker = by_hash();
                 (broker, Tier::of_hash(broker))
@@ -179,20 +210,24 @@ impl View {
     /// Looks up the coordinator of a transactional id, which is always placed by hash.
     #[must_use]
     pub fn transaction_owner(&self, transactional_id: &str) -> Ownership<'_> {
-        Ownership::by_hash(self.hash_answer(transactional_id))
+        let index = self.brokers.route(transactional_id).coordinator;
+        Ownership::by_hash(index.and_then(|index| self.brokers.id(index)))
     }
 
     /// Returns the broker that hash placement selects, ignoring entries.
     #[must_use]
     pub fn hash_answer(&self, key: &str) -> Option<&str> {
-        self.brokers.id(self.brokers.route(key).coordinator?)
+        self.brokers.id(self.route(key).coordinator?)
     }
 
     /// Returns the preferred broker: the result of hash placement when all brokers are alive.
     #[must_use]
     pub fn home(&self, group: &str) -> Option<&str> {
-        let hash = self.brokers.route(group).hash;
-        self.brokers.id(hash.checked_rem(self.brokers.len())?)
+        let route = self.route(group);
+        self.brokers.id(match self.design.proposals.placement {
+            Placement::Modulo => route.hash.checked_rem(self.brokers.len())?,
+            Placement::Rendezvous => route.preferred?,
+        })
     }
 
     /// Returns whether the broker is listed as alive or draining.

@@ -10,6 +10,8 @@
 //! Draining and dead brokers both count as down. A broker listed twice counts twice in both lists,
 //! with the health of its last occurrence. Transactional ids are always placed this way.
 //!
+//! The proposed rules `fallback` and `placement` change this for groups; see `Brokers::route_group`.
+//!
 //! Source: kaas-rs/kaas 44f5471, group_hash.rs.
 
 use std::num::NonZeroU32;
@@ -19,6 +21,7 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use crate::base::cast::{u32_of, usize_of};
 use crate::base::hash::{fnv1a_32, rendezvous_weight};
 use crate::kaas::assignment::{BrokerRow, Health};
+use crate::protocol::design::{Fallback, Placement, Proposals};
 use crate::protocol::rules::Divisor;
 
 // Part of the released `orrery::routing` module.
@@ -128,6 +131,33 @@ impl Brokers {
         self.route_bytes(key.as_bytes())
     }
 
+    /// Routes a group id under the proposed rules. Rendezvous hashing has neither slots nor a fallback:
+    /// its preferred broker is the one with the highest score of all.
+    #[inline]
+    pub(crate) fn route_group(&self, group: &str, proposals: Proposals) -> Route {
+        let route = self.route(group);
+        match (proposals.placement, proposals.fallback) {
+            (Placement::Modulo, Fallback::BySlot) => route,
+            (Placement::Modulo, Fallback::ById) => {
+                let by_id = route.hash.checked_rem(u32_of(self.alive.len()));
+                let alternate = route.alternate.and(by_id);
+                let fallback = alternate.and_then(|position| self.alive.get(usize_of(position)));
+                Route {
+                    alternate,
+                    coordinator: fallback.copied().or(route.coordinator),
+                    ..route
+                }
+            }
+            (Placement::Rendezvous, _) => Route {
+                hash: route.hash,
+                slot: None,
+                preferred: self.highest_score(group, 0..self.len()),
+                alternate: None,
+                coordinator: self.rendezvous(group),
+            },
+        }
+    }
+
     /// Routes an id given as UTF-8 bytes.
     #[must_use]
     pub fn route_bytes(&self, key: &[u8]) -> Route {
@@ -201,15 +231,17 @@ impl Brokers {
     /// variant `firstEntry: rendezvous` selects it. The lowest index wins a tie.
     #[must_use]
     pub fn rendezvous(&self, group: &str) -> Option<u32> {
+        self.highest_score(group, self.alive.iter().copied())
+    }
+
+    fn highest_score(&self, group: &str, indexes: impl Iterator<Item = u32>) -> Option<u32> {
         let weigh = |index: u32| {
             self.id(index)
                 .map(|id| (rendezvous_weight(group, id), index))
         };
         let heavier =
             |best: (u64, u32), next: (u64, u32)| if next.0 > best.0 { next } else { best };
-        self.alive
-            .iter()
-            .copied()
+        indexes
             .filter_map(weigh)
             .reduce(heavier)
             .map(|(_, index)| index)

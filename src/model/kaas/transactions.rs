@@ -131,7 +131,8 @@ impl Broker {
     pub(crate) fn take_markers(&self, context: &mut HandlerContext<'_>) {
         for path in context.env.files.markers(&self.id) {
             let marker = context.read(&path).map(|text| Marker::parse(&text));
-            if matches!(marker, Some(Ok(_))) && context.env.files.remove(&path, context.env.rules) {
+            if matches!(marker, Some(Ok(_))) && context.env.files.remove(&path, context.env.design)
+            {
                 context.emit(None, EventKind::FileRemoved { path }, rules::MARKERS);
             }
         }

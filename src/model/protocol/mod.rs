@@ -3,6 +3,8 @@
 pub mod api;
 mod cluster;
 pub mod consumer_protocol;
+#[doc(hidden)]
+pub mod design;
 pub mod event;
 pub mod group;
 pub mod handler;

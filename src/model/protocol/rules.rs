@@ -129,6 +129,7 @@ macro_rules! variants {
         }
     };
 }
+pub(super) use variants;
 
 variants! {
     /// Rule `divisor`.
@@ -240,21 +241,25 @@ pub fn explored_variants() -> impl Iterator<Item = (&'static str, &'static str)>
     faulty_variants().filter(|(rule, _)| *rule != "bootstrap")
 }
 
-/// Defines `Rules` and `RULES` from each rule's field, scenario id and source.
+/// Defines a struct of variants and the list of its rules, from each rule's field, scenario id and source.
 macro_rules! rules {
-    ($($(#[$doc:meta])* $field:ident: $variants:ident = $id:literal, $source:literal;)+) => {
-        /// The selected variant of each design rule.
+    (
+        $(#[$struct_doc:meta])* struct $name:ident;
+        $(#[$list_doc:meta])* const $list:ident;
+        $($(#[$doc:meta])* $field:ident: $variants:ident = $id:literal, $source:literal;)+
+    ) => {
+        $(#[$struct_doc])*
         #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
-        pub struct Rules {
+        pub struct $name {
             $($(#[$doc])* pub $field: $variants,)+
         }
 
-        /// Every design rule that has variants, in the order of the scenario format.
-        pub const RULES: &[Rule] = &[
+        $(#[$list_doc])*
+        pub const $list: &[Rule] = &[
             $(Rule { id: $id, source: $source, variants: $variants::WORDS },)+
         ];
 
-        impl Rules {
+        impl $name {
             /// Returns the selected variant of a rule, or `None` for an unknown id.
             #[must_use]
             pub fn get(&self, id: &str) -> Option<&'static str> {
@@ -276,8 +281,14 @@ macro_rules! rules {
         }
     };
 }
+pub(super) use rules;
 
 rules! {
+    /// The selected variant of each design rule.
+    struct Rules;
+    /// Every design rule that has variants, in the order of the scenario format.
+    const RULES;
+
     /// The modulus of hash placement.
     divisor: Divisor = "divisor", "group_hash.rs, gh #249";
     /// Which brokers are listed in `assignment.json`.

@@ -15,6 +15,7 @@ use crate::base::limits::{CLIENTS_MAX, INSTANTS_MAX, TIME_MAX, within};
 use crate::base::time::Millis;
 use crate::client::{self, Clients, ClusterMetadata, Impact, ImpactTotals};
 use crate::protocol::Cluster;
+use crate::protocol::design::Proposals;
 use crate::protocol::event::{Event, EventKind};
 use crate::protocol::handler::ResponseEnvelope;
 
@@ -79,7 +80,13 @@ impl Simulation {
     /// # Errors
     /// The setup is invalid or exceeds a limit.
     pub fn new(setup: &Setup) -> Result<Self, ModelError> {
-        let (system, mut clients) = (System::new(setup)?, Clients::default());
+        Self::with_proposals(setup, Proposals::default())
+    }
+
+    /// Like [`Self::new`], with the proposed rules of kaas too.
+    #[doc(hidden)]
+    pub fn with_proposals(setup: &Setup, proposals: Proposals) -> Result<Self, ModelError> {
+        let (system, mut clients) = (System::new(setup, proposals)?, Clients::default());
         clients.update_topics(&metadata(&system));
         Ok(Self {
             system,

@@ -32,6 +32,7 @@ mod kafka_random;
 mod kafka_recordings;
 mod layers;
 mod oracle;
+mod proposals;
 mod routing;
 mod rules;
 mod twins;

@@ -109,5 +109,6 @@ const SETS: &[&str] = &[
     "kaas-edges",
     "kaas-recorded",
     "kaas-rule-variants",
+    "kaas-proposals",
     "incidents",
 ];

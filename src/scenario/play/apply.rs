@@ -9,6 +9,7 @@ use orrery_model::base::time::Millis;
 use orrery_model::client::leader;
 use orrery_model::kaas::versions;
 use orrery_model::protocol::api::{self, Bytes, Response};
+use orrery_model::protocol::design::Proposals;
 use orrery_model::protocol::handler;
 use orrery_model::sim::{
     Command, Exchange, Observer, Progress, ScriptedRequest, Setup, Simulation, System,
@@ -36,8 +37,18 @@ impl Head {
     /// # Errors
     /// As [`Simulation::new`].
     pub fn start(&self, seed: Option<u64>) -> Result<Simulation, ModelError> {
+        self.start_with(Proposals::default(), seed)
+    }
+
+    /// Like [`Self::start`], with the proposed rules of kaas too.
+    #[doc(hidden)]
+    pub fn start_with(
+        &self,
+        proposals: Proposals,
+        seed: Option<u64>,
+    ) -> Result<Simulation, ModelError> {
         let seed = seed.or(self.seed).unwrap_or_default();
-        Simulation::new(&match self.flavor {
+        let setup = match self.flavor {
             Flavor::Kaas => Setup::Kaas(kaas::command::Setup {
                 seed,
                 ..self.setup.clone()
@@ -46,7 +57,8 @@ impl Head {
                 seed,
                 ..self.kafka.clone()
             }),
-        })
+        };
+        Simulation::with_proposals(&setup, proposals)
     }
 }
 
@@ -63,6 +75,12 @@ async fn play<P: Progress>(
 }
 
 impl Scenario {
+    /// Starts the cluster that the head describes, under all of its rules.
+    #[doc(hidden)]
+    pub fn start(&self, seed: Option<u64>) -> Result<Simulation, ModelError> {
+        self.head.start_with(self.proposals, seed)
+    }
+
     /// Plays all steps. Returns the state at `time`, before the steps of that time, and the final
     /// state. Each holds the events of its own part of the run.
     #[doc(hidden)]
@@ -71,7 +89,7 @@ impl Scenario {
         time: Millis,
         progress: &P,
     ) -> Result<[Simulation; 2], P::Error> {
-        let mut simulation = self.head.start(None)?;
+        let mut simulation = self.start(None)?;
         let (earlier, later) = self
             .steps
             .split_at(self.steps.partition_point(|step| step.at < time));

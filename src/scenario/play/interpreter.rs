@@ -72,7 +72,7 @@ impl Interpreter {
         let start = without_steps(read_json(head)?, files)?;
         Ok(Self {
             parser: StepParser::new(&start.head),
-            simulation: start.head.start(None)?,
+            simulation: start.start(None)?,
             journal: Journal::new(start),
         })
     }

@@ -156,7 +156,7 @@ impl Playback {
     /// # Errors
     /// The cluster cannot start.
     pub fn start(scenario: Scenario) -> Result<Self, ModelError> {
-        let simulation = scenario.head.start(None)?;
+        let simulation = scenario.start(None)?;
         Ok(Self::start_from(scenario, simulation))
     }
 
@@ -270,7 +270,10 @@ impl Playback {
     /// # Errors
     /// The cluster cannot start.
     pub fn branch(&self, scenario: Scenario) -> Result<Self, ModelError> {
-        if scenario.head != self.scenario.head {
+        if !self
+            .scenario
+            .starts_like(&scenario.head, scenario.proposals)
+        {
             return Self::start(scenario);
         }
         let steps = self.scenario.steps.iter().zip(&scenario.steps);

@@ -25,7 +25,7 @@ use crate::{Flavor, Scenario};
 
 /// The scenario's steps with their placeholders filled or, with `all`, with new expectations.
 pub(super) fn record_steps(scenario: &Scenario, all: bool) -> Result<Vec<Json>, Aborted> {
-    let mut simulation = scenario.head.start(None).map_err(|error| Aborted {
+    let mut simulation = scenario.start(None).map_err(|error| Aborted {
         step: 0,
         reason: error.message(),
     })?;

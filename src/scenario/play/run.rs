@@ -38,7 +38,7 @@ pub fn run(scenario: &Scenario, seed: Option<u64>) -> RunReport {
 #[doc(hidden)]
 pub fn run_to_end(scenario: &Scenario, seed: Option<u64>) -> (RunReport, Option<Simulation>) {
     let mut report = RunReport::new(&scenario.head.name);
-    let mut simulation = match scenario.head.start(seed) {
+    let mut simulation = match scenario.start(seed) {
         Ok(simulation) => simulation,
         Err(error) => {
             report.stopped = Some(error.message());

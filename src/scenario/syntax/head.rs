@@ -11,6 +11,7 @@ use orrery_model::kaas::command::{Clock, Setup, Start};
 use orrery_model::kafka::cluster as kafka;
 use orrery_model::kafka::config::SettingValue;
 use orrery_model::protocol::Elections;
+use orrery_model::protocol::design::{Design, Proposals};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 
@@ -99,7 +100,7 @@ fn check_flavor(head: Node<'_>, flavor: Flavor, foreign_fields: &[&str]) {
 
 impl HeadSyntax {
     /// Fills in the defaults. The `volume` of `file` overrides the files of `snapshot`.
-    pub(crate) fn resolve(self, file: &Json, snapshot: &[(String, String)]) -> Head {
+    pub(crate) fn resolve(self, file: &Json, snapshot: &[(String, String)]) -> (Head, Proposals) {
         let volume = volume(file, snapshot);
         // Read leniently: a scenario may start from an assignment that brokers reject.
         let assignment = volume
@@ -130,9 +131,11 @@ impl HeadSyntax {
             started_at: self.started_at.map(|time| time.0),
             ..Setup::default()
         };
+        let mut design = Design::default();
         for (rule, variant) in self.rules.into_iter().flat_map(|rules| rules.0) {
-            setup.rules.set(&rule, &variant);
+            design.set(&rule, &variant);
         }
+        setup.rules = design.rules;
         for (key, value) in &self.settings {
             if let Some(number) = value.number() {
                 setup.config = setup.config.with(key, number);
@@ -140,7 +143,7 @@ impl HeadSyntax {
         }
         let seed = self.seed.map(|seed| seed.0);
         setup.seed = seed.unwrap_or_default();
-        Head {
+        let head = Head {
             name: self.name.0,
             title: self.title.0,
             about: self.about.map(|text| text.0).unwrap_or_default(),
@@ -159,7 +162,8 @@ impl HeadSyntax {
             snapshot: self.snapshot.map(|directory| directory.0),
             seed,
             is_recording: self.recording.is_some(),
-        }
+        };
+        (head, design.proposals)
     }
 }
 

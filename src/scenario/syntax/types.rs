@@ -11,7 +11,7 @@ use orrery_model::base::time::Millis;
 use orrery_model::constrained;
 use orrery_model::kaas::command::{Apply, ApplyWord};
 use orrery_model::kafka::config::{ASSIGNOR_LISTS, MigrationPolicy, SettingValue};
-use orrery_model::protocol::rules::RULES;
+use orrery_model::protocol::design::all_rules;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize, Serializer};
 use strum::VariantNames as _;
@@ -300,8 +300,8 @@ fn topics(node: Node<'_>) {
 }
 
 fn rule_variants(node: Node<'_>) {
-    node.deny_unknown_fields(&RULES.iter().map(|rule| rule.id).collect::<Vec<_>>());
-    for rule in RULES {
+    node.deny_unknown_fields(&all_rules().map(|rule| rule.id).collect::<Vec<_>>());
+    for rule in all_rules() {
         if let Some(variant) = node.get(rule.id) {
             word(variant, rule.variants);
         }

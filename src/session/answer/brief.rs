@@ -9,7 +9,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 
 use super::harm::Harm;
-use super::limit::{Limit, NAMES_MAX, qualify};
+use super::limit::{Limit, NAMES_MAX, qualify, under};
 use super::run_summary::RunSummary;
 use super::words::{clauses, count, time};
 use crate::keys;
@@ -181,7 +181,7 @@ impl RunSummary {
         if offsets_risk.take_if(|_| costs.len() < COSTS_MAX).is_some() {
             costs.push(MainCost {
                 amount: Message::new(keys::BRIEF_GROUPS).with("count", u64_of(self.exposed.len())),
-                text: keys::BRIEF_CAN_LOSE.into(),
+                text: under(self.design, keys::BRIEF_CAN_LOSE.into()),
                 own: None,
                 tone: Tone::Error,
             });
@@ -209,6 +209,11 @@ impl RunSummary {
     }
 
     pub(super) fn brief_offsets_risk(&self) -> Option<Message> {
-        (!self.exposed.is_empty()).then(|| count(keys::BRIEF_OFFSETS_RISK, self.exposed.len()))
+        (!self.exposed.is_empty()).then(|| {
+            under(
+                self.design,
+                count(keys::BRIEF_OFFSETS_RISK, self.exposed.len()),
+            )
+        })
     }
 }

@@ -3,8 +3,7 @@
 use orrery_analysis::answer::{Amount, Answer, Metric, Tone, Worse};
 use orrery_model::base::messages::Message;
 use orrery_model::client::State;
-use orrery_model::protocol::rules::RULES;
-use orrery_scenario::{rules_title, variant_name};
+use orrery_scenario::variant_name;
 
 use super::harm::Harm;
 use super::limit::{Limit, qualify};
@@ -29,6 +28,8 @@ pub struct Contrast {
     pub is_past: bool,
     /// Whether the difference is in what brokers do with groups, and not in where groups are routed.
     pub is_within_brokers: bool,
+    /// If that is the difference: the groups that can lose offsets, in the run and in the baseline.
+    pub at_risk: Option<[usize; 2]>,
 }
 
 impl Contrast {
@@ -47,6 +48,7 @@ enum Symptom {
     Dropped,
     Listed,
     NotJoined,
+    OffsetsAtRisk,
 }
 
 impl Symptom {
@@ -56,13 +58,16 @@ impl Symptom {
             "ownershipCheck" => &[Self::Dropped, Self::NotJoined],
             "readFilter" => &[Self::Listed],
             "bootstrap" => &[Self::NotJoined],
+            "offsetsLoad" | "commitCheck" => &[Self::OffsetsAtRisk],
             _ => &[Self::Moves],
         }
     }
 
-    fn amount(self, RunSummary { run, moves, .. }: &RunSummary) -> usize {
+    fn amount(self, summary: &RunSummary) -> usize {
+        let run = &summary.run;
         match self {
-            Self::Moves => *moves,
+            Self::Moves => summary.moves,
+            Self::OffsetsAtRisk => summary.exposed.len() + summary.harms.lost.len(),
             Self::StaleCopies => run.scene().stale_copies,
             Self::Dropped => dropped_until(run.playback(), run.position()),
             Self::Listed => (run.simulation().system().kaas()).map_or(0, |kaas| listed(kaas)),
@@ -79,13 +84,6 @@ impl Symptom {
 }
 
 impl Session {
-    /// The name of its run beside one under other rules.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn rules_title(&self) -> Message {
-        rules_title(self.rules())
-    }
-
     /// The answer of [`Self::contrast_with`].
     #[doc(hidden)]
     #[must_use]
@@ -126,6 +124,9 @@ impl Session {
             summaries: None,
             is_past: false,
             is_within_brokers: main.is_some_and(|(symptom, ..)| symptom != Symptom::Moves),
+            at_risk: main.and_then(|(symptom, _, amounts)| {
+                (symptom == Symptom::OffsetsAtRisk).then_some(amounts)
+            }),
         };
         let answer = &mut contrast.answer;
         if let Some((symptom, _, amounts @ [ours, theirs])) = main {
@@ -136,6 +137,7 @@ impl Session {
                 Symptom::StaleCopies => (keys::CONTRAST_STALE, true),
                 Symptom::Dropped => (keys::CONTRAST_DROPPED, false),
                 Symptom::Listed => (keys::CONTRAST_LISTED, false),
+                Symptom::OffsetsAtRisk => (keys::CONTRAST_AT_RISK, true),
                 Symptom::NotJoined => (keys::CONTRAST_NOT_JOINED, false),
             };
             let effect = instead(count(key, ours), count(keys::CONTRAST_NUMBER, theirs));
@@ -165,6 +167,10 @@ impl Session {
         answer.reason = variant.map(|(rule, variant)| {
             Message::new(keys::CONTRAST_WHY).with("variant", format!("{rule}-{variant}"))
         });
+        let [ours, theirs] = sessions.map(|session| session.design().proposals);
+        if (ours.placement, ours.fallback) != (theirs.placement, theirs.fallback) {
+            answer.limits.push(keys::CONTRAST_BY_CHANCE.into());
+        }
         add_limits(answer, both, &titles);
         answer.can_erase_offsets = both.into_iter().any(RunSummary::can_erase_offsets);
         answer.costs.columns = titles.into();
@@ -175,17 +181,12 @@ impl Session {
         contrast
     }
 
-    /// The faulty rule variants that this session uses and the baseline does not. Empty if their
+    /// The rule variants that this session uses and the baseline does not. Empty if their
     /// actions differ, because a difference cannot then be attributed to a variant.
     fn variants_against(&self, baseline: &Self) -> Vec<(&'static str, &'static str)> {
-        let differing = RULES.iter().filter_map(|rule| {
-            let variant = self.rules().get(rule.id)?;
-            let others = [
-                rule.variants.first().copied(),
-                baseline.rules().get(rule.id),
-            ];
-            (!others.contains(&Some(variant))).then_some((rule.id, variant))
-        });
+        let changes = self.design().changes();
+        let differing =
+            changes.filter(|(rule, variant)| baseline.design().get(rule) != Some(variant));
         let [ours, theirs] = [self, baseline].map(|session| {
             session
                 .actions()

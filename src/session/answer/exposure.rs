@@ -1,58 +1,87 @@
 //! The groups that can lose committed offsets if the actions are taken on real kaas.
 //!
 //! Whether a commit beats the first JoinGroup depends on timing, which one simulated run cannot decide.
-//! So the rule is that of a plan: every group that gets another coordinator is at risk, unless its consumers are stopped.
+//! So the model tries that order for every group that gets another coordinator while its consumers run.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
 
-use orrery_analysis::plan::{PlanStart, exposed_by_restart};
+use orrery_analysis::plan::{Exposure, PlanStart, exposed_by_restart};
 use orrery_model::base::time::Millis;
+use orrery_model::kaas::cluster::{ASSIGNMENT, Caches, Committer};
 use orrery_model::protocol::event::{Event, EventKind};
 use orrery_scenario::Flavor;
 
-use crate::{Action, ActionKind, Placement, Run, Session};
+use crate::{Action, ActionKind, Placement, PlacementState, Run, Session};
+
+/// A group, and the broker that takes it over.
+type Takeover = (Arc<str>, Arc<str>);
 
 /// The groups at risk from these actions. The changes of `run` count from the first of them.
+///
+/// Unless a committer is `assumed` for all groups, simulated consumers subscribe. Those of a snapshot or a lab may use `assign()`.
 pub(super) fn exposed_groups(
     session: &Session,
     run: &Run,
     actions: Range<usize>,
+    assumed: Option<Committer>,
 ) -> BTreeSet<Arc<str>> {
+    let mut exposed = BTreeSet::new();
     if run.flavor() != Flavor::Kaas {
-        return BTreeSet::new();
-    }
-    let placement = run.placement();
-    let mut takeovers = takeovers(
-        placement,
-        placement.states_of(actions.clone()),
-        run.position(),
-    );
-    let taken_over = BTreeSet::from_iter(takeovers.iter().map(|(group, _)| group));
-    if taken_over.len() < run.scene().groups.len() {
-        let actions = session.actions().get(actions).unwrap_or_default();
-        takeovers.extend(planned_takeovers(session, run, actions));
+        return exposed;
     }
     let consumers = running_times(run.events());
-    let may_commit = |(group, at): &(Arc<str>, Millis)| match consumers.get(group) {
-        Some(times) => times.iter().any(|time| time.contains(at)),
-        // The consumers of a copied volume or of a lab are not simulated.
-        None => true,
+    let committer_at = |group: &Arc<str>, at: Millis| match consumers.get(group) {
+        Some(times) => (times.iter().any(|time| time.contains(&at)))
+            .then_some(assumed.unwrap_or(Committer::Member)),
+        None => Some(assumed.unwrap_or(Committer::Assigned)),
     };
-    takeovers
-        .into_iter()
-        .filter(may_commit)
-        .map(|(group, _)| group)
-        .collect()
+    let caches = match session.files().contains_key(ASSIGNMENT) {
+        true => Caches::Unknown,
+        false => Caches::Empty,
+    };
+    let placement = run.placement();
+    let states = placement.states_of(actions.clone());
+    for (state, mut takeovers) in takeovers(placement, states, run.position()) {
+        takeovers.retain(|(group, _)| !exposed.contains(group));
+        for committer in COMMITTERS {
+            let mut tried = takeovers.clone();
+            tried.retain(|(group, _)| committer_at(group, state.at) == Some(committer));
+            if !tried.is_empty()
+                && let Ok(before) = run
+                    .playback()
+                    .state_at(state.frames.saturating_sub(1))
+                    .system()
+                    .kaas()
+            {
+                exposed.extend(before.offsets_at_risk(&tried, committer, caches));
+            }
+        }
+    }
+    let actions = session.actions().get(actions).unwrap_or_default();
+    let stops = Vec::from_iter(actions.iter().filter_map(stop_of));
+    for committer in COMMITTERS {
+        let may_commit = |group: &Arc<str>| {
+            (stops.iter()).any(|(_, at)| committer_at(group, *at) == Some(committer))
+        };
+        let mut others = run.scene().groups.iter().map(|group| &group.id);
+        if others.any(|group| !exposed.contains(group) && may_commit(group)) {
+            let planned = planned_groups(session, run, &stops, Exposure { committer, caches });
+            exposed.extend(planned.into_iter().filter(may_commit));
+        }
+    }
+    exposed
 }
 
-/// Each group that a running broker has taken over in these states, with the time. A restarted broker takes over its own groups.
+const COMMITTERS: [Committer; 2] = [Committer::Member, Committer::Assigned];
+
+/// Each of these states in which running brokers take groups over. A restarted broker takes over its own groups.
 fn takeovers(
     placement: &Placement,
     states: Range<usize>,
     position: u32,
-) -> Vec<(Arc<str>, Millis)> {
+) -> Vec<(&PlacementState, Vec<Takeover>)> {
     let (mut lanes, mut found) = (BTreeMap::new(), Vec::new());
     let reached = placement
         .states
@@ -71,42 +100,46 @@ fn takeovers(
         let waiting = lanes
             .iter()
             .filter(|(_, lane)| lane.is_some_and(|lane| !previous.is_serving(lane)));
-        let served = moved
-            .chain(waiting)
-            .filter(|(_, lane)| lane.is_some_and(|lane| state.is_serving(lane)));
-        found.extend(
-            served.filter_map(|(group, _)| Some((placement.groups.get(*group)?.clone(), state.at))),
-        );
+        let served = moved.chain(waiting).filter_map(|(group, lane)| {
+            let broker = placement
+                .brokers
+                .get(lane.filter(|lane| state.is_serving(*lane))?)?;
+            Some((placement.groups.get(*group)?.clone(), broker.clone()))
+        });
+        found.push((state, served.collect()));
     }
     found
 }
 
+/// The broker that an action shuts down, and when.
+fn stop_of(action: &Arc<Action>) -> Option<(&Arc<str>, Millis)> {
+    match &action.kind {
+        ActionKind::Stop(id) => Some((id, action.at)),
+        _ => None,
+    }
+}
+
 /// Kubernetes replaces a pod that shuts down. The pod can leave the broker list for a moment, which moves further
 /// groups. A plan allows for that.
-fn planned_takeovers(
+fn planned_groups(
     session: &Session,
     run: &Run,
-    actions: &[Arc<Action>],
-) -> Vec<(Arc<str>, Millis)> {
-    let (mut restarted, mut times) = (Vec::new(), Vec::new());
-    for action in actions {
-        if let ActionKind::Stop(id) = &action.kind {
-            times.push(action.at);
-            super::push_new(&mut restarted, id.to_string());
-        }
+    stops: &[(&Arc<str>, Millis)],
+    mut exposure: Exposure,
+) -> Vec<Arc<str>> {
+    let (before, mut restarted) = (run.before(), Vec::new());
+    for (id, _) in stops {
+        super::push_new(&mut restarted, id.to_string());
     }
-    if restarted.is_empty() {
-        return Vec::new();
+    // A plan does not start from the brokers' memory.
+    if (before.system().kaas()).is_ok_and(|kaas| kaas.has_stale_offsets()) {
+        exposure.caches = Caches::Unknown;
     }
-    let start = PlanStart::of_simulation(run.before(), None);
-    let planned =
-        start.and_then(|start| exposed_by_restart(&start, restarted, session.rules()).ok());
+    let start = PlanStart::of_simulation(before, None);
+    let planned = start
+        .and_then(|start| exposed_by_restart(&start, restarted, session.design(), exposure).ok());
     // Without a plan, no group is known to be safe.
-    let groups = planned.unwrap_or_else(|| run.before().cluster().all_groups());
-    groups
-        .iter()
-        .flat_map(|group| times.iter().map(|at| (group.clone(), *at)))
-        .collect()
+    planned.unwrap_or_else(|| before.cluster().all_groups().into_iter().collect())
 }
 
 /// The times in which each simulated consumer ran, by group.

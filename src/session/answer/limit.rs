@@ -6,6 +6,7 @@ use std::sync::Arc;
 use orrery_analysis::answer::{Answer, Step};
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::{first_few, shown};
+use orrery_model::protocol::design::Design;
 use orrery_scenario::Flavor;
 
 use super::harm::Harms;
@@ -24,7 +25,9 @@ pub(super) enum Limit {
     /// kaas cannot store or load the offsets of these groups.
     OffsetsAtRisk(Vec<Arc<str>>),
     /// These groups can lose offsets on real kaas, although they have not in this run.
-    CanLoseOffsets(Vec<Arc<str>>),
+    CanLoseOffsets(Vec<Arc<str>>, Design),
+    /// A proposal changes how offsets are kept, and only one harmful order of requests was tried.
+    OnlyEarlyCommit,
     /// The system could not apply this many actions.
     Unapplied(Flavor, usize),
     /// A part of the history was dropped.
@@ -40,13 +43,14 @@ pub(super) enum Limit {
 }
 
 impl Limit {
-    pub(super) fn offsets_risk(exposed: &BTreeSet<Arc<str>>) -> Option<Self> {
-        (!exposed.is_empty()).then(|| Self::CanLoseOffsets(exposed.iter().cloned().collect()))
+    pub(super) fn offsets_risk(exposed: &BTreeSet<Arc<str>>, design: Design) -> Option<Self> {
+        (!exposed.is_empty())
+            .then(|| Self::CanLoseOffsets(exposed.iter().cloned().collect(), design))
     }
 
     /// Whether it warns of a loss of offsets that this run did not have.
     pub(super) fn is_offsets_risk(&self) -> bool {
-        matches!(self, Self::CanLoseOffsets(_))
+        matches!(self, Self::CanLoseOffsets(..))
     }
 
     pub(super) fn message(self) -> Message {
@@ -55,16 +59,17 @@ impl Limit {
             Self::OffsetsAtRisk(ids) => {
                 Message::new(keys::OUTCOME_OFFSETS_AT_RISK).with("groups", groups(&ids))
             }
-            Self::CanLoseOffsets(ids) if ids.len() > NAMES_MAX => {
-                count(keys::BRIEF_OFFSETS_RISK, ids.len())
+            Self::CanLoseOffsets(ids, design) if ids.len() > NAMES_MAX => {
+                under(design, count(keys::BRIEF_OFFSETS_RISK, ids.len()))
             }
-            Self::CanLoseOffsets(ids) => count(keys::OUTCOME_CAN_LOSE_OFFSETS, ids.len()).with(
-                "names",
-                first_few(ids.iter().map(|id| shown(id)), NAMES_MAX),
-            ),
+            Self::CanLoseOffsets(ids, design) => {
+                let names = first_few(ids.iter().map(|id| shown(id)), NAMES_MAX);
+                under(design, count(keys::OUTCOME_CAN_LOSE_OFFSETS, ids.len())).with("names", names)
+            }
             Self::Unapplied(flavor, actions) => {
                 count(keys::OUTCOME_UNAPPLIED, actions).with("system", flavor.name())
             }
+            Self::OnlyEarlyCommit => orrery_analysis::keys::ONLY_EARLY_COMMIT_TRIED.into(),
             Self::Truncated => keys::OUTCOME_TRUNCATED.into(),
             Self::RecordsAtRisk(count, system) => Message::new(keys::OUTCOME_AT_RISK)
                 .with("count", count)
@@ -74,6 +79,18 @@ impl Limit {
             Self::NoConsumers => keys::OUTCOME_NO_CONSUMERS.into(),
         }
     }
+}
+
+/// Tells a message about the risk to offsets whether real kaas has these rules.
+pub(super) fn under(design: Design, message: Message) -> Message {
+    message.with(
+        "design",
+        if design.has_proposal() {
+            "proposal"
+        } else {
+            "kaas"
+        },
+    )
 }
 
 /// A setting that avoids a harm.

@@ -14,6 +14,7 @@ mod exposure;
 mod followed;
 mod harm;
 mod limit;
+mod measures;
 mod reason;
 mod report;
 mod run_summary;
@@ -27,12 +28,14 @@ use std::sync::Arc;
 
 use orrery_analysis::answer::{Answer, Tone};
 use orrery_model::base::messages::Message;
+use orrery_model::protocol::design::Design;
 use orrery_scenario::Flavor;
 
 pub use self::brief::{Brief, MainCost};
 pub use self::caption::Caption;
 pub use self::contrast::Contrast;
 use self::limit::Limit;
+pub use self::measures::{Measure, Measures};
 pub use self::report::ScenarioAnswer;
 use self::run_summary::RunSummary;
 pub use self::sole_action::SoleAction;
@@ -52,13 +55,14 @@ pub struct Headline {
     pub exposed: Arc<BTreeSet<Arc<str>>>,
     /// The outcome of the last action in the first system.
     pub outcome: Option<Outcome>,
+    design: Design,
 }
 
 impl Headline {
     /// The warning about the groups that can lose offsets.
     #[must_use]
     pub fn offsets_risk(&self) -> Option<Message> {
-        Limit::offsets_risk(&self.exposed).map(Limit::message)
+        Limit::offsets_risk(&self.exposed, self.design).map(Limit::message)
     }
 }
 
@@ -108,6 +112,7 @@ impl Session {
             summaries,
             exposed: Arc::new(exposed),
             outcome: self.outcome(self.primary().flavor()),
+            design: self.design(),
         })
     }
 

@@ -10,6 +10,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::assignment::Health;
+use orrery_model::protocol::design::Design;
 use orrery_scenario::Flavor;
 
 use super::explanation::Explanation;
@@ -42,6 +43,8 @@ pub(super) struct RunSummary {
     pub(super) early_commits: BTreeSet<Arc<str>>,
     /// The groups that can lose offsets on real kaas, and have not in this run.
     pub(super) exposed: BTreeSet<Arc<str>>,
+    /// The rules of this run.
+    pub(super) design: Design,
     pub(super) restart: Option<RestartCost>,
     /// The number of actions that the system could not apply, unless the outcome says so.
     unapplied: usize,
@@ -86,8 +89,7 @@ impl RunSummary {
         let early_commits = early_commits(run.events(), scope.start);
         let mut exposed = BTreeSet::new();
         if is_measured {
-            exposed = exposed_groups(session, &run, scope.first..started);
-            exposed.extend(early_commits.iter().cloned());
+            exposed = exposed_groups(session, &run, scope.first..started, None);
             for id in &harms.lost {
                 exposed.remove(id);
             }
@@ -103,6 +105,10 @@ impl RunSummary {
             start: scope.start,
             early_commits,
             exposed,
+            design: match run.flavor() {
+                Flavor::Kaas => session.design(),
+                Flavor::Kafka => Design::default(),
+            },
             had_no_broker: is_measured
                 && !harms.worst().is_some_and(Harm::is_lasting)
                 && outage_ms >= harms.longest_pause_ms()
@@ -282,6 +288,7 @@ impl RunSummary {
             self.waited(),
             self.unstorable_offsets(),
             self.offsets_risk(),
+            (self.design.changes_offsets() && self.moves > 0).then_some(Limit::OnlyEarlyCommit),
             self.unapplied(),
         ];
         limits.into_iter().flatten().collect()
@@ -310,7 +317,7 @@ impl RunSummary {
     }
 
     pub(super) fn offsets_risk(&self) -> Option<Limit> {
-        Limit::offsets_risk(&self.exposed)
+        Limit::offsets_risk(&self.exposed, self.design)
     }
 
     /// Explains [`Self::offsets_risk`], and why a move may have repeated no record.

@@ -2,7 +2,7 @@
 
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
-use orrery_scenario::{Flavor, variant_names, variants_in};
+use orrery_scenario::{Flavor, variant_names};
 
 use super::scope::{Extent, Scope};
 use super::words::{brokers, clauses, count, groups, named, share};
@@ -20,13 +20,15 @@ impl Session {
             }
             _ => outcome.all_actions(flavor),
         };
-        match variant_names(self.rules()).filter(|_| self.run(Flavor::Kaas).is_some()) {
-            Some(names) => count(
-                keys::OUTCOME_UNDER_VARIANT,
-                variants_in(self.rules()).count(),
-            )
-            .with("action", vec![actions])
-            .with("rules", vec![names]),
+        let design = self.design();
+        let under = match design.has_proposal() {
+            true => Message::new(keys::OUTCOME_UNDER_PROPOSAL),
+            false => count(keys::OUTCOME_UNDER_VARIANT, design.changes().count()),
+        };
+        match variant_names(design).filter(|_| self.run(Flavor::Kaas).is_some()) {
+            Some(names) => under
+                .with("action", vec![actions])
+                .with("rules", vec![names]),
             None => actions,
         }
     }

@@ -16,7 +16,7 @@ fn exposed(session: &Session) -> Vec<Arc<str>> {
 }
 
 /// A simulation of the first copy of a recorded run of `guard`.
-fn before(archive: &str) -> Session {
+pub fn before(archive: &str) -> Session {
     let file = File::open(tests().join("cases/guard").join(archive)).unwrap();
     let mut copies = tar::Archive::new(GzDecoder::new(file));
     let mut entries = copies.entries().unwrap().map(Result::unwrap);
@@ -121,5 +121,44 @@ fn a_shutdown_also_names_the_groups_that_move_if_the_pod_leaves_the_broker_list(
     assert!(
         killed.is_subset(&stopped) && killed != stopped,
         "{killed:?} {stopped:?}"
+    );
+}
+
+#[test]
+fn a_write_fault_of_one_group_hides_no_risk() {
+    let fault = json!([{"cluster": "writeFails", "path": "__consumer_offsets/billing.json"}]);
+    let session = after(&example(), [steps(fault), kill("kaas-1")]);
+    assert_eq!(
+        exposed(&session),
+        ids("billing checkout fraud-check search")
+    );
+}
+
+#[test]
+fn a_proposal_is_not_said_to_act_on_real_kaas() {
+    let session = after(
+        &example(),
+        [rule("placement", "rendezvous"), kill("kaas-1")],
+    );
+    let warning = session.headline(None).unwrap().offsets_risk().unwrap();
+    assert_eq!(
+        warning.text(),
+        "1 group can lose offsets with this design: inventory."
+    );
+}
+
+#[test]
+fn a_repair_says_which_order_of_events_was_tried() {
+    let session = after(
+        &example(),
+        [rule("offsetsLoad", "after-move"), kill("kaas-1")],
+    );
+    assert_eq!(exposed(&session), []);
+    let limits = session.headline(None).unwrap().answer.limits;
+    assert!(
+        limits
+            .iter()
+            .any(|limit| limit.text().contains("Other orders of events")),
+        "{limits:?}"
     );
 }

@@ -40,6 +40,7 @@ mod phases;
 mod playing;
 mod ranking;
 mod reason_judge;
+mod review;
 mod saving;
 mod story;
 mod support;

@@ -13,11 +13,13 @@ mod walk;
 
 use orrery_model::base::cast::{u32_of, usize_of};
 use orrery_model::base::error::ModelError;
+use orrery_model::base::json::Json;
 use orrery_model::base::lookup::Lookup;
 use orrery_model::base::messages::Message;
 use orrery_model::localize_fields;
+use orrery_model::protocol::design::Design;
+use orrery_model::protocol::rules::Rules;
 pub use orrery_model::protocol::rules::explored_variants as variants;
-use orrery_model::protocol::rules::{RULES, Rules};
 use orrery_scenario::written::WrittenStep;
 use orrery_scenario::{self as scenario, Outcome, ParseOptions};
 
@@ -158,7 +160,13 @@ impl Explorer {
     /// # Errors
     /// More brokers or groups than can be explored.
     pub fn new(bounds: Bounds, rules: Rules) -> Result<Self, ModelError> {
-        let model = Model::new(bounds.brokers, bounds.groups, rules)?;
+        Self::under(bounds, rules.into())
+    }
+
+    /// Like [`Self::new`], with the proposed rules too.
+    #[doc(hidden)]
+    pub fn under(bounds: Bounds, design: Design) -> Result<Self, ModelError> {
+        let model = Model::under(bounds.brokers, bounds.groups, design)?;
         Ok(Self::of(model, bounds, false))
     }
 
@@ -336,16 +344,9 @@ impl Verdict {
         let steps = found.iter().flat_map(|(trace, _)| trace).map(sentence);
         let steps = steps.collect();
         let scenario = found.and_then(|(trace, expected)| {
-            let broken = RULES.iter().filter_map(|rule| {
-                let word = table.rules.get(rule.id)?;
-                (rule.variants.first() != Some(&word)).then_some(word)
-            });
-            let name: Vec<&str> = [invariant.id].into_iter().chain(broken).collect();
-            let head = (&*name.join("-"), invariant.sentence().text());
-            let script = replay::to_scenario(table, head, &trace, vec![expected]);
-            let script = scenario::checked(&script, ParseOptions::default()).ok()?;
-            let is_reproduced = scenario::run(&script, None).outcome() == Outcome::Failed;
-            is_reproduced.then(|| script.to_text())
+            let name = scenario_name(invariant.id, table.design);
+            let head = (&*name, invariant.sentence().text());
+            failing_scenario(&replay::to_scenario(table, head, &trace, vec![expected]))
         });
         Self {
             invariant: invariant.id,
@@ -355,4 +356,22 @@ impl Verdict {
             broken_after: None,
         }
     }
+}
+
+/// The name of a counterexample: the guarantee's id, and the variants that differ from kaas.
+pub(crate) fn scenario_name(id: &str, design: Design) -> String {
+    let variants = design.changes().map(|(_, variant)| variant);
+    let name = Vec::from_iter([id].into_iter().chain(variants)).join("-");
+    // The format limits a name's length.
+    let name = String::from_iter(name.chars().take(NAME_MAX));
+    name.trim_end_matches('-').to_owned()
+}
+
+const NAME_MAX: usize = 100;
+
+/// The text of a scenario, if the full simulation confirms that it fails.
+pub(crate) fn failing_scenario(script: &Json) -> Option<String> {
+    let script = scenario::checked(script, ParseOptions::default()).ok()?;
+    let is_reproduced = scenario::run(&script, None).outcome() == Outcome::Failed;
+    is_reproduced.then(|| script.to_text())
 }

@@ -3,6 +3,7 @@
 use orrery_model::base::json::Json;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::command::Apply;
+use orrery_model::protocol::design::FailoverPin;
 use orrery_scenario::value::{NULL, array, number, object, string, with};
 use orrery_scenario::written::{ApplyTo, ClusterStep, OnBroker, RequestStep, WrittenStep};
 use orrery_scenario::{StateQuery, api, rules_json};
@@ -53,7 +54,7 @@ pub(super) fn to_scenario(
         ("title", string(title)),
         ("flavor", string("kaas")),
         ("brokers", array(brokers)),
-        ("rules", rules_json(&table.rules)),
+        ("rules", rules_json(table.design)),
         ("steps", array(steps)),
     ])
 }
@@ -159,7 +160,14 @@ impl ScenarioBuilder<'_> {
         if health == Health::Dead && broker == self.controller {
             let mut others = self.table.each_broker().filter(|other| *other != broker);
             self.controller = others.find(|other| state.runs(*other)).unwrap_or_default();
-            return self.step(ClusterStep::CrashController { to: None, apply });
+            if self.table.design.proposals.failover_pin == FailoverPin::None {
+                return self.step(ClusterStep::CrashController { to: None, apply });
+            }
+            // The abstract controller remembers the broker's last report, so it must be another broker.
+            self.step(ClusterStep::MoveController {
+                to: self.table.broker(self.controller).into(),
+                apply: Some(ApplyTo::NONE),
+            });
         }
         match health {
             Health::Dead => self.broker_step(ClusterStep::Kill, broker),

@@ -1,7 +1,7 @@
 //! A search within bounds, and a small one to any depth that finds the counterexamples beyond them.
 
 use orrery_model::base::error::ModelError;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Design;
 
 use super::{Bounds, Explorer, Report};
 
@@ -17,10 +17,10 @@ impl TwoSearches {
     ///
     /// # Errors
     /// More brokers or groups than can be explored.
-    pub fn new(bounds: Bounds, rules: Rules) -> Result<Self, ModelError> {
+    pub fn new(bounds: Bounds, design: Design) -> Result<Self, ModelError> {
         Ok(Self {
-            bounded: Explorer::new(bounds, rules)?,
-            exhaustive: Explorer::new(bounds.exhaustive(), rules)?,
+            bounded: Explorer::under(bounds, design)?,
+            exhaustive: Explorer::under(bounds.exhaustive(), design)?,
         })
     }
 

@@ -11,6 +11,7 @@ use orrery_model::base::cast::usize_of;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::limits::within;
 use orrery_model::kaas::assignment::Health;
+use orrery_model::protocol::design::{Design, FailoverPin};
 use orrery_model::protocol::rules::{Rules, Sweep};
 
 pub use self::event::Event;
@@ -66,9 +67,16 @@ impl Model {
     /// # Errors
     /// More than 4 brokers or 2 groups.
     pub fn new(brokers: u32, groups: u32, rules: Rules) -> Result<Self, ModelError> {
+        Self::under(brokers, groups, rules.into())
+    }
+
+    /// Like [`Self::new`], with the proposed rules too.
+    #[doc(hidden)]
+    pub fn under(brokers: u32, groups: u32, design: Design) -> Result<Self, ModelError> {
         within("groups", groups.into(), GROUPS_MAX.into())?;
         let ids = GROUPS.iter().take(usize_of(groups)).copied();
-        Self::of(brokers, &ids.collect::<Vec<_>>(), rules)
+        let table = RuleTable::new(brokers, &ids.collect::<Vec<_>>(), design)?;
+        Ok(Self { table })
     }
 
     /// Creates a model with the given distinct group ids.
@@ -77,7 +85,7 @@ impl Model {
     /// More than 4 brokers or 2 groups.
     pub fn of(brokers: u32, groups: &[&str], rules: Rules) -> Result<Self, ModelError> {
         Ok(Self {
-            table: RuleTable::new(brokers, groups, rules)?,
+            table: RuleTable::new(brokers, groups, rules.into())?,
         })
     }
 
@@ -192,7 +200,13 @@ impl Model {
             *state
         };
         let file = RuleTable::with_health(state.file(), broker, health);
-        let next = self.write_assignment(&stopped, file, self.reported(&stopped));
+        let remembers = self.table.design.proposals.failover_pin == FailoverPin::Fallback;
+        let reporting = if remembers && !starts {
+            state
+        } else {
+            &stopped
+        };
+        let next = self.write_assignment(&stopped, file, self.reported(reporting));
         let fresh = BrokerState {
             applied: next.file(),
             ..BrokerState::default()
@@ -234,7 +248,7 @@ impl Model {
     fn read(&self, broker: u32, memory: BrokerState, file: u32) -> BrokerState {
         let names =
             |group: &u32| self.table.ownership(memory.applied, *group).entry == Some(Some(broker));
-        let pinned = if self.table.rules.sweep == Sweep::Owned && !memory.sweep_pending {
+        let pinned = if self.table.design.rules.sweep == Sweep::Owned && !memory.sweep_pending {
             let groups = self.table.each_group().filter(names);
             groups.fold(GroupSet::default(), |set, group| {
                 set.union(GroupSet::only(group))

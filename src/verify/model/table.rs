@@ -14,7 +14,7 @@ use orrery_model::kaas::controller::{self, Inputs};
 use orrery_model::kaas::coordinator::Broker;
 use orrery_model::kaas::ownership::View;
 use orrery_model::kaas::takeover;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Design;
 
 /// Rule results, indexed by encoded assignment.
 ///
@@ -23,7 +23,7 @@ use orrery_model::protocol::rules::Rules;
 pub(crate) struct RuleTable {
     brokers: Vec<Arc<str>>,
     groups: Vec<Arc<str>>,
-    pub(crate) rules: Rules,
+    pub(crate) design: Design,
     /// By assignment, then by group.
     ownerships: Vec<GroupOwnership>,
     /// By assignment, then by broker.
@@ -66,14 +66,14 @@ pub(crate) struct GroupSet(u8);
 impl RuleTable {
     /// # Errors
     /// More than [`BROKERS_MAX`] brokers or [`GROUPS_MAX`] groups.
-    pub(crate) fn new(brokers: u32, groups: &[&str], rules: Rules) -> Result<Self, ModelError> {
+    pub(crate) fn new(brokers: u32, groups: &[&str], design: Design) -> Result<Self, ModelError> {
         within("brokers", brokers.into(), BROKERS_MAX.into())?;
         within("groups", u64_of(groups.len()), GROUPS_MAX.into())?;
         let ids = (0..brokers).map(|number| Arc::from(format!("kaas-{number}")));
         let mut table = Self {
             brokers: ids.collect(),
             groups: groups.iter().map(|id| Arc::from(*id)).collect(),
-            rules,
+            design,
             ownerships: Vec::new(),
             behavior: Vec::new(),
             recomputed: Vec::new(),
@@ -208,7 +208,7 @@ impl RuleTable {
                 .zip(&self.groups)
                 .filter_map(entry)
                 .collect(),
-            brokers: controller::rows(&registered, &alive, &draining, None, "", &self.rules),
+            brokers: controller::rows(&registered, &alive, &draining, None, "", &self.design.rules),
             ..Assignment::default()
         }
     }
@@ -225,7 +225,7 @@ impl RuleTable {
             generated_at: String::new(),
             controller: String::new(),
         };
-        let written = controller::recompute(inputs, &self.rules).assignment;
+        let written = controller::recompute_under(inputs, self.design).assignment;
         let choices = u32_of(self.brokers.len()) + 2;
         let choice = |id: &Arc<str>| {
             let entry = written
@@ -248,7 +248,7 @@ impl RuleTable {
             let health = number & ((1 << self.health_bits()) - 1);
             self.recomputed.push(entries << self.health_bits() | health);
         }
-        let view = &View::new(Arc::new(assignment), &self.rules);
+        let view = &View::under(Arc::new(assignment), self.design);
         for id in &self.groups {
             let owner = view.owner(id);
             self.ownerships.push(GroupOwnership {
@@ -267,13 +267,18 @@ impl RuleTable {
                 consumer_groups: pinned.collect(),
                 ..Assignment::default()
             };
-            let pinned = View::new(Arc::new(pinned), &self.rules);
+            let pinned = View::under(Arc::new(pinned), self.design);
             let drops = |previous| {
-                let taken =
-                    takeover::sweep(id, broker.resident.keys(), previous, view, &self.rules);
+                let taken = takeover::sweep(
+                    id,
+                    broker.resident.keys(),
+                    previous,
+                    view,
+                    &self.design.rules,
+                );
                 self.set(|group| taken.lost.iter().any(|(lost, _)| lost == group))
             };
-            let (lists, reports) = (broker.list(self.rules.read_filter), broker.report());
+            let (lists, reports) = (broker.list(self.design.rules.read_filter), broker.report());
             self.behavior.push(BrokerBehavior {
                 accepts: self.set(|group| broker.accepts(group)),
                 lists: self.set(|group| lists.contains(group)),

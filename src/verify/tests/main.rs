@@ -14,5 +14,6 @@
 
 mod checker;
 mod explore;
+mod generations;
 mod offsets;
 mod walks;

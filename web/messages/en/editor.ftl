@@ -55,45 +55,6 @@ editor-remove-groups = Remove groups
 editor-filter = Filter by id
 editor-remove-groups-hint = Removing a group closes its consumers and deletes its offsets and its pin.
 
-## Rule variants
-
-editor-rules = Rule variants
-editor-rules-hint = Select a faulty variant to compare it with kaas' rule. Where your actions show no difference, open its example.
-editor-rule-why = Why?
-editor-rule-show = Example
-editor-cost-too-large = This run is too large to replay for every variant. Select a variant to see its effect.
-editor-cost-failed = an action fails
-editor-cost-moves = { $count } { $count ->
-        [one] move
-       *[other] moves
-    }
-editor-cost-stale = { $count } stale { $count ->
-        [one] copy
-       *[other] copies
-    }
-editor-cost-dropped = { $count } wrongly dropped
-editor-cost-listed = { $count } wrongly listed
-editor-cost-rejected = { $count } rejected { $count ->
-        [one] join
-       *[other] joins
-    }
-editor-rule-divisor = Brokers in the hash
-editor-divisor-all = Hash over all brokers
-editor-rule-first-entry = A group's first pin
-editor-first-entry-hash = First pin by the same hash
-editor-rule-retire-entry = Removal of pins
-editor-retire-entry-gone = Unpinned when the broker is down
-editor-rule-sweep = The sweep
-editor-sweep-resident = Sweep of all groups in memory
-editor-rule-ownership-check = The ownership check
-editor-ownership-both = Pins and hash
-editor-rule-listed-brokers = Brokers in assignment.json
-editor-listed-all = All brokers listed
-editor-rule-read-filter = ListGroups
-editor-read-filter-on = Only owned groups listed
-editor-rule-bootstrap = Before the first assignment
-editor-bootstrap-all = All groups accepted at startup
-
 ## assignment.json
 
 editor-find = Find in the file

@@ -32,3 +32,8 @@ share-to = To
 share-new-leader = The leader of __consumer_offsets-{ $partition } changed.
 share-open-link = Open in kaas-orrery
 share-no-figure = This view has no figure to export.
+share-moves-count = { $count } { $count ->
+        [one] move
+       *[other] moves
+    }
+share-design = Changes to the design of kaas:

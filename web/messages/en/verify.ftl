@@ -2,7 +2,7 @@ verify-subject = What to verify
 verify-invariants = Invariants
 verify-claims = Claims
 verify-title = Which guarantees does kaas keep?
-verify-lead = Tries every order of events in a small cluster, with kaas' rules and with each faulty variant.
+verify-lead = Tries every order of events in a small cluster, with kaas' rules and with variants of them.
 verify-brokers = Brokers
 verify-groups = Groups
 verify-depth = Steps
@@ -10,7 +10,9 @@ verify-check = Check
 verify-stop = Stop
 verify-summary = With kaas' rules, { $hold } of { $count } invariants hold. Searched: any number of steps for one group on up to two brokers, and { $depth } steps for this cluster ({ $states } states).
 verify-stopped-early = Stopped before kaas' rules were fully checked.
-verify-table = Invariants by rule variant
+verify-offsets = Committed offsets, with kaas' rules and with each proposed repair
+verify-ownership = Coordinators, with kaas' rules and with each faulty variant
+verify-offsets-summary = With kaas' rules, { $hold } of { $count } guarantees hold. Searched: { $depth } steps for one group with two partitions on two brokers ({ $states } states). An order ends at its first violation.
 verify-invariant = Invariant
 verify-kaas = kaas' rules
 verify-states = States explored
@@ -22,12 +24,13 @@ verify-steps = { $count ->
     [one] 1 step
    *[other] { $count } steps
 }
-verify-violated = Violated only with a faulty variant
+verify-violated = Violated only with this variant
 verify-violated-in-kaas = Violated even with kaas' rules
 verify-legend = A number of steps is a violation: select it to see the counterexample. A triangle marks one that occurs even with kaas' rules. Larger clusters are not covered.
 verify-counterexample = Counterexample
 verify-shortest = The shortest violation with “{ $rules }”:
-verify-known-window = This is a known window. It closes when every broker has loaded the new assignment.
+verify-nothing-to-play = This guarantee has no counterexample to play under these rules.
+verify-offsets-start = billing has committed offset 10 for both of its partitions
 verify-no-scenario = This state exists only between a broker's load and its sweep. Use manual mode in Cluster to reproduce it.
 
 # Claims

@@ -45,36 +45,6 @@ editor-remove-groups = 移除消费者组
 editor-filter = 按 ID 筛选
 editor-remove-groups-hint = 移除一个组会关闭其消费者，并删除其 Offset 和固定条目。
 
-## Rule variants
-
-editor-rules = 规则变体
-editor-rules-hint = 选择一个有缺陷的变体，与 kaas 的规则对比。若当前操作显示不出差别，可打开它的示例。
-editor-rule-why = 为什么？
-editor-rule-show = 示例
-editor-cost-too-large = 本次运行规模太大，无法为每个变体重放。选择一个变体即可查看效果。
-editor-cost-failed = 有操作失败
-editor-cost-moves = { $count } 次迁移
-editor-cost-stale = { $count } 个过期副本
-editor-cost-dropped = 误丢弃 { $count } 个
-editor-cost-listed = 误列出 { $count } 个
-editor-cost-rejected = { $count } 次加入被拒
-editor-rule-divisor = 参与哈希的 broker
-editor-divisor-all = 对所有 broker 取哈希
-editor-rule-first-entry = 组的首次固定
-editor-first-entry-hash = 首次固定使用同一哈希
-editor-rule-retire-entry = 固定项的移除
-editor-retire-entry-gone = broker 宕机时取消固定
-editor-rule-sweep = 清理
-editor-sweep-resident = 清理内存中的所有组
-editor-rule-ownership-check = 归属检查
-editor-ownership-both = 固定条目和哈希
-editor-rule-listed-brokers = assignment.json 中的 broker
-editor-listed-all = 列出所有 broker
-editor-rule-read-filter = ListGroups
-editor-read-filter-on = 只列出自己的组
-editor-rule-bootstrap = 首次分配之前
-editor-bootstrap-all = 启动时接受所有组
-
 ## assignment.json
 
 editor-find = 在文件中查找

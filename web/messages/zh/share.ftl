@@ -32,3 +32,5 @@ share-to = 新协调器
 share-new-leader = __consumer_offsets-{ $partition } 的 leader 已变更。
 share-open-link = 在 kaas-orrery 中打开
 share-no-figure = 此视图没有可导出的图。
+share-moves-count = { $count } 次迁移
+share-design = 对 kaas 设计的改动：

@@ -105,7 +105,7 @@ impl Options {
 pub struct Route {
     pub view: View,
     pub selection: Option<Selection>,
-    /// The name of a built-in walkthrough.
+    /// The name of a built-in walkthrough, or of a counterexample.
     pub lesson: Option<AttrValue>,
     /// The presented step of that walkthrough, or else of the document's, from 1.
     pub step: Option<usize>,
@@ -125,6 +125,11 @@ pub enum Navigation {
     Lesson(Option<AttrValue>),
     /// Presents a built-in walkthrough, or the document's, over the current view.
     Present(Option<&'static str>),
+    /// Presents how kaas, or else the document's design, breaks the guarantee with this id.
+    Counterexample {
+        id: &'static str,
+        is_of_kaas: bool,
+    },
     /// Goes to a step, from 1.
     Step(usize),
     EditStep(bool),
@@ -169,6 +174,10 @@ impl Route {
             Navigation::Present(name) => {
                 (next.lesson, next.step, next.edits_step) = (name.map(Into::into), Some(1), false)
             }
+            Navigation::Counterexample { id, is_of_kaas } => {
+                let name = format!("{}:{id}", if is_of_kaas { "kaas" } else { "design" });
+                (next.lesson, next.step, next.edits_step) = (Some(name.into()), Some(1), false)
+            }
             Navigation::Step(step) => next.step = Some(step),
             Navigation::EditStep(edits) => next.edits_step = edits,
             Navigation::Leave => (next.lesson, next.step, next.edits_step) = (None, None, false),
@@ -195,6 +204,12 @@ impl Route {
             .as_deref()
             .filter(|_| self.view == View::Learn || self.step.is_some());
         BuiltIn::named(name?)
+    }
+
+    /// The guarantee whose counterexample is presented, and whether that is kaas' own.
+    pub fn counterexample(&self) -> Option<(&str, bool)> {
+        let (design, id) = self.step.and(self.lesson.as_deref())?.split_once(':')?;
+        Some((id, design == "kaas"))
     }
 
     /// The route as names and values, without defaults.

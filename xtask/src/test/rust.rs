@@ -19,6 +19,7 @@ const SLOW_TESTS: &[&str] = &[
     "frames::no_frame_of_a_generated_sequence_contradicts_the_simulation",
     "walks::",
     "answer_judge::",
+    "review::no_known_bad_rule_is_an_unqualified_gain",
     "assignors_random::",
     "gates::the_gate_stops_at_shown_harm_and_only_there",
     "slides::no_slide_is_cut_or_disagrees_with_its_title",

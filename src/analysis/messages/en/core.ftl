@@ -808,6 +808,12 @@ explain-alternate = Slot { $slot } mod { $alive ->
     [one] 1 alive broker
    *[other] { $alive } alive brokers
 } = { $index }: the fallback broker is { $broker }.
+explain-alternate-by-id = { $hash } mod { $alive ->
+    [one] 1 alive broker
+   *[other] { $alive } alive brokers
+} = { $index }: the fallback broker is { $broker }.
+# shared
+explain-score = Rendezvous hashing scores each alive broker by the XXH64 of the group's id and the broker's id. { $broker } has the highest score.
 explain-nobody-alive = No broker is alive, so the hash selects none.
 explain-answer-agrees = The coordinator is { $broker }; the pin and the hash agree.
 explain-answer-differs = The coordinator is { $broker }, because the pin overrides the hash ({ $hash ->
@@ -1034,6 +1040,8 @@ plan-missing-broker = assignment.json lists a broker as dead or draining.
 plan-unfinished-rollout = Kubernetes has not finished a change of the StatefulSet, so it may restart a pod at any time.
 plan-do-await-rollout = Wait until the StatefulSet has finished. Then plan again from a new copy.
 plan-do-resolve-hold = Resolve that first. Then plan again from a new copy.
+# shared
+only-early-commit-tried = Under this proposal, only a commit before the first join was tried for lost offsets. Other orders of events can still lose some, and Verify or the command explore finds them.
 plan-recovery-omits = Times omit pod start-up and DNS. In tests, groups recovered in up to 25 s.
 plan-answer-no-go = No-go: { $rest }
 plan-answer-unknown = Cannot tell whether the restart is safe: { $rest }

@@ -707,6 +707,8 @@ explain-preferred-down = { $broker } { $state ->
     *[gone] 已离开
  }。
 explain-alternate = 槽位 { $slot } mod { $alive } 个存活 broker = { $index }：后备 broker 是 { $broker }。
+explain-alternate-by-id = { $hash } mod { $alive } 个存活 broker = { $index }：后备 broker 是 { $broker }。
+explain-score = Rendezvous 哈希用组 ID 与 broker ID 的 XXH64 为每个存活的 broker 打分。{ $broker } 得分最高。
 explain-nobody-alive = 没有存活的 broker，哈希无从选择。
 explain-answer-agrees = 协调器是 { $broker }；固定条目与哈希一致。
 explain-answer-differs = 协调器是 { $broker }，因为固定条目优先于哈希（{ $hash ->
@@ -823,6 +825,7 @@ plan-missing-broker = assignment.json 中有 broker 被列为宕机或正在排�
 plan-unfinished-rollout = Kubernetes 尚未完成 StatefulSet 的变更，随时可能重启 Pod。
 plan-do-await-rollout = 等待 StatefulSet 完成更新，然后用新的快照重新生成计划。
 plan-do-resolve-hold = 请先解决该问题，再用新的快照重新制定计划。
+only-early-commit-tried = 对于这个提案，只尝试了先于首次加入的提交是否会丢失 Offset。其他事件顺序仍可能造成丢失，“验证”或 explore 命令能找到它们。
 plan-recovery-omits = 恢复时间不含 Pod 启动和 DNS。在一次测试中，估计的 8 秒实际长达 25 秒。
 plan-answer-no-go = 不可执行：{ $rest }
 plan-answer-unknown = 无法判断重启是否安全：{ $rest }

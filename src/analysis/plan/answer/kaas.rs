@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
+use orrery_model::protocol::design::{Design, Proposals};
 use orrery_model::sim::Progress;
 
 use super::risk::{Damage, Repair};
@@ -27,6 +28,8 @@ pub struct PlanInputs<'a> {
     pub changes: &'a [Change],
     /// The assumptions and limits.
     pub options: &'a PlanOptions,
+    /// The rules at the start for which `options` has no field.
+    pub proposals: Proposals,
 }
 
 impl<'a> PlanInputs<'a> {
@@ -36,7 +39,14 @@ impl<'a> PlanInputs<'a> {
         progress: &P,
     ) -> Result<(Forecast, Answer), P::Error> {
         let groups = Groups::of(self.start, self.options);
-        let (plan, facts) = predict(&groups, self.changes, self.options, progress).await?;
+        let (plan, facts) = predict(
+            &groups,
+            self.changes,
+            self.options,
+            self.proposals,
+            progress,
+        )
+        .await?;
         let answer = self.answer(&plan, &facts);
         Ok((facts.forecast(plan), answer))
     }
@@ -73,7 +83,23 @@ impl<'a> PlanInputs<'a> {
             };
             list.push(keys::PLAN_RECOVERY_OMITS.into());
         }
+        if plan.moves > 0 && self.changes_offsets() {
+            answer.limits.push(keys::ONLY_EARLY_COMMIT_TRIED.into());
+        }
         answer
+    }
+
+    /// Whether a rule about offsets differs from kaas', at the start or after a step.
+    fn changes_offsets(&self) -> bool {
+        let first = Design {
+            proposals: self.proposals,
+            ..Design::default()
+        };
+        let later = self.changes.iter().filter_map(|change| match change {
+            Change::Rule { rule, variant } => Design::only(rule, variant),
+            _ => None,
+        });
+        later.chain([first]).any(Design::changes_offsets)
     }
 
     /// The harms that are certain come before those that depend on timing.

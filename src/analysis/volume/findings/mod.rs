@@ -37,7 +37,7 @@ use orrery_model::localize_fields;
 use serde::{Serialize, Serializer, ser::SerializeStruct};
 
 pub(crate) use self::activity::frozen_brokers;
-pub use self::assignment::lint;
+pub use self::assignment::{lint, lint_under};
 pub use self::catalog::{Kind, Severity, kinds};
 use self::facts::Facts;
 pub(crate) use self::facts::Skew;

@@ -88,6 +88,10 @@ figure-pinned-down = Skipped, although { $broker } is not running
 figure-fallback = { $broker } is { $health }, so the fallback is { $fallback }
 figure-listed-fallback = { $broker } is listed as { $health }, so the fallback is { $fallback }
 figure-fallback-modulo = slot { $slot } mod { $alive } alive = { $index }: the { figure-ordinal }
+figure-fallback-modulo-by-id = hash mod { $alive } alive = { $index }: the { figure-ordinal }
+figure-score-selected = { $broker } has the highest score for its id
+figure-score-next = { $broker } is { $health }, and { $fallback } has the next highest score
+figure-listed-brokers = listed
 figure-hash-label = hash of { $group }
 figure-fallback-label = fallback
 figure-hash-code-title = hashCode
@@ -253,6 +257,7 @@ figure-unserved = { $group } has no running coordinator
 figure-as-listed = Brokers are drawn as the assignment lists them. What they have loaded is unknown.
 figure-simulated-at = Simulated, at { $seconds } s. Moves count from the start.
 figure-rejected-step = Step { $step } was not applied: { $reason }
+figure-proposed-rule = A proposal, which no release of kaas has: { $name }
 figure-faulty-rule = Faulty rule variant, which kaas does not have: { $name }
 figure-more-warnings = Further warnings: { $count }. The text format lists them.
 figure-unknown-group = The scenario has no group { $group }.
@@ -584,6 +589,7 @@ walkthrough-names = { $count ->
 slide-group = { $broker } coordinates { $group }
 slide-coordinator = A consumer group's coordinator is the broker that tracks its members and stores its offsets.
 slide-hash = Each group has one coordinating broker: the one pinned in assignment.json, or else the hash of its id modulo the number of brokers.
+slide-offsets = A coordinator caches the offsets of its groups, and each commit rewrites the group's whole file from that cache.
 slide-sweep = Each group has one coordinating broker. After a group moves, the sweep drops its copy from the former broker's memory.
 slide-setup = The cluster starts with { $groups ->
     [one] 1 group
@@ -602,6 +608,7 @@ slide-no-action = no action
 slide-run = { $action } ({ $run })
 slide-for-group = { $action }, for { $group }
 slide-after = { $title } (after “{ $action }”)
+slide-at-risk = Groups that can lose offsets
 slide-stale = Stale copies in memory
 slide-restart = Rolling restart
 slide-rebalance = The group rebalances to assign the partitions again

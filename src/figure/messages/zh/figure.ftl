@@ -95,6 +95,13 @@ figure-listed-fallback = { $broker } 被标记为{ $health ->
    *[alive] 存活
 }，因此改由后备 { $fallback } 协调
 figure-fallback-modulo = 槽位 { $slot } mod { $alive } = { $index }，取{ figure-ordinal }
+figure-fallback-modulo-by-id = 哈希 mod { $alive } = { $index }，取{ figure-ordinal }
+figure-score-selected = { $broker } 对其 ID 得分最高
+figure-score-next = { $broker } { $health ->
+    [draining] 正在排空
+   *[dead] 已宕机
+}，{ $fallback } 得分次高
+figure-listed-brokers = 已列出
 figure-hash-label = { $group } 的哈希
 figure-fallback-label = 后备
 figure-hash-code-title = hashCode
@@ -247,6 +254,7 @@ figure-unserved = { $group } 没有运行中的协调器
 figure-as-listed = Broker 按分配中记录的状态绘制，各自实际加载的版本未知。
 figure-simulated-at = 模拟结果，时刻 { $seconds } 秒。迁移从起始状态算起。
 figure-rejected-step = 第 { $step } 步未执行：{ $reason }
+figure-proposed-rule = 这是提案，kaas 的任何版本都没有：{ $name }
 figure-faulty-rule = 错误的规则变体，kaas 并非如此：{ $name }
 figure-more-warnings = 另有 { $count } 条警告，请查看文本格式的输出。
 figure-unknown-group = 场景中没有消费者组 { $group }。
@@ -549,6 +557,7 @@ walkthrough-names = { $count ->
 slide-group = { $broker } 协调 { $group }
 slide-coordinator = 消费者组的协调器是管理其成员并保存其 Offset 的 broker。
 slide-hash = 每个组由一个 broker 协调：取 assignment.json 中的固定项，没有则用组 ID 的哈希对 broker 数量取模。
+slide-offsets = 协调器缓存其各组的 Offset，每次提交都用该缓存重写组的整个文件。
 slide-sweep = 每个组由一个 broker 协调。组迁走后，清理会从原 broker 的内存中删除它的副本。
 slide-setup = 集群最初有 { $brokers } 个 broker 和 { $groups } 个消费者组
 slide-no-group = 集群中还没有消费者组
@@ -561,6 +570,7 @@ slide-no-action = 没有操作
 slide-run = { $action }（{ $run }）
 slide-for-group = { $action }，对 { $group } 的影响
 slide-after = { $title }（“{ $action }”之后）
+slide-at-risk = 可能丢失 Offset 的组
 slide-stale = 内存中的过期副本
 slide-restart = 滚动重启
 slide-rebalance = 消费者组进行重平衡，重新分配分区

@@ -444,3 +444,17 @@ fn a_returning_group_continues_its_stale_copy_as_the_deck_says() {
     });
     assert!(stale > swept, "{stale} {swept}");
 }
+
+#[test]
+fn the_costs_of_a_repair_begin_with_the_groups_at_risk() {
+    let session = after(&example(), [rule("offsetsLoad", "always"), kill("kaas-1")]);
+    let view = Step {
+        compare: vec![session.comparison_with_kaas()],
+        ..Step::default()
+    };
+    let repair = history("repair", session, &view, 1);
+    let (slides, show) = presented(&repair);
+    let svg = show(slides.last().unwrap()).svg(English);
+    assert!(svg.contains(">Groups that can lose offsets<"), "{svg}");
+    assert!(!svg.contains("Stale copies"));
+}

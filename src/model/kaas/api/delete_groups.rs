@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 use crate::kaas::context::HandlerContext;
 use crate::kaas::coordinator::Broker;
+use crate::kaas::offset_store::CacheUse;
 use crate::kaas::rules;
 use crate::protocol::api::{ErrorCode, Response};
 use crate::protocol::event::EventKind;
@@ -37,6 +38,7 @@ impl Broker {
         if !self.accepts(id) {
             return (ErrorCode::NotCoordinator, rules::COORDINATES);
         }
+        self.offsets.prepare(context, id, CacheUse::Delete);
         match self.resident.get(id) {
             Some(group) if !group.members.is_empty() => {
                 return (ErrorCode::InvalidPrincipalType, rules::WIRE_67);

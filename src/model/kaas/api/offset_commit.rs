@@ -2,18 +2,22 @@
 //!
 //! Unlike Kafka, kaas validates neither the member, the generation nor the partitions, and the
 //! group need not be in memory. A failed write is reported as success unless it was fenced. The
-//! retention time, commit timestamp and leader epoch are not stored.
+//! retention time, commit timestamp and leader epoch are not stored. The proposed rule `commitCheck` validates the member.
 //!
 //! Source: kaas-rs/kaas 44f5471, manager.rs, offset_store.rs.
 
+use std::sync::Arc;
+
 use crate::kaas::context::HandlerContext;
 use crate::kaas::coordinator::Broker;
-use crate::kaas::offset_store::{Offsets, WriteOutcome};
+use crate::kaas::offset_store::{CacheUse, Offsets, WriteOutcome};
 use crate::kaas::rules;
 use crate::protocol::api::{
-    CommittedOffset, ErrorCode, OffsetCommit, PartitionError, Response, Topic,
+    CommittedOffset, ErrorCode, Identity, OffsetCommit, PartitionError, Response, Topic,
 };
+use crate::protocol::design::CommitCheck;
 use crate::protocol::handler::InboundRequest;
+use crate::protocol::rules::RuleRef;
 
 impl Broker {
     pub(super) fn handle_offset_commit(
@@ -23,20 +27,8 @@ impl Broker {
         body: &OffsetCommit,
     ) {
         let group = &body.group_id;
-        let (error, rule) = if self.accepts(group) {
-            let rule = rules::COMMIT_UNCHECKED;
-            let offsets = Offsets::of(&body.topics);
-            match self
-                .offsets
-                .commit(context, group, offsets, self.fence(), rule)
-            {
-                WriteOutcome::Saved => (ErrorCode::None, rule),
-                WriteOutcome::Fenced => (ErrorCode::NotCoordinator, rules::FENCE),
-                WriteOutcome::Failed => (ErrorCode::None, rules::WRITE_ERROR),
-            }
-        } else {
-            (ErrorCode::NotCoordinator, rules::COORDINATES)
-        };
+        let (error, rule) =
+            self.commit_offsets(context, group, &body.who, Offsets::of(&body.topics));
         let response = Response::OffsetCommit(commit_results(&body.topics, error));
         context.respond(
             &request.correlation_id,
@@ -45,6 +37,41 @@ impl Broker {
             rule,
             Vec::new(),
         );
+    }
+
+    /// Checks and stores a commit. Returns the error code of every partition, and the rule that decided.
+    pub(crate) fn commit_offsets(
+        &mut self,
+        context: &mut HandlerContext<'_>,
+        group: &Arc<str>,
+        who: &Identity,
+        offsets: Offsets,
+    ) -> (ErrorCode, &'static RuleRef) {
+        if !self.accepts(group) {
+            return (ErrorCode::NotCoordinator, rules::COORDINATES);
+        }
+        let rule = match context.env.design.proposals.commit_check {
+            CommitCheck::None => rules::COMMIT_UNCHECKED,
+            CommitCheck::Member if self.may_commit(group, who) => rules::MEMBER,
+            CommitCheck::Member => return (ErrorCode::UnknownMemberId, rules::MEMBER),
+        };
+        self.offsets.prepare(context, group, CacheUse::Commit);
+        match self
+            .offsets
+            .commit(context, group, offsets, self.fence(), rule)
+        {
+            WriteOutcome::Saved => (ErrorCode::None, rule),
+            WriteOutcome::Fenced => (ErrorCode::NotCoordinator, rules::FENCE),
+            WriteOutcome::Failed => (ErrorCode::None, rules::WRITE_ERROR),
+        }
+    }
+
+    /// Whether the client claims no membership, or is a member of the group's current generation.
+    fn may_commit(&self, group: &str, who: &Identity) -> bool {
+        (who.generation_id < 0 && who.member_id.is_empty())
+            || self.resident.get(group).is_some_and(|group| {
+                group.members.contains_key(&who.member_id) && group.generation == who.generation_id
+            })
     }
 }
 

@@ -10,13 +10,15 @@
 
 use crate::kaas::context::HandlerContext;
 use crate::kaas::coordinator::Broker;
+use crate::kaas::offset_store::CacheUse;
 use crate::kaas::rules;
 use crate::protocol::api::{ErrorCode, GroupOffsets, OffsetFetch, Response, Topic};
+use crate::protocol::design::OffsetsLoad;
 use crate::protocol::rules::RuleRef;
 
 impl Broker {
     pub(super) fn handle_offset_fetch(
-        &self,
+        &mut self,
         context: &mut HandlerContext<'_>,
         request: &OffsetFetch,
     ) -> (Response, &'static RuleRef) {
@@ -24,7 +26,11 @@ impl Broker {
         let groups = request.groups.iter().map(|requested| {
             let is_own = self.accepts(&requested.group_id);
             if is_own {
-                rule = rules::COLD_CACHE;
+                (self.offsets).prepare(context, &requested.group_id, CacheUse::Fetch);
+                rule = match context.env.design.proposals.offsets_load {
+                    OffsetsLoad::OnJoin => rules::COLD_CACHE,
+                    _ => rules::LOAD_OFFSETS,
+                };
             }
             // kaas returns only the requested partitions, so a request for all topics returns none.
             let topics = requested.topics.iter().flatten().filter(|_| is_own);

@@ -142,6 +142,7 @@ impl Cluster {
     }
 
     fn alter(&mut self, id: &Arc<str>, change: impl FnOnce(&mut Broker) -> bool, what: EventKind) {
+        self.remember_report(id);
         if self.brokers.get_mut(id).is_some_and(change) {
             self.emit(Some(id), None, what, &Cause::Command, RuleId::Outside);
         }

@@ -1,6 +1,6 @@
 //! Controller election, and the triggers that make the controller write a new assignment.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
@@ -11,7 +11,9 @@ use crate::base::time::{Millis, TimerId};
 use crate::kaas::assignment::Assignment;
 use crate::kaas::command::{Apply, Clock, Command};
 use crate::kaas::controller::{self, ControllerView, Decision, Inputs};
+use crate::kaas::coordinator::Broker;
 use crate::kaas::files::{ASSIGNMENT, Content};
+use crate::protocol::design::FailoverPin;
 use crate::protocol::event::{Cause, EventKind};
 use crate::protocol::rules::RuleId;
 
@@ -32,6 +34,8 @@ pub(super) struct Controller {
     pub(super) version: i64,
     /// The brokers that were alive at the last recompute.
     pub(super) alive: BTreeSet<Arc<str>>,
+    /// The groups that each broker reported last before it disconnected. Only `failoverPin: fallback` keeps them.
+    pub(super) last_reports: BTreeMap<Arc<str>, Arc<BTreeSet<Arc<str>>>>,
 }
 
 impl Cluster {
@@ -148,8 +152,21 @@ impl Cluster {
                 .as_ref()
                 .map_or(0, |previous| previous.assignment_version),
             previous,
-            alive: BTreeSet::new(),
+            ..Controller::default()
         });
+    }
+
+    /// Lets the controller keep a connected broker's report, in case the broker disconnects now.
+    pub(super) fn remember_report(&mut self, id: &Arc<str>) {
+        let is_kept = self.design.proposals.failover_pin == FailoverPin::Fallback;
+        let broker = self
+            .brokers
+            .get(id)
+            .filter(|b| is_kept && b.reaches_controller());
+        let report = broker.map(|broker| self.controller_view().report_of(broker));
+        if let (Some(controller), Some(report)) = (&mut self.controller, report) {
+            controller.last_reports.insert(id.clone(), Arc::new(report));
+        }
     }
 
     /// Recomputes after a topic change (clock `auto` only).
@@ -177,7 +194,8 @@ impl Cluster {
         };
         let (alive, inputs) = self.inputs(&holder, memory);
         let version = inputs.version;
-        let computed = controller::recompute(inputs, &self.rules);
+        let last_reports = memory.last_reports.clone();
+        let computed = controller::recompute_under(inputs, self.design);
         let what = EventKind::Recomputed { version };
         self.emit(Some(&holder), None, what, because, RuleId::Report);
         let caused = Cause::Recompute { version };
@@ -193,6 +211,7 @@ impl Cluster {
             previous: Some(assignment.clone()),
             version,
             alive,
+            last_reports,
         });
         let content = Content::Assignment(assignment);
         self.write(&holder, ASSIGNMENT, content, &caused);
@@ -215,6 +234,12 @@ impl Cluster {
                 .cloned()
                 .collect()
         });
+        let mut reported = known.reported();
+        for (id, groups) in &memory.last_reports {
+            if !self.brokers.get(id).is_some_and(Broker::reaches_controller) {
+                reported.extend(groups.iter().cloned());
+            }
+        }
         let inputs = Inputs {
             previous,
             rows: controller::rows(
@@ -223,9 +248,9 @@ impl Cluster {
                 &known.draining(),
                 previous,
                 &now,
-                &self.rules,
+                &self.design.rules,
             ),
-            reported: known.reported(),
+            reported,
             partitions,
             controller_epoch: self.lease.epoch,
             version: memory.version.saturating_add(1),

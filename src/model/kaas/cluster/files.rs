@@ -56,7 +56,7 @@ impl Cluster {
 
     pub(super) fn put(&mut self, path: &str, content: Content, because: &Cause) {
         let path: Arc<str> = Arc::from(path);
-        self.files.put(&path, content, &self.rules);
+        self.files.put(&path, content, self.design);
         self.emit(
             None,
             None,
@@ -67,7 +67,7 @@ impl Cluster {
     }
 
     pub(super) fn remove_file(&mut self, path: &str) {
-        if !self.files.remove(path, &self.rules) {
+        if !self.files.remove(path, self.design) {
             return;
         }
         let path = Arc::from(path);

@@ -80,6 +80,8 @@ impl Cluster {
                     epoch: assignment.controller_epoch,
                     version: assignment.assignment_version,
                 };
+                let is_own = |group: &str| view.coordinator(group) == Some(&**id);
+                broker.offsets.on_assignment(self.design, is_own);
                 broker.swap(view);
                 self.emit(Some(id), None, what, &Cause::FileRead, RuleId::Acceptance);
                 if !sweep_later {
@@ -116,11 +118,11 @@ impl Cluster {
             broker.resident.keys(),
             previous.as_deref(),
             &next,
-            &self.rules,
+            &self.design.rules,
         );
         let because = Cause::Applied { version };
         // The older sweep does not log lost groups.
-        let logs = self.rules.sweep == Sweep::Resident;
+        let logs = self.design.rules.sweep == Sweep::Resident;
         for (group, to) in taken.lost {
             let what = if logs {
                 EventKind::GroupLost {

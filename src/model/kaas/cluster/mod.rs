@@ -8,6 +8,7 @@
 mod brokers;
 mod control;
 mod driver;
+mod early_commit;
 mod events;
 mod files;
 mod forecast;
@@ -27,6 +28,8 @@ mod views;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 
+#[doc(hidden)]
+pub use early_commit::{Caches, Committer};
 pub use forecast::PendingLoad;
 pub use members::{GroupOffsets, MemberView, Vote};
 pub use queries::CoordinatorLookup;
@@ -48,6 +51,7 @@ use crate::kaas::coordinator::{Broker, ReportFilter};
 use crate::kaas::files::Files;
 pub use crate::kaas::files::{ASSIGNMENT, offsets_group, offsets_path};
 use crate::protocol::Elections;
+use crate::protocol::design::Design;
 use crate::protocol::event::EventKind;
 use crate::protocol::handler::Outbox;
 use crate::protocol::rules::Rules;
@@ -87,7 +91,7 @@ pub struct Cluster {
     config: Config,
     /// The settings of brokers that were restarted with overrides.
     config_overrides: BTreeMap<Arc<str>, Config>,
-    rules: Rules,
+    design: Design,
     brokers: BTreeMap<Arc<str>, Broker>,
     /// Deregistered brokers. They can be restarted, but then have no address.
     removed: BTreeSet<Arc<str>>,
@@ -219,12 +223,19 @@ impl Cluster {
     /// Returns the selected rule variants.
     #[must_use]
     pub const fn rules(&self) -> &Rules {
-        &self.rules
+        &self.design.rules
+    }
+
+    /// Returns the selected variants of all rules, including the proposed ones.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn design(&self) -> Design {
+        self.design
     }
 
     /// Switches rule variants. Loaded assignments keep the previous rules until the next version.
     #[doc(hidden)]
-    pub const fn set_rules(&mut self, rules: Rules) {
-        self.rules = rules;
+    pub const fn set_design(&mut self, design: Design) {
+        self.design = design;
     }
 }

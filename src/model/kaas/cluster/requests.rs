@@ -117,7 +117,7 @@ impl Cluster {
             because,
             env: BrokerEnv {
                 files: &mut self.files,
-                rules: &self.rules,
+                design: self.design,
                 slots,
                 first_member_id,
                 volume_lost: broker.volume_lost(),

@@ -14,6 +14,7 @@ use crate::kaas::command::{Setup, Start};
 use crate::kaas::coordinator::{Broker, OwnershipSource};
 use crate::kaas::files::{ASSIGNMENT, Files};
 use crate::kaas::ownership::View;
+use crate::protocol::design::{Design, Proposals};
 use crate::protocol::event::Cause;
 use crate::protocol::handler::Outbox;
 use crate::protocol::rules::Bootstrap;
@@ -25,6 +26,14 @@ impl Cluster {
     /// Fails on an invalid `startedAt`, too many brokers, a duplicate broker id or an unknown
     /// controller.
     pub fn new(setup: &Setup) -> Result<Self, ModelError> {
+        Self::with_proposals(setup, Proposals::default())
+    }
+
+    /// Like [`Self::new`], with the proposed rules too.
+    #[doc(hidden)]
+    pub fn with_proposals(setup: &Setup, proposals: Proposals) -> Result<Self, ModelError> {
+        let rules = setup.rules;
+        let design = Design { rules, proposals };
         let mut cluster = Self {
             now: 0,
             started_at: WallTime::default(),
@@ -36,10 +45,10 @@ impl Cluster {
             groups: OnceLock::new(),
             config: setup.config,
             config_overrides: BTreeMap::new(),
-            rules: setup.rules,
+            design,
             brokers: BTreeMap::new(),
             removed: BTreeSet::new(),
-            files: Files::new(&setup.volume, &setup.rules),
+            files: Files::new(&setup.volume, design),
             lease: Lease {
                 holder: None,
                 epoch: 1,
@@ -67,7 +76,7 @@ impl Cluster {
     }
 
     fn start_bootstrap(&mut self) {
-        let source = match self.rules.bootstrap {
+        let source = match self.design.rules.bootstrap {
             Bootstrap::AlwaysTrueUntilSwap => OwnershipSource::AlwaysTrue,
             Bootstrap::None => OwnershipSource::Cluster { swapped: false },
         };
@@ -110,6 +119,7 @@ impl Cluster {
             version: file.assignment_version,
             previous: Some(file.clone()),
             alive: self.controller_view().alive(),
+            ..Controller::default()
         });
         Ok(())
     }

@@ -257,7 +257,10 @@ impl Cluster {
             for (slot, id) in view.brokers().ids().iter().enumerate() {
                 // A broker listed twice has two slots and appears at the first.
                 if order.last().is_none_or(|(last, _)| **last != *id.as_str()) {
-                    order.push((Arc::from(id.as_str()), Some(u32_of(slot))));
+                    order.push((
+                        Arc::from(id.as_str()),
+                        view.has_slots().then(|| u32_of(slot)),
+                    ));
                 }
             }
         }

@@ -134,6 +134,7 @@ move-nobody-alive = No broker is alive.
 move-hash-not-asked = The group is not pinned, and placement by hash is off.
 # shared
 move-hash-asked = The group is not pinned, and placement by hash is on again.
+move-hash-changed = The rule for placement by hash changed.
 # shared
 move-divisor-changed = The divisor changed from { $before } to { $after }.
 # shared

@@ -111,6 +111,7 @@ move-first-alive = 此前没有存活的 broker，现在有 { $alive } 个。
 move-nobody-alive = 没有存活的 broker。
 move-hash-not-asked = 该组未固定，且哈希放置已关闭。
 move-hash-asked = 该组未固定，且哈希放置已重新开启。
+move-hash-changed = 按哈希放置的规则已改变。
 move-divisor-changed = 除数从 { $before } 变为 { $after }。
 move-home-back = 其首选 broker { $broker } 已恢复。
 move-home-down = { $broker } { $state ->

@@ -17,8 +17,18 @@ figure-consumer-protocol = KIP-848, with the broker's timeouts
 
 walkthrough-system = { $name }
 walkthrough-faulty = Faulty rule: { $rules }
+walkthrough-proposal = Proposal: { $rules }
+variant-overridden = “{ $name }” has no effect on groups together with “{ $other }”.
+# shared
 variant-names = { $first }, { $second }
 variant-name = { $variant ->
+    [offsetsLoad-if-uncached] Load offsets if none are cached
+    [offsetsLoad-after-move] Load offsets after each move
+    [offsetsLoad-always] Load offsets at every request
+    [commitCheck-member] Check who commits
+    [failoverPin-fallback] Groups stay on their fallback
+    [fallback-by-id] Fallback by the group's id
+    [placement-rendezvous] Rendezvous hashing
     [divisor-alive-count] Hash over alive brokers
     [listedBrokers-alive-only] Only alive brokers listed
     [firstEntry-rendezvous] First pin by another hash

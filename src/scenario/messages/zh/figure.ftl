@@ -17,8 +17,17 @@ figure-consumer-protocol = KIP-848（使用 broker 的超时设置）
 
 walkthrough-system = { $name }
 walkthrough-faulty = 错误的规则：{ $rules }
+walkthrough-proposal = 提案：{ $rules }
+variant-overridden = 与“{ $other }”同时使用时，“{ $name }”对消费者组没有作用。
 variant-names = { $first }、{ $second }
 variant-name = { $variant ->
+    [offsetsLoad-if-uncached] 无缓存时加载 Offset
+    [offsetsLoad-after-move] 每次迁移后加载 Offset
+    [offsetsLoad-always] 每个请求都加载 Offset
+    [commitCheck-member] 校验提交者
+    [failoverPin-fallback] 组留在后备 broker 上
+    [fallback-by-id] 按组 ID 选择后备
+    [placement-rendezvous] Rendezvous 哈希
     [divisor-alive-count] 按存活 broker 数取模
     [listedBrokers-alive-only] 仅列出存活的 broker
     [firstEntry-rendezvous] 首个固定项使用另一种哈希

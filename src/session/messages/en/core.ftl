@@ -24,6 +24,10 @@ inspect-fallback = { $preferred } is { $health ->
         [draining] draining
        *[dead] dead
     }. Slot { $slot } mod { $alive } alive = index { $index } of [{ $candidates }], so the fallback is { $broker }.
+inspect-fallback-by-id = { $preferred } is { $health ->
+        [draining] draining
+       *[dead] dead
+    }. { $hash } mod { $alive } alive = index { $index } of [{ $candidates }], so the fallback is { $broker }.
 inspect-pinned-by-hand = A manual edit pinned it in version { $version }.
 inspect-unpinned-in-version = Its pin was removed in version { $version }.
 inspect-pinned-at-hash = The controller pins active groups. In version { $version }, with { $brokers } { $brokers ->
@@ -105,7 +109,9 @@ inspect-offsets-fence = Stored on the shared volume, fenced at version { $versio
 session-error-at = Line { $line }, column { $column }: { $reason }
 session-problems = { $reasons }
 session-no-action = This step no longer exists.
-session-no-variant = Rule "{ $rule }" has no variant "{ $variant }".
+session-no-rule = kaas has no rule "{ $rule }". Its rules are { $known }.
+session-no-variant = Rule "{ $rule }" has no variant "{ $variant }". Its variants are { $known }.
+session-no-interval = { $rule } must be a number of milliseconds up to { $most }, and not "{ $variant }".
 session-no-change = This would change nothing.
 session-no-new-group = All of these groups already exist.
 session-last-broker = A cluster needs at least one broker.
@@ -114,3 +120,22 @@ session-restart-overlap = This rolling restart would overlap another one. Go to 
 session-restart-manual = A rolling restart needs automatic recompute, read and sweep. Switch manual mode off first.
 
 request-sent-now = A request that is sent immediately cannot have "{ $field }". Remove that field.
+
+# shared
+review-events = Events
+# shared
+review-guarantees = Guarantees
+# shared
+review-upgrade = The upgrade
+# shared
+review-limits = Limits
+# shared
+review-column-event = Event
+# shared
+review-column-measure = Cost (lower is better)
+# shared
+review-column-guarantee = Guarantee
+# shared
+review-column-kaas = kaas
+# shared
+review-column-design = Your design

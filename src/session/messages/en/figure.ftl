@@ -161,6 +161,7 @@ contrast-number = { $count ->
     [0] none
    *[other] { $count }
 }
+contrast-by-chance = The rules place groups differently, so with few groups these numbers are chance. Change the design compares thousands.
 contrast-none = no difference so far
 contrast-cost = { $name } · { $cost }
 contrast-unknown = some costs are unknown, and the others are equal
@@ -188,7 +189,18 @@ contrast-not-joined = { $count ->
     [one] 1 consumer
    *[other] { $count } consumers
 } waiting to join
+contrast-at-risk = { $count ->
+    [one] 1 group
+   *[other] { $count } groups
+} can lose offsets
 contrast-why = { $variant ->
+    [offsetsLoad-if-uncached] A broker that has no offsets of a group reads its file before a commit, and otherwise trusts its cache. kaas reads the file only when a member joins.
+    [offsetsLoad-after-move] A broker forgets the offsets of a group that moves away, and reads its file before the next commit. kaas reads the file only when a member joins.
+    [offsetsLoad-always] A broker reads the group's file before every request, so its cache is never stale. kaas reads the file only when a member joins.
+    [commitCheck-member] A new coordinator refuses a member's commit until it has joined, but not that of a consumer that uses assign(). kaas accepts both.
+    [failoverPin-fallback] The controller pins a dead broker's groups to their fallback, so they do not move back. kaas removes their pins.
+    [fallback-by-id] Each group's id selects its fallback, which spreads a dead broker's groups. In kaas, they all go to one broker.
+    [placement-rendezvous] Each group goes to the alive broker with the highest score for its id. kaas takes the hash modulo the number of brokers.
     [divisor-alive-count] The divisor changes whenever a broker stops or starts, so groups on healthy brokers move too. kaas divides by the full broker set.
     [listedBrokers-alive-only] A dead broker drops out of assignment.json, which changes the divisor of the hash. kaas keeps it listed as dead.
     [firstEntry-rendezvous] A first pin by rendezvous hashing can name another broker than the group has. kaas pins with the hash that placed the group.
@@ -470,7 +482,7 @@ outcome-offsets-kaas = { outcome-offsets-condition } That depends on timing, so 
 outcome-can-lose-offsets = { $count ->
     [one] 1 group
    *[other] { $count } groups
-} can lose offsets on real kaas: { $names }.
+} { brief-can-lose }: { $names }.
 outcome-moves-not-traced = If a coordinator has moved or restarted, its groups can lose offsets on real kaas.
 outcome-can-skip = 0 in this run
 outcome-all-exposed = These groups can lose offsets: { $names }.
@@ -510,6 +522,15 @@ outcome-steps-failed = { $count ->
     [one] 1 step
    *[other] { $count } steps
 } did not give the expected result
+design-unchanged = { $rule }={ $value } has no effect, because that is what kaas does.
+design-other-timers = Other timers
+design-interval = { $timer ->
+    [statusMs] Status report
+    [aliveCheckMs] Liveness check
+    [filePollMs] File poll
+   *[reaperMs] Transaction reaper
+} every { $ms } ms
+outcome-under-proposal = { $action } under the proposal “{ $rules }”
 outcome-under-variant = { $action } under the faulty { $count ->
     [one] rule
    *[other] rules
@@ -589,7 +610,10 @@ brief-groups = { $count ->
     [one] 1 group
    *[other] { $count } groups
 }
-brief-can-lose = can lose offsets on real kaas
+brief-can-lose = can lose offsets { $design ->
+    [proposal] with this design
+   *[kaas] on real kaas
+}
 brief-offsets-risk = { brief-groups } { brief-can-lose }.
 outcome-why-startup = That pause was at the start, while the group's first consumers divided the partitions.
 outcome-why-repeated-kaas = { $names } kept members only in memory, so the consumers lost their partitions before they could commit, and the uncommitted records were read again.
@@ -724,3 +748,150 @@ story-later = { $count ->
     }
 label-since = since “{ $action }”
 label-latest-restart-step = in the restart's latest step
+
+## Comparing a design with kaas
+
+review-scope = { $changes ->
+    [0] kaas as it is.
+    [one] Your design has 1 change.
+   *[other] Your design has { $changes } changes.
+} Simulated on { $groups ->
+    [one] 1 group
+   *[other] { $groups } groups
+} and { $brokers ->
+    [one] 1 broker
+   *[other] { $brokers } brokers
+}.
+review-kaas-loses = In kaas, a move can lose offsets, and { $broken } of { $total } guarantees do not hold
+review-kaas-breaks = In kaas, { $broken } of { $total } guarantees do not hold
+review-no-difference = Nothing differs from kaas in these events and guarantees
+review-only-gain = { $gain }, and nothing that was tried gets worse
+review-only-loss = Nothing gets better, and { $loss }
+review-gain-but-loss = { $gain }, but { $loss }
+review-gain-then-loss = { $gain }. Also, { $loss }
+review-keeps-offsets = Moves no longer lose stored offsets
+review-keeps-offsets-except = Moves no longer lose offsets, except { $holes }
+review-keeps-offsets-once = A first crash no longer loses offsets, but a second one still can
+review-hole = { $hole ->
+    [assign] with assign()
+    [return] when a group returns to a broker
+    [transaction] during a transaction
+   *[late-load] when a broker loads an assignment late
+}
+review-list-or = { $first } or { $second }
+review-list-and = { $first } and { $second }
+review-gain = { $event ->
+    [crash] A crash
+    [second-crash] A second crash
+    [rolling-restart] A rolling restart
+    [add-broker] Adding a broker
+   *[remove-broker] Removing a broker
+} { $measure ->
+    [skipped-records] skips fewer records
+    [unserved-groups] leaves fewer groups without a coordinator
+    [unconsumed-partitions] leaves fewer partitions without a consumer
+    [idle-brokers] leaves fewer brokers without groups
+    [busiest-afterwards] leaves the brokers better balanced
+    [moves] moves fewer groups
+    [stale-groups] leaves fewer stale groups
+    [busiest] spreads the groups more evenly
+    [longest-pause] pauses consumers for less time
+    [longest-outage] leaves groups without a coordinator for less time
+    [repeated-per-move] repeats fewer records
+   *[offsets-at-risk] puts the offsets of fewer groups at risk
+}
+review-loss = { $event ->
+    [crash] a crash
+    [second-crash] a second crash
+    [rolling-restart] a rolling restart
+    [add-broker] adding a broker
+   *[remove-broker] removing a broker
+} { $measure ->
+    [skipped-records] skips more records
+    [unserved-groups] leaves groups without a coordinator
+    [unconsumed-partitions] leaves partitions without a consumer
+    [idle-brokers] leaves a broker without groups
+    [busiest-afterwards] unbalances the brokers
+    [moves] moves more groups
+    [stale-groups] leaves stale groups in memory
+    [busiest] puts more groups on one broker
+    [longest-pause] pauses consumers for longer
+    [longest-outage] leaves groups without a coordinator for longer
+    [repeated-per-move] repeats more records
+   *[offsets-at-risk] puts the offsets of more groups at risk
+}
+review-guarantees-gained = { $count ->
+    [one] One more guarantee holds
+   *[other] { $count } more guarantees hold
+}
+review-guarantees-lost = { $count ->
+    [one] one guarantee that kaas keeps is broken
+   *[other] { $count } guarantees that kaas keeps are broken
+}
+review-upgrade-loss = brokers disagree on coordinators during the upgrade
+review-still-loses = Moves can still lose offsets.
+review-guarantees-still-broken = { $count ->
+    [one] One guarantee is
+   *[other] { $count } guarantees are
+} broken in both designs.
+review-newly-broken = Only kaas keeps this guarantee: “{ $guarantee }”
+review-no-effect = By itself, “{ $name }” changes nothing in these events and guarantees.
+
+review-event = { $event ->
+    [crash] { $broker ->
+        [none] A broker
+       *[other] { $broker }
+    } crashes
+    [second-crash] It returns, and crashes again
+    [rolling-restart] Rolling restart
+    [add-broker] A broker is added
+   *[remove-broker] A broker is removed
+}
+review-no-guarantee = There is no guarantee { $name }.
+review-no-groups = No running broker coordinates a group.
+review-measure = { $measure ->
+    [offsets-at-risk-with-assign] The same, if consumers use assign()
+    [skipped-records] Records skipped
+    [unserved-groups] Groups left without a coordinator
+    [unconsumed-partitions] Partitions left without a consumer
+    [idle-brokers] Brokers left without groups
+    [busiest-afterwards] Groups on the busiest broker afterwards
+    [moves] Moves
+    [stale-groups] Stale groups left in memory
+    [busiest] Most groups on one broker
+    [longest-pause] Longest pause of a partition
+    [longest-outage] Longest time without a coordinator
+    [repeated-per-move] Records repeated per move
+   *[offsets-at-risk] Groups that can lose offsets
+}
+review-at-risk-subscribed = Groups that can lose offsets, if consumers subscribe
+review-value = { $own } ({ $percent } %)
+review-generated = Each percentage is for { $count } generated groups without pins, and not for this cluster's own. It decides what is better, because a few groups are placed by chance.
+review-trend = { $trend ->
+    [better] Better
+    [worse] Worse
+   *[same] Same
+}
+review-cause = “{ $name }”
+review-caused-by = because of { $names }
+review-caused-together = only with several changes together
+review-holds = Holds
+review-broken = Broken
+review-still-broken = Still broken
+review-searched = { $holding ->
+    [0] {""}
+    [one] The other guarantee holds.{" "}
+   *[other] The other { $holding } guarantees hold.{" "}
+}Every order of up to { $depth } events was searched: { $offsets } states of one group's offsets on two brokers, and { $ownership } states of two groups' coordinators on three.
+review-upgrade-agreed = Old and new brokers agree on every group's coordinator. Each broker has the new behaviour only after its own restart, and a cluster with both kinds was not simulated.
+review-upgrade-disputed = While old and new brokers run side by side, they disagree on the coordinator of { $count } of { $total } groups. Such a group can be accepted by two brokers, or by none.
+review-upgrade-generated = While old and new brokers run side by side, they disagree on the coordinator of { $count } of { $total } groups, and of { $percent } % of the generated ones. Such a group can be accepted by two brokers, or by none.
+review-limit-reads = The time of the extra reads is not simulated. Each read is assumed to return the latest file, and no other broker writes between a broker's read and its write.
+review-limit-commit-sync = Applications that handle a refused commit are not simulated. On kaas patched with this check, commitSync() threw at every move.
+review-limit-unlisted = A stopped broker is listed as dead here. On real kaas a deleted pod is often not listed at all, and the fallback then plays no part.
+review-limit-repeats = Repeated records are not compared, because other groups move under this design.
+review-limit-timers = The load that the periodic tasks put on brokers and the volume is not simulated.
+review-limit-snapshot = A snapshot does not show the brokers' memory. Pinned groups are assumed to have members, and a broker may have had any group before.
+review-limit-no-consumers = This cluster has no simulated consumers, so pauses and repeated records are not compared.
+review-limit-pauses = Records also pause while partitions get new leaders and while a pod starts. That is not simulated.
+review-limit-proposal = This design is a proposal. No release of kaas has it.

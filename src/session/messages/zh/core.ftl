@@ -20,6 +20,10 @@ inspect-fallback = { $preferred } { $health ->
         [draining] 正在排空
        *[dead] 已宕机
     }。槽位 { $slot } mod { $alive } 个存活 broker = [{ $candidates }] 的下标 { $index }，因此后备是 { $broker }。
+inspect-fallback-by-id = { $preferred } { $health ->
+        [draining] 正在排空
+       *[dead] 已宕机
+    }。{ $hash } mod { $alive } 个存活 broker = [{ $candidates }] 的下标 { $index }，因此后备是 { $broker }。
 inspect-pinned-by-hand = 它在版本 { $version } 中被手动固定。
 inspect-unpinned-in-version = 它的固定条目在版本 { $version } 中被删除。
 inspect-pinned-at-hash = 控制器会固定活跃的组。版本 { $version } 有 { $brokers } 个 broker，哈希结果是 { $broker }。
@@ -84,10 +88,22 @@ inspect-offsets-fence = 存储在共享卷上，fence 为版本 { $version }、e
 session-error-at = 第 { $line } 行第 { $column } 列：{ $reason }
 session-problems = { $reasons }
 session-no-action = 该步骤已不存在。
-session-no-variant = 规则“{ $rule }”没有变体“{ $variant }”。
+session-no-rule = kaas 没有规则“{ $rule }”。它的规则有 { $known }。
+session-no-variant = 规则“{ $rule }”没有变体“{ $variant }”。它的变体有 { $known }。
+session-no-interval = { $rule } 必须是不超过 { $most } 的毫秒数，而不是“{ $variant }”。
 session-no-change = 此操作不会带来任何变化。
 session-no-new-group = 这些消费者组均已存在。
 session-last-broker = 集群至少需要一个 broker。
 session-other-system = 只有 { $other } 有此操作；{ $system } 没有对应的操作。
 session-restart-overlap = 这次滚动重启会与另一次重叠。请先跳到那一次的结尾。
 session-restart-manual = 滚动重启需要自动重算、读取和清理。请先关闭手动模式。
+
+review-events = 事件
+review-guarantees = 保证
+review-upgrade = 升级
+review-limits = 局限
+review-column-event = 事件
+review-column-measure = 代价（越低越好）
+review-column-guarantee = 保证
+review-column-kaas = kaas
+review-column-design = 你的设计

@@ -148,6 +148,7 @@ ranking-unrecovered = 未恢复
 ranking-no-kip848 = kaas 不处理 ConsumerGroupHeartbeat，因此没有 KIP-848 的运行；Apache Kafka 有。
 contrast-instead = { $own }，而不是 { $other }
 contrast-number = { $count }
+contrast-by-chance = 两套规则放置组的方式不同，所以组很少时这些数字是偶然的。“修改设计”会比较数千个组。
 contrast-none = 目前没有差别
 contrast-cost = { $name } · { $cost }
 contrast-unknown = 部分代价未知，其余相同
@@ -157,7 +158,15 @@ contrast-stale = 过期副本数为 { $count }
 contrast-dropped = 被自己的协调器丢弃的组数为 { $count }
 contrast-listed = 被列出的过期副本数为 { $count }
 contrast-not-joined = 等待加入的消费者数为 { $count }
+contrast-at-risk = { $count } 个组可能丢失 Offset
 contrast-why = { $variant ->
+    [offsetsLoad-if-uncached] broker 没有某个组的 Offset 时，会在提交前读取其文件，否则信任缓存。kaas 只在成员加入时读取文件。
+    [offsetsLoad-after-move] 组迁走时 broker 会丢弃其 Offset，并在下一次提交前读取文件。kaas 只在成员加入时读取文件。
+    [offsetsLoad-always] broker 在每个请求之前都读取组的文件，因此缓存不会过期。kaas 只在成员加入时读取文件。
+    [commitCheck-member] 成员加入之前，新协调器会拒绝它的提交，但不会拒绝使用 assign() 的消费者。kaas 两者都接受。
+    [failoverPin-fallback] 控制器把宕机 broker 的组固定到其后备 broker，因此它们不会迁回。kaas 会删除它们的固定条目。
+    [fallback-by-id] 每个组的 ID 决定其后备 broker，宕机 broker 的组因此被分散。在 kaas 中它们都迁到同一个 broker。
+    [placement-rendezvous] 每个组交给对其 ID 得分最高的存活 broker。kaas 用哈希对 broker 数量取模。
     [divisor-alive-count] 每当 broker 停止或启动，除数就会改变，健康 broker 上的组也随之迁移。kaas 以完整的 broker 集合为除数。
     [listedBrokers-alive-only] 宕机的 broker 从 assignment.json 中消失，哈希的除数随之改变。kaas 保留它并标记为 dead。
     [firstEntry-rendezvous] Rendezvous 哈希选出的首个固定项可能不是组当前所在的 broker。kaas 用放置该组的同一哈希来固定。
@@ -356,7 +365,10 @@ outcome-pins-added = 控制器还固定了 { $count } 个活跃的组。
 outcome-election = 故障切换等待了 { $seconds } 秒，才有新的控制器。
 outcome-offsets-condition = 如果提交先于第一个 JoinGroup 到达新协调器，kaas 就会丢失 Offset。
 outcome-offsets-kaas = { outcome-offsets-condition }这取决于时序，一次模拟无法排除。
-outcome-can-lose-offsets = 在真实的 kaas 上，{ $count } 个组可能丢失 Offset：{ $names }。
+outcome-can-lose-offsets = { $design ->
+    [proposal] 在这个设计下
+   *[kaas] 在真实的 kaas 上
+}，{ $count } 个组可能丢失 Offset：{ $names }。
 outcome-moves-not-traced = 在真实的 kaas 上，协调器迁移或重启过的组可能丢失 Offset。
 outcome-can-skip = 本次运行为 0
 outcome-all-exposed = 以下组可能丢失 Offset：{ $names }。
@@ -389,6 +401,15 @@ outcome-requests = { $count ->
 }
 outcome-steps = 已运行 { $count } 个步骤
 outcome-steps-failed = { $count } 个步骤的结果与预期不符
+design-unchanged = { $rule }={ $value } 没有作用，因为 kaas 本来就是如此。
+design-other-timers = 其他定时设置
+design-interval = 每 { $ms } ms { $timer ->
+    [statusMs] 上报状态
+    [aliveCheckMs] 检查存活
+    [filePollMs] 轮询文件
+   *[reaperMs] 回收事务
+}
+outcome-under-proposal = { $action }（提案“{ $rules }”）
 outcome-under-variant = { $action }（错误规则“{ $rules }”）
 outcome-moves = 协调器迁移 { $count } 次
 
@@ -441,7 +462,10 @@ brief-pause = 期间 { $count } 个分区{ $owner ->
 }
 brief-own = { $group }：{ $amount }
 brief-groups = { $count } 个组
-brief-can-lose = 在真实的 kaas 上可能丢失 Offset
+brief-can-lose = { $design ->
+    [proposal] 在这个设计下
+   *[kaas] 在真实的 kaas 上
+}可能丢失 Offset
 brief-offsets-risk = { brief-groups }{ brief-can-lose }。
 outcome-why-startup = 这次暂停发生在启动时，当时该组的首批消费者正在分配分区。
 outcome-why-repeated-kaas = { $names } 只在内存中保存成员信息，消费者因此来不及提交就失去了分区，未提交的记录被再次读取。
@@ -551,3 +575,133 @@ story-earlier = 之前的 { $count } 个操作
 story-later = 之后的 { $count } 个操作
 label-since = （自“{ $action }”起）
 label-latest-restart-step = （滚动重启的最近一步）
+
+## Comparing a design with kaas
+
+review-scope = { $changes ->
+    [0] 现有的 kaas。
+   *[other] 你的设计有 { $changes } 处改动。
+}在 { $groups } 个组和 { $brokers } 个 broker 上模拟。
+review-kaas-loses = 在 kaas 中，迁移可能丢失 Offset，{ $total } 项保证中有 { $broken } 项不成立
+review-kaas-breaks = 在 kaas 中，{ $total } 项保证中有 { $broken } 项不成立
+review-no-difference = 在这些事件和保证中，与 kaas 没有差别
+review-only-gain = { $gain }，且所试的各项都没有变差
+review-only-loss = 没有任何改善，而且{ $loss }
+review-gain-but-loss = { $gain }，但{ $loss }
+review-gain-then-loss = { $gain }。此外，{ $loss }
+review-keeps-offsets = 迁移不再丢失已保存的 Offset
+review-keeps-offsets-except = 迁移不再丢失 Offset，但{ $holes }除外
+review-keeps-offsets-once = 第一次崩溃不再丢失 Offset，但第二次仍可能丢失
+review-hole = { $hole ->
+    [assign] 使用 assign() 时
+    [return] 组迁回某个 broker 时
+    [transaction] 事务期间
+   *[late-load] 某个 broker 加载分配较晚时
+}
+review-list-or = { $first }或{ $second }
+review-list-and = { $first }和{ $second }
+review-gain = { $event ->
+    [crash] 崩溃
+    [second-crash] 第二次崩溃
+    [rolling-restart] 滚动重启
+    [add-broker] 扩容
+   *[remove-broker] 缩容
+}{ $measure ->
+    [skipped-records] 跳过的记录更少
+    [unserved-groups] 之后没有协调器的组更少
+    [unconsumed-partitions] 之后没有消费者的分区更少
+    [idle-brokers] 之后没有组的 broker 更少
+    [busiest-afterwards] 之后各 broker 更均衡
+    [moves] 迁移的组更少
+    [stale-groups] 留下的过期副本更少
+    [busiest] 时组的分布更均匀
+    [longest-pause] 使消费者暂停的时间更短
+    [longest-outage] 使组没有协调器的时间更短
+    [repeated-per-move] 重复处理的记录更少
+   *[offsets-at-risk] 时可能丢失 Offset 的组更少
+}
+review-loss = { $event ->
+    [crash] 崩溃
+    [second-crash] 第二次崩溃
+    [rolling-restart] 滚动重启
+    [add-broker] 扩容
+   *[remove-broker] 缩容
+}{ $measure ->
+    [skipped-records] 跳过的记录更多
+    [unserved-groups] 之后有组没有协调器
+    [unconsumed-partitions] 之后有分区没有消费者
+    [idle-brokers] 之后有 broker 没有任何组
+    [busiest-afterwards] 之后各 broker 不再均衡
+    [moves] 迁移的组更多
+    [stale-groups] 之后内存中留有过期副本
+    [busiest] 时单个 broker 上的组更多
+    [longest-pause] 使消费者暂停的时间更长
+    [longest-outage] 使组没有协调器的时间更长
+    [repeated-per-move] 重复处理的记录更多
+   *[offsets-at-risk] 时可能丢失 Offset 的组更多
+}
+review-guarantees-gained = 多 { $count } 项保证成立
+review-guarantees-lost = kaas 满足的保证中有 { $count } 项被破坏
+review-upgrade-loss = 升级期间各 broker 对协调器的判断不一致
+review-still-loses = 迁移仍可能丢失 Offset。
+review-guarantees-still-broken = 有 { $count } 项保证在两种设计中都不成立。
+review-newly-broken = 只有 kaas 满足这项保证：“{ $guarantee }”
+review-no-effect = 单独使用时，“{ $name }”在这些事件和保证中不带来任何变化。
+
+review-event = { $event ->
+    [crash] { $broker ->
+        [none] 一个 broker
+       *[other] { $broker }
+    } 崩溃
+    [second-crash] 恢复后再次崩溃
+    [rolling-restart] 滚动重启
+    [add-broker] 添加一个 broker
+   *[remove-broker] 移除一个 broker
+}
+review-no-guarantee = 没有名为 { $name } 的保证。
+review-no-groups = 没有任何运行中的 broker 协调消费者组。
+review-measure = { $measure ->
+    [offsets-at-risk-with-assign] 同上，消费者使用 assign() 时
+    [skipped-records] 跳过的记录
+    [unserved-groups] 最终没有协调器的组
+    [unconsumed-partitions] 最终没有消费者的分区
+    [idle-brokers] 最终没有组的 broker
+    [busiest-afterwards] 之后最忙的 broker 上的组
+    [moves] 迁移次数
+    [stale-groups] 内存中留下的过期副本
+    [busiest] 单个 broker 上最多的组数
+    [longest-pause] 分区的最长暂停
+    [longest-outage] 没有协调器的最长时间
+    [repeated-per-move] 每次迁移重复的记录
+   *[offsets-at-risk] 可能丢失 Offset 的组
+}
+review-at-risk-subscribed = 可能丢失 Offset 的组（消费者使用订阅时）
+review-value = { $own }（{ $percent }%）
+review-generated = 百分比来自 { $count } 个生成的、未固定的组，而不是本集群自己的组。优劣以它为准，因为少数几个组的放置是偶然的。
+review-trend = { $trend ->
+    [better] 更好
+    [worse] 更差
+   *[same] 相同
+}
+review-cause = “{ $name }”
+review-caused-by = 由于{ $names }
+review-caused-together = 由多处改动共同造成
+review-holds = 成立
+review-broken = 不成立
+review-still-broken = 仍不成立
+review-searched = { $holding ->
+    [0] {""}
+   *[other] 其余 { $holding } 项保证成立。
+}已搜索最多 { $depth } 个事件的所有顺序：一个组在两个 broker 上的 Offset 共 { $offsets } 个状态，两个组在三个 broker 上的协调器共 { $ownership } 个状态。
+review-upgrade-agreed = 新旧 broker 对每个组的协调器判断一致。每个 broker 只有在自己重启后才具有新行为，未模拟新旧 broker 并存的集群。
+review-upgrade-disputed = 新旧 broker 同时运行期间，它们对 { $total } 个组中 { $count } 个的协调器判断不一致。这样的组可能被两个 broker 接受，也可能不被任何 broker 接受。
+review-upgrade-generated = 新旧 broker 同时运行期间，它们对 { $total } 个组中 { $count } 个的协调器判断不一致，在生成的组中占 { $percent }%。这样的组可能被两个 broker 接受，也可能不被任何 broker 接受。
+review-limit-reads = 未模拟额外读取所需的时间。假定每次读取都返回最新的文件，且一个 broker 读取与写入之间没有其他 broker 写入。
+review-limit-commit-sync = 未模拟应用如何处理被拒绝的提交。在加入此校验的 kaas 上，commitSync() 在每次迁移时都抛出异常。
+review-limit-unlisted = 这里停止的 broker 被列为已宕机。在真实的 kaas 上，被删除的 Pod 常常根本不被列出，此时后备规则不起作用。
+review-limit-repeats = 未比较重复处理的记录，因为在这个设计下迁移的是另一些组。
+review-limit-timers = 未模拟周期任务给 broker 和卷带来的负载。
+review-limit-snapshot = 快照不显示 broker 的内存。假定已固定的组都有成员，且任何 broker 之前都可能协调过任何组。
+review-limit-no-consumers = 此集群没有模拟的消费者，因此不比较暂停和重复的记录。
+review-limit-pauses = 分区更换 leader 以及 Pod 启动期间，记录也会暂停。这些未被模拟。
+review-limit-proposal = 此设计是提案，kaas 的任何版本都没有实现它。

@@ -9,6 +9,7 @@ use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::cluster::Cluster;
 use orrery_model::kaas::ownership::{Tier, View};
 use orrery_model::kafka::cluster as kafka;
+use orrery_model::protocol::design::Fallback;
 use orrery_model::sim::System;
 use orrery_scenario::Flavor::Kafka;
 
@@ -74,8 +75,11 @@ fn kaas_steps(cluster: &Cluster, group: &str) -> Vec<Message> {
 
 fn hash_steps(view: &View, group: &str) -> Vec<Message> {
     let brokers = view.brokers();
-    let route = brokers.route(group);
+    let route = view.route(group);
     let id = |index: Option<u32>| brokers.id(index?);
+    if let Some(highest) = id(route.coordinator).filter(|_| !view.has_slots()) {
+        return vec![Message::new(orrery_analysis::keys::EXPLAIN_SCORE).with("broker", highest)];
+    }
     let (Some(slot), Some(preferred), Some(coordinator)) =
         (route.slot, id(route.preferred), id(route.coordinator))
     else {
@@ -94,7 +98,13 @@ fn hash_steps(view: &View, group: &str) -> Vec<Message> {
         .iter()
         .filter_map(|index| brokers.id(*index))
         .collect();
-    let fallback = Message::new(keys::INSPECT_FALLBACK)
+    let fallback = match view.design().proposals.fallback {
+        Fallback::BySlot => Message::new(keys::INSPECT_FALLBACK).with("slot", slot),
+        Fallback::ById => {
+            Message::new(keys::INSPECT_FALLBACK_BY_ID).with("hash", route.hash.to_string())
+        }
+    };
+    let fallback = fallback
         .with("preferred", preferred)
         .with(
             "health",
@@ -102,7 +112,6 @@ fn hash_steps(view: &View, group: &str) -> Vec<Message> {
         )
         .with("alive", u64_of(alive.len()))
         .with("candidates", name_list(&alive))
-        .with("slot", slot)
         .with("index", index)
         .with("broker", coordinator);
     vec![hashed, fallback]

@@ -77,12 +77,9 @@ fn replay(
         return Err(CostError::TooLarge);
     }
     let mut scenario = playback.scenario().clone();
-    scenario
-        .head
-        .setup
-        .rules
-        .set(rule, variant)
-        .ok_or(CostError::ReplayFailed)?;
+    let mut design = scenario.design();
+    design.set(rule, variant).ok_or(CostError::ReplayFailed)?;
+    (scenario.head.setup.rules, scenario.proposals) = (design.rules, design.proposals);
     let mut replay = Playback::start(scenario).map_err(|_| CostError::ReplayFailed)?;
     if !matches!(replay.advance(now, REPLAY_MAX.into()), Ok(true)) {
         return Err(CostError::TooLarge);

@@ -112,6 +112,8 @@ impl State {
                 return Session::blank(count, session.systems()).map(Some);
             }
             DocumentAction::DropLaterActions => return session.without_later_actions().map(Some),
+            DocumentAction::Redesign(design) => return session.redesign(design).map(Some),
+            DocumentAction::Watch(script) => return session.watch(&script).map(Some),
             DocumentAction::SetTakeover(group, ms) => {
                 return session.with_takeover(&group, ms).map(Some);
             }

@@ -13,7 +13,10 @@ use std::sync::atomic::{AtomicU32, Ordering};
 
 use orrery::base::time::Millis;
 use orrery::scenario::{self, Flavor, Scenario, ScenarioError, Stride, walkthrough};
-use orrery::session::{Edit, Files, Job, Position, Record, Session, SessionError, Systems};
+use orrery::session::review::Script;
+use orrery::session::{
+    Edit, Files, Job, Position, Record, Session, SessionError, Systems, TimedDesign,
+};
 use orrery::volume::is_secret;
 use serde::{Deserialize, Serialize};
 
@@ -84,6 +87,9 @@ pub enum DocumentAction {
     /// Gives a [blank](Document::is_blank) document this many brokers.
     StartWithBrokers(u32),
     DropLaterActions,
+    Redesign(TimedDesign),
+    /// Plays an event of the comparison of designs.
+    Watch(Rc<Script>),
     /// Sets the ms that a group's consumers need to take over a partition.
     SetTakeover(String, u32),
     KeepBranch,

@@ -11,6 +11,14 @@ use crate::widgets::ticket;
 /// The answers for the volume and for the run or its comparison, the latest actions, and the moves of the last one.
 pub(super) fn report(document: &Document, journal: &[JournalEntry]) -> String {
     let mut out = format!("## {}\n\n", escape(&document.title()));
+    // An answer names the rules only once there is an action, and never the timers.
+    let changes = document.timed_design().changes();
+    let changes = changes
+        .iter()
+        .map(|change| code(&format!("{}={}", change.rule, change.value)));
+    if let Some(changes) = changes.reduce(|list, change| list + ", " + &change) {
+        out.push_str(&format!("{} {changes}\n\n", t(keys::SHARE_DESIGN)));
+    }
     if let Some(volume) = document.volume() {
         out.push_str(&(volume.diagnosis.answer.answer.markdown(3, locale()) + "\n"));
     }
@@ -46,7 +54,7 @@ pub(super) fn report(document: &Document, journal: &[JournalEntry]) -> String {
         if !entry.moves.is_empty() {
             out.push_str(&format!(
                 " ({})",
-                say(keys::EDITOR_COST_MOVES)
+                say(keys::SHARE_MOVES_COUNT)
                     .count("count", entry.moves.len())
                     .text()
             ));

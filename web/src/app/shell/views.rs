@@ -10,6 +10,7 @@ use crate::app::route::{Navigation, View};
 use crate::app::state::State;
 use crate::platform::dom;
 use crate::views::cluster::ClusterView;
+use crate::views::cluster::design::PresentCounterexample;
 use crate::views::diagnose::DiagnoseView;
 use crate::views::diagnose::logs::LogReport;
 use crate::views::diagnose::pair::PairView;
@@ -31,8 +32,11 @@ pub fn current(state: &State, callbacks: &Callbacks) -> Html {
     if let Some(built_in) = route.built_in() {
         return html! { <PresentBuiltIn key={built_in.name()} {built_in} route={route.clone()} {on_navigate} {on_open} /> };
     }
+    if route.counterexample().is_some() {
+        return html! { <PresentCounterexample {key} {document} route={route.clone()} {on_navigate} {on_open} /> };
+    }
     if is_presenting(state) {
-        return html! { <Presenter {key} {document} route={route.clone()} {on_action} {on_navigate} {on_open} /> };
+        return html! { <Presenter {key} {document} route={route.clone()} on_action={on_action.clone()} {on_navigate} {on_open} /> };
     }
     let options = route.options(route.view);
     let is_real = document.is_real_cluster();
@@ -90,7 +94,9 @@ pub fn is_presenting(
 ) -> bool {
     let is_own =
         route.step.is_some() && route.lesson.is_none() && !document.walkthrough().is_empty();
-    route.built_in().is_some() || (is_own && document.stopped().is_none())
+    route.built_in().is_some()
+        || route.counterexample().is_some()
+        || (is_own && document.stopped().is_none())
 }
 
 fn no_cluster(stopped: &Stopped, is_real: bool, callbacks: &Callbacks) -> Html {

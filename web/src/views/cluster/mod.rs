@@ -1,6 +1,7 @@
 //! The Cluster view: which broker coordinates each group, why, and what an action changes.
 
 mod compare_menu;
+pub mod design;
 pub mod drawer;
 pub mod editors;
 mod filter;
@@ -16,12 +17,12 @@ pub mod state;
 mod story;
 mod toolbar;
 
-use orrery::scenario::variants_in;
+use orrery::protocol::design::Design;
 use orrery::session::Contrast;
 use yew::prelude::*;
 
+use self::design::{DesignView, demonstration};
 use self::drawer::Drawer;
-use self::editors::demonstration;
 use self::filter::Filter;
 use self::hooks::{
     use_closing_form, use_closing_group_figure, use_drawer, use_rates_as_edit, use_settings,
@@ -33,7 +34,7 @@ use self::shortcuts::{Shortcuts, use_shortcuts};
 use self::side_panel::side_panel;
 use self::stage::Stage;
 pub use self::stage::complete;
-use self::state::{Comparison, Selection, Setting, ViewOptions};
+use self::state::{Comparison, Editor, Selection, Setting, ViewOptions};
 pub use self::story::Ticker;
 use self::story::{Controls, HeadlineProps, Story, use_action_result};
 use self::toolbar::Toolbar;
@@ -44,7 +45,7 @@ use crate::platform::dom;
 use crate::views::diagnose::Named;
 use crate::widgets::same::Same;
 
-#[derive(PartialEq, Properties)]
+#[derive(Clone, PartialEq, Properties)]
 pub struct ClusterViewProps {
     pub document: Document,
     pub selection: Option<Selection>,
@@ -56,6 +57,14 @@ pub struct ClusterViewProps {
 
 #[component]
 pub fn ClusterView(props: &ClusterViewProps) -> Html {
+    match ViewOptions::new(&props.options, &props.document).editor {
+        Some(Editor::Rules) => html! { <DesignView ..props.clone() /> },
+        _ => html! { <StoryAndStage ..props.clone() /> },
+    }
+}
+
+#[component]
+fn StoryAndStage(props: &ClusterViewProps) -> Html {
     let ClusterViewProps {
         document,
         on_action,
@@ -127,7 +136,8 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     );
     let (contrast, on_contrast) = use_value(None::<Same<Contrast>>);
     let contrast = (*contrast).clone().filter(|_| options.comparison.is_some());
-    let variant = variants_in(document.rules()).next();
+    // Only a faulty variant has an example.
+    let variant = Design::from(document.rules()).changes().next();
     let headline = HeadlineProps {
         document: document.clone(),
         group: group.clone(),

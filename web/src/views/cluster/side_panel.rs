@@ -34,7 +34,7 @@ pub fn side_panel(
         let on_close =
             on_navigate.reform(move |()| Navigation::Options(View::Cluster, closed.clone()));
         return Some(
-            html! { <EditorPanel {document} {on_action} {editor} version={options.version} selection={props.selection.clone()} {on_select} {on_close} {on_navigate} on_open={&props.on_open} /> },
+            html! { <EditorPanel {document} {on_action} {editor} version={options.version} selection={props.selection.clone()} {on_select} {on_close} {on_navigate} /> },
         );
     }
     if selected.groups.len() > 1 {

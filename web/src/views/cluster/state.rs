@@ -147,6 +147,7 @@ pub enum Editor {
     Brokers,
     Groups,
     Topics,
+    /// The comparison of designs, which also takes the stage.
     Rules,
     Assignment,
 }

@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use orrery::protocol::rules::Rules;
-use orrery::scenario::{Flavor, variant_name, variants_in};
+use orrery::scenario::Flavor;
+use orrery::session::DesignChange;
 use orrery::session::{Edit, Scene, Systems};
 use yew::prelude::*;
 
@@ -96,7 +97,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
             if let Some(run) = kaas {
                 <div class="row cluster-modes">
                     if document.is_manual() { { manual_steps(run.scene(), on_action) } }
-                    { rule_variants(document.rules(), &props.on_setting) }
+                    { design_changes(document, &props.on_setting) }
                 </div>
             }
         </>
@@ -206,16 +207,21 @@ fn manual_steps(scene: &Scene, on_action: &Callback<DocumentAction>) -> Html {
     }
 }
 
-/// A reminder of each faulty variant in use.
-fn rule_variants(rules: Rules, on_setting: &Callback<Setting>) -> Html {
-    html! {
-        for (rule, variant) in variants_in(rules) {
+/// A reminder of each way in which the design differs from kaas.
+fn design_changes(document: &Document, on_setting: &Callback<Setting>) -> Html {
+    let pill = |change: &DesignChange| {
+        let key = match Rules::default().get(change.rule) {
+            Some(_) => keys::CLUSTER_VARIANT,
+            None => keys::CLUSTER_PROPOSAL,
+        };
+        html! {
             <button type="button" class="pill warn" onclick={on_setting.reform(|_| Setting::Editor(Some(Editor::Rules)))}>
                 { ui::icon("warn") }
-                { say(keys::CLUSTER_VARIANT).arg("variant", tell(&variant_name(rule, variant))).text() }
+                { say(key).arg("variant", tell(&change.name())).text() }
             </button>
         }
-    }
+    };
+    document.timed_design().changes().iter().map(pill).collect()
 }
 
 const SYSTEMS: [Systems; 3] = [Systems::Kaas, Systems::Kafka, Systems::Both];

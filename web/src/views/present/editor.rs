@@ -77,7 +77,9 @@ pub fn changing<T: 'static>(
     Callback::from(move |input| {
         let mut steps = props.document.walkthrough().to_vec();
         let number = (change(&mut steps, input) + 1).min(steps.len());
-        props.on_action.emit(DocumentAction::SetWalkthrough(steps));
+        if let Some(on_action) = &props.on_action {
+            on_action.emit(DocumentAction::SetWalkthrough(steps));
+        }
         props.on_navigate.emit(Navigation::Step(number));
     })
 }
@@ -135,7 +137,8 @@ fn group(props: &PresenterProps, step: &Step) -> Html {
 
 fn comparison(props: &PresenterProps, step: &Step) -> Html {
     let offered =
-        Comparison::offered(props.document.primary().flavor(), props.document.rules()).into_iter();
+        Comparison::offered_beside(props.document.primary().flavor(), props.document.design())
+            .into_iter();
     let mut all: Vec<_> = [(Vec::new(), t(keys::PRESENT_NOTHING))]
         .into_iter()
         .chain(offered.map(|(other, label)| (vec![other], tell(&label))))

@@ -32,7 +32,7 @@ pub fn bar(props: &PresenterProps, shown: Option<&ShownStep>) -> Html {
         <div class="present-bar">
             <p class="present-title">if let Some(lesson) = lesson { <span class="dim">{ lesson }</span>{ " " } }<b>{ names::visible(&props.document.deck_title()).into_owned() }</b></p>
             { steps(props) }
-            if props.built_in.is_none() {
+            if props.on_action.is_some() {
                 <button type="button" class="btn ghost" aria-pressed={is_editing.to_string()} onclick={props.on_navigate.reform(move |_| Navigation::EditStep(!is_editing))}>{ t(keys::PRESENT_EDIT) }</button>
             }
             <button type="button" class="btn ghost" onclick={explore(props, shown)}>{ t(keys::PRESENT_EXPLORE) }</button>
@@ -42,7 +42,7 @@ pub fn bar(props: &PresenterProps, shown: Option<&ShownStep>) -> Html {
     }
 }
 
-/// Shows the step's time and group in the Cluster view. A built-in walkthrough becomes the document.
+/// Shows the step's time and group in the Cluster view. A walkthrough with a document of its own replaces the page's.
 fn explore(props: &PresenterProps, shown: Option<&ShownStep>) -> Callback<MouseEvent> {
     let step = &props.document.walkthrough()[props.index()];
     let seek = DocumentAction::SeekStep(step.clone().into());
@@ -68,8 +68,8 @@ fn explore(props: &PresenterProps, shown: Option<&ShownStep>) -> Callback<MouseE
     ];
     let props = props.clone();
     Callback::from(move |_| {
-        if props.built_in.is_none() {
-            props.on_action.emit(seek.clone());
+        if let Some(on_action) = &props.on_action {
+            on_action.emit(seek.clone());
             return navigations
                 .iter()
                 .for_each(|navigation| props.on_navigate.emit(navigation.clone()));

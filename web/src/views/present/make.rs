@@ -3,7 +3,6 @@
 use std::cell::RefCell;
 use std::sync::Arc;
 
-use orrery::protocol::rules::Rules;
 use orrery::scenario::walkthrough::{COMPARED_MAX, Comparison, FigureKind, Step, Text};
 use orrery::session::Variation;
 use orrery::walkthrough::{MadeSlides, ShownStep, add_slides, plain};
@@ -136,7 +135,7 @@ async fn suggested(document: &Document, route: &Route, task: &Task) -> TaskResul
         .map(|own| own.variations(document, group))
         .unwrap_or_default();
     let others = match options.comparison {
-        Some(Compare::Rules) if document.rules() != Rules::default() => &[Variation::RealRules],
+        Some(Compare::Rules) if !document.timed_design().is_kaas() => &[Variation::RealRules],
         _ => variations.get(1..).unwrap_or_default(),
     };
     let kafka = document.runs().get(1).map(|run| Comparison {
@@ -148,7 +147,10 @@ async fn suggested(document: &Document, route: &Route, task: &Task) -> TaskResul
         _ => Vec::new(),
     };
     let label = (!branches.is_empty()).then(|| worded(keys::CLUSTER_RUN_CURRENT));
-    let others = others.iter().map(comparison).chain(branches);
+    let others = others
+        .iter()
+        .map(|other| comparison(document, other))
+        .chain(branches);
     let step = Step {
         figure: match group {
             Some(_) if options.group_figure => FigureKind::Group,
@@ -235,10 +237,10 @@ fn branches(document: &Document) -> Result<Vec<Comparison>, String> {
     all.collect()
 }
 
-fn comparison(variation: &Variation) -> Comparison {
+fn comparison(document: &Document, variation: &Variation) -> Comparison {
     let mut other = Comparison::default();
     match *variation {
-        Variation::RealRules => other.rules = Some([].into()),
+        Variation::RealRules => other = document.comparison_with_kaas(),
         Variation::Protocol(protocol) => other.protocol = Some(<&str>::from(protocol).to_owned()),
         Variation::StaticMembers(is_static) => other.is_static = Some(is_static),
     }

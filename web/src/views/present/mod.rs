@@ -36,11 +36,11 @@ pub struct PresenterProps {
     /// It has at least one step.
     pub document: Document,
     pub route: Route,
-    /// Set if `document` is not the page's document.
     #[prop_or_default]
     pub built_in: Option<BuiltIn>,
+    /// Set if `document` is the page's own, which the user can edit.
     #[prop_or_default]
-    pub on_action: Callback<DocumentAction>,
+    pub on_action: Option<Callback<DocumentAction>>,
     pub on_navigate: Callback<Navigation>,
     pub on_open: Callback<Open>,
 }
@@ -56,7 +56,7 @@ impl PresenterProps {
     }
 
     fn is_editing(&self) -> bool {
-        self.route.edits_step && self.built_in.is_none()
+        self.route.edits_step && self.on_action.is_some()
     }
 
     fn go_to(&self, index: usize) -> Callback<()> {

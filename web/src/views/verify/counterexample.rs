@@ -1,19 +1,21 @@
 //! A counterexample as a walkthrough that ends on the violation.
 
-use orrery::protocol::rules::Rules;
-use orrery::scenario::walkthrough::{Comparison, Step, Text};
-use orrery::scenario::{self, Action, StateQuery};
+use orrery::scenario::walkthrough::{FigureKind, Step, Text};
+use orrery::scenario::{self, Action, Scenario, StateQuery};
 use orrery::verify::explore::Verdict;
+use orrery::verify::offsets;
+use orrery::verify::search::Subject;
 use yew::prelude::*;
 
 use super::VerifyProps;
 use crate::app::document::{Document, DocumentAction};
-use crate::app::messages::{keys, say};
+use crate::app::messages::{keys, say, t};
+use crate::app::progress::{Task, TaskResult};
 use crate::app::route::{Navigation, Route, View};
 use crate::app::{Open, open, progress};
 use crate::views::present::{plain, worded};
 
-/// The scenario has an event each second.
+/// A counterexample about ownership has an event each second.
 const EVENT_MS: u64 = 1_000;
 
 pub fn presenter(props: &VerifyProps, verdict: &Verdict) -> Callback<MouseEvent> {
@@ -21,32 +23,10 @@ pub fn presenter(props: &VerifyProps, verdict: &Verdict) -> Callback<MouseEvent>
     Callback::from(move |_| {
         let (props, verdict) = (props.clone(), verdict.clone());
         progress::spawn(async move |task| {
-            let scenario = scenario::parse(verdict.scenario.as_deref().unwrap_or_default())
-                .map_err(|error| error.to_string())?
-                .with_expected_groups();
-            let group = scenario
-                .steps
-                .iter()
-                .rev()
-                .find_map(|step| match &step.action {
-                    Action::Expect(expectation) => match &expectation.query {
-                        StateQuery::Owner { id: group, .. } | StateQuery::Entry { group } => {
-                            Some(group.clone())
-                        }
-                        _ => None,
-                    },
-                    _ => None,
-                });
-            let document = open::computed(Document::of_scenario(&scenario)?, task).await?;
-            let group = group.filter(|id| document.primary().scene().group(id).is_some());
-            let steps = steps(&verdict, group, document.rules() != Rules::default());
-            let document = document
-                .with_title(|locale| say(keys::VERIFY_COUNTEREXAMPLE).text_in(locale))
-                .apply(DocumentAction::SetWalkthrough(steps))?;
             let route =
                 Route::of(View::Verify).after(Navigation::Options(View::Verify, props.options));
             props.on_open.emit(Open {
-                document,
+                document: document(&verdict, task).await?,
                 route: route.after(Navigation::Present(None)),
             });
             Ok(())
@@ -54,34 +34,90 @@ pub fn presenter(props: &VerifyProps, verdict: &Verdict) -> Callback<MouseEvent>
     })
 }
 
-fn steps(verdict: &Verdict, group: Option<String>, is_variant: bool) -> Vec<Step> {
-    let step = |at, title| Step {
-        at,
-        title,
-        memory: true,
-        ..Step::default()
+/// The counterexample's scenario, with a slide for each event and one for the violation.
+pub async fn document(verdict: &Verdict, task: &Task) -> TaskResult<Document> {
+    let text = (verdict.scenario.as_deref()).ok_or_else(|| t(keys::VERIFY_NOTHING_TO_PLAY))?;
+    let scenario = scenario::parse(text).map_err(|error| error.to_string())?;
+    let scenario = scenario.with_expected_groups();
+    let document = open::computed(Document::of_scenario(&scenario)?, task).await?;
+    let (mut steps, mut last) = match Subject::of(verdict.invariant) {
+        Some(Subject::Offsets) => offsets_steps(verdict, &scenario),
+        _ => ownership_steps(verdict, &scenario),
     };
-    let events = (0..)
-        .zip(&verdict.steps)
-        .map(|(index, event)| step(Some(index * EVENT_MS), plain(event)));
-    let violation = Text::translated(|locale| {
+    last.group.take_if(|id| {
+        document.primary().scene().group(id).is_none() && last.figure == FigureKind::Cluster
+    });
+    last.title = Text::translated(|locale| {
         say(keys::VERIFY_DOES_NOT_HOLD)
             .arg("invariant", verdict.sentence.text_in(locale))
             .text_in(locale)
     });
-    let real_rules = Comparison {
-        rules: Some([].into()),
-        ..Comparison::default()
+    if !document.design().is_kaas() {
+        (last.text, last.compare) = (
+            worded(keys::VERIFY_BESIDE),
+            vec![document.comparison_with_kaas()],
+        );
+    }
+    steps.push(last);
+    Ok(document
+        .with_title(|locale| say(keys::VERIFY_COUNTEREXAMPLE).text_in(locale))
+        .apply(DocumentAction::SetWalkthrough(steps))?)
+}
+
+/// The slides of the events, and the figure of the last slide.
+fn ownership_steps(verdict: &Verdict, scenario: &Scenario) -> (Vec<Step>, Step) {
+    let brokers = Step {
+        memory: true,
+        ..Step::default()
     };
-    let last = Step {
-        group,
-        text: if is_variant {
-            worded(keys::VERIFY_BESIDE)
-        } else {
-            Text::default()
-        },
-        compare: Vec::from_iter(is_variant.then_some(real_rules)),
-        ..step(None, violation)
+    let events = (0..).zip(&verdict.steps).map(|(index, event)| Step {
+        at: Some(index * EVENT_MS),
+        title: plain(event),
+        ..brokers.clone()
+    });
+    let group = scenario
+        .steps
+        .iter()
+        .rev()
+        .find_map(|step| match &step.action {
+            Action::Expect(expectation) => match &expectation.query {
+                StateQuery::Owner { id: group, .. } | StateQuery::Entry { group } => {
+                    Some(group.clone())
+                }
+                _ => None,
+            },
+            _ => None,
+        });
+    (events.collect(), Step { group, ..brokers })
+}
+
+/// A request shows the offsets in the coordinator's memory and in the file, and any other event the brokers.
+fn offsets_steps(verdict: &Verdict, scenario: &Scenario) -> (Vec<Step>, Step) {
+    let offsets = Step {
+        figure: FigureKind::Offsets,
+        group: Some(offsets::GROUP.to_owned()),
+        ..Step::default()
     };
-    events.chain([last]).collect()
+    let start = Step {
+        at: Some(offsets::FIRST_EVENT_MS - 1),
+        title: worded(keys::VERIFY_OFFSETS_START),
+        ..offsets.clone()
+    };
+    let events = (0..).zip(&verdict.steps).map(|(index, event)| {
+        let at = offsets::FIRST_EVENT_MS + index * offsets::EVENT_MS;
+        let first = scenario.steps.iter().find(|step| step.at == at);
+        let is_request = first.is_some_and(|step| matches!(step.action, Action::Request(_)));
+        Step {
+            at: Some(at),
+            title: plain(event),
+            figure: if is_request {
+                FigureKind::Offsets
+            } else {
+                FigureKind::Cluster
+            },
+            memory: !is_request,
+            ..offsets.clone()
+        }
+    });
+    ([start].into_iter().chain(events).collect(), offsets)
 }

@@ -1,15 +1,15 @@
-//! The table of invariants by rule variant, and their counterexamples.
+//! The tables of guarantees by rule variant, and their counterexamples.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
 use orrery::base::messages::grouped;
 use orrery::scenario::variant_name;
-use orrery::verify::explore::{Bounds, Verdict, variants};
-use orrery::verify::invariant::INVARIANTS;
+use orrery::verify::explore::{Bounds, Verdict};
+use orrery::verify::search::Subject;
 use yew::prelude::*;
 
-use super::search::Search;
+use super::search::{Column, Search, columns};
 use super::{VerifyProps, counterexample};
 use crate::app::messages::{Key, keys, say, t, tell};
 use crate::widgets::choice::Choice;
@@ -26,7 +26,7 @@ const BOUNDS: [(&str, Key, u32, u32); 3] = [
 const STATES_MAX: u32 = 2_000_000;
 
 /// A column and a row of the table.
-pub type Cell = (usize, usize);
+pub type Cell = (Column, usize);
 
 fn values(props: &VerifyProps) -> [u32; 3] {
     BOUNDS.map(|(name, _, default, max)| props.options.parse(name).unwrap_or(default).clamp(1, max))
@@ -44,21 +44,14 @@ pub fn bounds(props: &VerifyProps) -> Bounds {
 
 /// Leads with the guarantee that kaas' own rules break.
 pub fn headline(props: &VerifyProps, search: &Search) -> (String, Html) {
-    let report = search
-        .reports
-        .first()
-        .filter(|_| !search.is_stopped || search.reports.len() > 1);
-    let Some(report) = report else {
+    let Some(reports) = search.of_kaas() else {
         return (t(keys::VERIFY_TITLE), t(keys::VERIFY_LEAD).into());
     };
-    let mut broken = report
-        .verdicts
-        .iter()
-        .filter(|verdict| !verdict.steps.is_empty());
-    let count = broken.clone().count();
+    let verdicts = reports.into_iter().flat_map(|report| &report.verdicts);
+    let mut broken = verdicts.clone().filter(|verdict| !verdict.steps.is_empty());
     let title = say(keys::VERIFY_BROKEN)
-        .count("broken", count)
-        .count("count", report.verdicts.len())
+        .count("broken", broken.clone().count())
+        .count("count", verdicts.count())
         .text();
     let Some(first) = broken.next() else {
         return (title, t(keys::VERIFY_LEAD).into());
@@ -68,7 +61,6 @@ pub fn headline(props: &VerifyProps, search: &Search) -> (String, Html) {
         html! {
             <>
                 <b>{ say(keys::VERIFY_DOES_NOT_HOLD).arg("invariant", tell(&first.sentence)).text() }</b>{ " " }
-                if first.invariant == "one-coordinator" { { t(keys::VERIFY_KNOWN_WINDOW) }{ " " } }
                 if first.scenario.is_some() { <button type="button" class="link" onclick={counterexample::presenter(props, first)}>{ t(keys::VERIFY_SHOW) }</button> }
             </>
         },
@@ -106,9 +98,13 @@ pub fn invariants(
                     </label>
                 }
                 <button type="button" class="btn primary" onclick={toggle}>{ t(if is_running { keys::VERIFY_STOP } else { keys::VERIFY_CHECK }) }</button>
-                <p role="status">{ summary(&search) }</p>
+                <p role="status">{ (search.stopped.is_some() && search.of_kaas().is_none()).then(|| t(keys::VERIFY_STOPPED_EARLY)) }</p>
             </div>
-            <div class="card verify-table" tabindex="0" role="region" aria-label={t(keys::VERIFY_TABLE)}>{ table(props, &search, &on_open) }</div>
+            for (subject, title) in Subject::ALL.into_iter().zip([keys::VERIFY_OFFSETS, keys::VERIFY_OWNERSHIP]) {
+                <h2>{ t(title) }</h2>
+                <p role="status" class="verify-summary">{ summary(&search, subject) }</p>
+                <div class="card verify-table" tabindex="0" role="region" aria-label={t(title)}>{ table(props, &search, subject, &on_open) }</div>
+            }
             <p class="hint">{ t(keys::VERIFY_LEGEND) }</p>
             if let Some((cell, verdict)) = opened.and_then(|cell| Some((cell, verdict(&search, cell)?))) {
                 <Dialog title={t(keys::VERIFY_COUNTEREXAMPLE)} on_close={on_open.reform(|()| None)}>{ listed(cell.0, verdict) }</Dialog>
@@ -118,20 +114,23 @@ pub fn invariants(
 }
 
 fn verdict(search: &Search, (column, row): Cell) -> Option<&Verdict> {
-    search.reports.get(column)?.verdicts.get(row)
+    search.report(column)?.verdicts.get(row)
 }
 
-fn summary(search: &Search) -> Option<String> {
-    let report = search.reports.first()?;
-    if search.is_stopped && search.reports.len() == 1 {
-        return Some(t(keys::VERIFY_STOPPED_EARLY));
-    }
+fn summary(search: &Search, subject: Subject) -> Option<String> {
+    let report = search
+        .report((subject, None))
+        .filter(|_| search.stopped != Some((subject, None)))?;
+    let key = match subject {
+        Subject::Offsets => keys::VERIFY_OFFSETS_SUMMARY,
+        Subject::Ownership => keys::VERIFY_SUMMARY,
+    };
     let hold = report
         .verdicts
         .iter()
         .filter(|verdict| verdict.steps.is_empty())
         .count();
-    let text = say(keys::VERIFY_SUMMARY)
+    let text = say(key)
         .count("hold", hold)
         .count("count", report.verdicts.len());
     Some(
@@ -142,11 +141,8 @@ fn summary(search: &Search) -> Option<String> {
 }
 
 /// The heading of a column, and the setting that selects its variant in a scenario.
-fn column_name(column: usize) -> (String, Option<String>) {
-    match column
-        .checked_sub(1)
-        .and_then(|index| variants().nth(index))
-    {
+fn column_name((_, change): Column) -> (String, Option<String>) {
+    match change {
         Some((rule, variant)) => (
             tell(&variant_name(rule, variant)),
             Some(format!("{rule}: {variant}")),
@@ -155,16 +151,20 @@ fn column_name(column: usize) -> (String, Option<String>) {
     }
 }
 
-fn table(props: &VerifyProps, search: &Search, on_open: &Callback<Option<Cell>>) -> Html {
-    let columns = 0..variants().count() + 1;
-    let states = search
-        .reports
-        .iter()
-        .map(|report| report.states)
-        .chain(search.progress());
-    let mut rows: Vec<_> = INVARIANTS.iter().enumerate().collect();
+fn table(
+    props: &VerifyProps,
+    search: &Search,
+    subject: Subject,
+    on_open: &Callback<Option<Cell>>,
+) -> Html {
+    let columns = columns(subject).into_iter();
+    let states = |column| {
+        let running = search.progress().filter(|(own, _)| *own == column);
+        (search.report(column).map(|report| report.states)).or(running.map(|(_, states)| states))
+    };
+    let mut rows: Vec<_> = subject.guarantees().into_iter().enumerate().collect();
     rows.sort_by_cached_key(|(row, _)| {
-        verdict(search, (0, *row)).is_none_or(|verdict| verdict.steps.is_empty())
+        verdict(search, ((subject, None), *row)).is_none_or(|verdict| verdict.steps.is_empty())
     });
     html! {
         <table class="table">
@@ -173,16 +173,16 @@ fn table(props: &VerifyProps, search: &Search, on_open: &Callback<Option<Cell>>)
                 for (name, title) in columns.clone().map(column_name) { <th scope="col" {title}>{ name }</th> }
             </tr></thead>
             <tbody>
-                for (row, invariant) in rows {
+                for (row, (_, sentence)) in rows {
                     <tr>
-                        <th scope="row">{ tell(&invariant.sentence()) }</th>
+                        <th scope="row">{ tell(&sentence) }</th>
                         for column in columns.clone() { <td>{ cell(props, search, (column, row), on_open) }</td> }
                     </tr>
                 }
             </tbody>
             <tfoot><tr>
                 <th scope="row">{ t(keys::VERIFY_STATES) }</th>
-                for column in columns { <td class="dim">{ states.clone().nth(column).map_or_else(|| "–".to_owned(), |count| grouped(count.into())) }</td> }
+                for column in columns { <td class="dim">{ states(column).map_or_else(|| "–".to_owned(), |count| grouped(count.into())) }</td> }
             </tr></tfoot>
         </table>
     }
@@ -197,16 +197,17 @@ fn cell(
     let steps = |column| verdict(search, (column, row)).map(|verdict| verdict.steps.len());
     let undecided = |key| html! { <span class="dim">{ t(key) }</span> };
     match steps(column) {
-        None if column == search.reports.len() && search.progress().is_some() => {
+        None if search
+            .progress()
+            .is_some_and(|(running, _)| running == column) =>
+        {
             undecided(keys::VERIFY_RUNNING)
         }
         None => undecided(keys::VERIFY_NOT_RUN),
-        Some(0) if search.is_stopped && column + 1 == search.reports.len() => {
-            undecided(keys::VERIFY_STOPPED)
-        }
+        Some(0) if search.stopped == Some(column) => undecided(keys::VERIFY_STOPPED),
         Some(0) => html! { <span class="verify-holds">{ t(keys::VERIFY_HOLDS) }</span> },
         Some(count) => {
-            let (class, icon, title) = if steps(0) > Some(0) {
+            let (class, icon, title) = if steps((column.0, None)).is_some_and(|count| count > 0) {
                 ("warn", "warn", keys::VERIFY_VIOLATED_IN_KAAS)
             } else {
                 ("err", "x", keys::VERIFY_VIOLATED)
@@ -226,7 +227,7 @@ fn cell(
 }
 
 /// A counterexample that no scenario can show.
-fn listed(column: usize, verdict: &Verdict) -> Html {
+fn listed(column: Column, verdict: &Verdict) -> Html {
     let (name, setting) = column_name(column);
     html! {
         <>

@@ -1,7 +1,7 @@
 //! The Verify view: invariants under each rule variant, and documented claims.
 
 mod claims;
-mod counterexample;
+pub mod counterexample;
 mod invariants;
 mod search;
 

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use orrery::base::json::{JsonError, Pos};
 use orrery::cluster::ASSIGNMENT;
-use orrery::protocol::rules::Rules;
+use orrery::protocol::design::Design;
 use orrery::session::AssignmentCheck;
 use orrery::view::inspect::{self, PinLocation};
 use orrery::volume::{self, Severity};
@@ -55,8 +55,8 @@ pub fn use_assignment_text(document: &Document) -> AssignmentText {
     let draft = use_state_eq(|| drafts::get(Draft::Assignment).map(Same::new));
     let text = (*draft).clone().unwrap_or_else(|| file.clone());
     let notes = Same(use_memo(
-        (text.clone(), document.rules()),
-        |(text, rules)| notes(text, rules),
+        (text.clone(), document.design()),
+        |(text, design)| notes(text, *design),
     ));
     let pins = use_memo(text.clone(), |text| inspect::pin_locations(text));
     let check = use_memo((text.clone(), SameArc(run.scene().clone())), |(text, _)| {
@@ -96,8 +96,8 @@ impl AssignmentText {
     }
 }
 
-fn notes(text: &str, rules: &Rules) -> Vec<Note> {
-    match volume::lint(text, rules) {
+fn notes(text: &str, design: Design) -> Vec<Note> {
+    match volume::lint_under(text, design) {
         Ok(mut findings) => {
             findings.sort_by_key(|finding| {
                 (

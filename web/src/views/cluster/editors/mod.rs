@@ -1,4 +1,4 @@
-//! The side panels that edit brokers, groups, topics, rule variants and `assignment.json`.
+//! The side panels that edit brokers, groups, topics and `assignment.json`.
 
 mod assignment;
 mod brokers;
@@ -7,16 +7,13 @@ mod diff;
 mod draft;
 mod groups;
 mod preview;
-mod rules;
 mod topics;
 
 use orrery::scenario::Flavor;
 use orrery::session::{Edit, Systems};
 use yew::prelude::*;
 
-pub use self::rules::{demonstration, quoted_labels, rule_labels};
 use super::state::Editor;
-use crate::app::Open;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{keys, say, t};
 use crate::app::route::{Navigation, Selection};
@@ -34,7 +31,6 @@ pub struct EditorProps {
     /// Selects in the cluster and keeps the editor open.
     pub on_select: Callback<Option<Selection>>,
     pub on_navigate: Callback<Navigation>,
-    pub on_open: Callback<Open>,
     pub on_close: Callback<()>,
 }
 
@@ -54,14 +50,13 @@ pub fn EditorPanel(props: &EditorProps) -> Html {
             t(keys::EDITOR_TOPICS),
             html! { <topics::Topics ..props.clone() /> },
         ),
-        Editor::Rules => (
-            t(keys::EDITOR_RULES),
-            kaas_only(props, html! { <rules::Rules ..props.clone() /> }),
-        ),
+        // It takes the whole view.
+        Editor::Rules => return Html::default(),
         Editor::Assignment => (
             "assignment.json".to_owned(),
             kaas_only(
-                props,
+                &props.document,
+                &props.on_action,
                 html! { <assignment::AssignmentEditor ..props.clone() /> },
             ),
         ),
@@ -74,13 +69,15 @@ pub fn EditorPanel(props: &EditorProps) -> Html {
 }
 
 /// Inside `body`, the document's primary run is kaas.
-fn kaas_only(props: &EditorProps, body: Html) -> Html {
-    if props.document.run(Flavor::Kaas).is_some() {
+pub(super) fn kaas_only(
+    document: &Document,
+    on_action: &Callback<DocumentAction>,
+    body: Html,
+) -> Html {
+    if document.run(Flavor::Kaas).is_some() {
         return body;
     }
-    let onclick = props
-        .on_action
-        .reform(|_| DocumentAction::Show(Systems::Kaas));
+    let onclick = on_action.reform(|_| DocumentAction::Show(Systems::Kaas));
     html! {
         <>
             <p>{ t(keys::EDITOR_KAAS_ONLY) }</p>

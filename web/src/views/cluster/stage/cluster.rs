@@ -17,7 +17,7 @@ use super::chip::Chip;
 use super::file::FileControls;
 use super::runs::{GroupsAtRisk, ShownRun, placements};
 use super::table::GroupTable;
-use super::{RunState, StageProps, busiest, keyboard, travel};
+use super::{RunState, StageProps, keyboard, travel};
 use crate::app::document::DocumentAction;
 use crate::app::messages::{keys, say, t};
 use crate::app::names;
@@ -312,7 +312,7 @@ impl Parts<'_> {
                 area,
                 html! {
                     <BrokerActions scene={run.shared_scene()} flavor={run.flavor()} index={*index}
-                        is_suggested={props.suggests_kill && busiest(scene) == Some(*index)}
+                        is_suggested={props.suggests_kill && scene.busiest_broker() == Some(*index)}
                         forecast={&props.forecast} on_action={&props.on_action} on_select={&groups.on_select} />
                 },
             ),

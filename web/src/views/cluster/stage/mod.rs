@@ -122,16 +122,6 @@ fn Figures(FiguresProps { stage, runs }: &FiguresProps) -> Html {
     html! { <div ref={whole} class="cluster-figures" tabindex="-1">{ content }</div> }
 }
 
-/// The running broker that coordinates the most groups.
-pub fn busiest(scene: &Scene) -> Option<usize> {
-    let brokers = scene.brokers.iter().enumerate();
-    let running =
-        brokers.filter(|(_, broker)| broker.health != Health::Dead && !broker.groups.is_empty());
-    running
-        .max_by_key(|(_, broker)| broker.groups.len())
-        .map(|(index, _)| index)
-}
-
 /// Whether a running broker has loaded another version than that of `assignment.json`.
 pub fn is_behind(scene: &Scene, broker: &SceneBroker) -> bool {
     broker.health != Health::Dead && broker.version != scene.file_version

@@ -6,10 +6,9 @@ use std::sync::Arc;
 
 use orrery::analysis::answer::value;
 use orrery::figure::cluster::run_summary;
-use orrery::protocol::rules::Rules;
 use orrery::scenario::Flavor;
 use orrery::session::{
-    Headline, Job, Placement, Progress, Scene, Session, SessionError, Variation,
+    Headline, Job, Placement, Progress, Scene, Session, SessionError, TimedDesign, Variation,
 };
 use yew::prelude::*;
 
@@ -117,8 +116,8 @@ pub fn Compared(ComparedProps { stage, comparison }: &ComparedProps) -> Html {
     let variations = comparison.variations(document, group);
     let title = match (comparison, variations.first()) {
         (_, Some(own)) => tell(&own.title()),
-        (Comparison::Rules, _) if document.rules() != Rules::default() => {
-            tell(&document.rules_title())
+        (Comparison::Rules, _) if !document.timed_design().is_kaas() => {
+            tell(&document.timed_design().title())
         }
         _ => t(keys::CLUSTER_RUN_CURRENT),
     };
@@ -184,7 +183,7 @@ pub fn Compared(ComparedProps { stage, comparison }: &ComparedProps) -> Html {
             ..shown(title, document, true)
         });
     }
-    // A faulty variant is judged against the real rules.
+    // A changed design is judged against kaas.
     if let ([other, own], false, Comparison::Rules) = (runs.as_mut_slice(), is_pending, comparison)
     {
         own.baseline = Some(other.run.clone());
@@ -247,7 +246,11 @@ async fn simulate(inputs: &Inputs, task: &Task) -> TaskResult<Vec<(String, Sessi
             runs.extend(latest.map(|(index, branch)| (branch_name(index), branch.clone())));
             &[][..]
         }
-        (Comparison::Rules, ..) if base.rules() != Rules::default() => &[Variation::RealRules],
+        (Comparison::Rules, ..) if !base.timed_design().is_kaas() => {
+            let kaas = TimedDesign::default();
+            runs.push((tell(&kaas.title()), complete(base.under(kaas), task).await?));
+            &[]
+        }
         (_, Some((group, takeover)), [own, others @ ..]) => {
             (base, margin) = (assuming(&base, group, *takeover, task).await?, CATCH_UP_MS);
             runs.push((tell(&own.title()), base.clone()));

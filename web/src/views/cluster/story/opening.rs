@@ -11,7 +11,7 @@ use crate::app::examples::Example;
 use crate::app::messages::{Key, keys, say, t};
 use crate::app::route::{Navigation, View};
 use crate::platform::dom;
-use crate::views::cluster::stage::busiest;
+use crate::views::cluster::state::{Editor, Setting};
 use crate::views::diagnose::Verdict;
 
 /// The heading with its text, and what stands below them. `None` if the answer takes their place.
@@ -27,7 +27,9 @@ pub(super) fn of(props: &HeadlineProps) -> Option<(Html, Html)> {
         let diagnose = props
             .on_navigate
             .reform(|()| Navigation::Show(View::Diagnose));
-        let hint = html! { <div class="story-links"><p>{ t(keys::STORY_COPY_HINT) }</p>{ link(t(keys::STORY_COPY_STEPS), &diagnose) }if props.outcome().is_none() { { links(props) } }</div> };
+        let change_design =
+            (props.on_navigate).reform(|()| Setting::Editor(Some(Editor::Rules)).into());
+        let hint = html! { <div class="story-links"><p>{ t(keys::STORY_COPY_HINT) }</p>{ link(t(keys::STORY_COPY_STEPS), &diagnose) }if document.volume().is_some() { { link(t(keys::DESIGN_TITLE), &change_design) } }if props.outcome().is_none() { { links(props) } }</div> };
         return Some((
             html! { <Verdict document={document.clone()} is_heading=true /> },
             hint,
@@ -104,13 +106,14 @@ fn suggestions(props: &HeadlineProps) -> Html {
         };
         html! { <li><button type="button" {onclick}><b>{ t(title) }</b>{ " " }{ t(question) }</button></li> }
     };
+    let change_design = (props.on_navigate).reform(|_| Setting::Editor(Some(Editor::Rules)).into());
     html! {
         <>
-            if let Some(index) = busiest(scene) {
+            if let Some(index) = scene.busiest_broker() {
                 <ul class="story-suggestions">
                     { suggestion(keys::STORY_TRY_KILL, keys::STORY_TRY_KILL_QUESTION, vec![Edit::Kill(scene.brokers[index].id.clone()).into()]) }
-                    { suggestion(keys::CLUSTER_KEY_ADD_BROKER, keys::STORY_TRY_ADD_QUESTION, vec![Edit::AddBroker(None).into()]) }
                     { suggestion(keys::STORY_TRY_RESTART, keys::STORY_TRY_RESTART_QUESTION, vec![DocumentAction::Show(Systems::Both), Edit::RollingRestart.into()]) }
+                    <li><button type="button" onclick={change_design}><b>{ t(keys::DESIGN_TITLE) }</b>{ " " }{ t(keys::STORY_TRY_DESIGN_QUESTION) }</button></li>
                 </ul>
             } else {
                 <p>{ t(keys::STORY_HINT_EMPTY) }</p>

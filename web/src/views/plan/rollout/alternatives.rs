@@ -61,7 +61,14 @@ async fn evaluate(
 ) -> TaskResult<Results> {
     let counter = StepCounter::new(task);
     let (changes, options) = (request.changes(start)?, request.plan_options()?);
-    let rollout = plan::rollout_with_progress(start, &changes, &options, &counter).await?;
+    let rollout = plan::rollout_under(
+        start,
+        &changes,
+        &options,
+        request.design.proposals,
+        &counter,
+    )
+    .await?;
     let usual = request.with_steps(&[]).forecast(&counter).await;
     let mut candidates = usual
         .map(|(usual, _)| standard_restarts(&usual.plan))

@@ -29,7 +29,7 @@ pub async fn of(document: &Document, options: Options, task: &Task) -> TaskResul
     let request = Request {
         target: Target::default(),
         start,
-        rules: document.rules(),
+        design: document.design(),
         options,
     };
     let (forecast, _) = request.forecast(&StepCounter::new(task)).await?;

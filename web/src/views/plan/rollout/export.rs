@@ -31,7 +31,7 @@ pub async fn write(
     let request = Request {
         target: super::target(document).unwrap_or_default(),
         start,
-        rules: document.rules(),
+        design: document.design(),
         options,
     };
     let (forecast, answer) = request.forecast(&StepCounter::new(task)).await?;

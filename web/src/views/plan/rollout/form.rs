@@ -1,14 +1,14 @@
 //! The form for a plan's steps and assumptions.
 
 use orrery::plan::{Consumers, WrittenStep};
-use orrery::protocol::rules::RULES;
+use orrery::protocol::design::all_rules;
 use yew::prelude::*;
 
 use super::request::{self, Request, STEP_KINDS, Start};
 use crate::app::messages::{Key, keys, say, t};
 use crate::app::route::{Navigation, View};
 use crate::platform::dom;
-use crate::views::cluster::editors::rule_labels;
+use crate::views::cluster::design::rule_labels;
 use crate::views::plan::parts::{choice_field, number_field, select, set_option, translated};
 use crate::widgets::fold::Fold;
 use crate::widgets::ui;
@@ -158,7 +158,7 @@ fn example_value(kind: &str, start: &Start) -> String {
 }
 
 fn variants() -> impl Iterator<Item = (String, String)> {
-    RULES.iter().flat_map(|rule| {
+    all_rules().flat_map(|rule| {
         let (title, variants) = rule_labels(rule.id);
         variants
             .into_iter()

@@ -11,7 +11,6 @@ mod systems;
 
 use orrery::analysis::answer::{Command, Target};
 use orrery::plan::{Forecast, PlanStart, Repairs, VolumeHealth};
-use orrery::protocol::rules::Rules;
 use orrery::scenario::Flavor;
 use yew::prelude::*;
 
@@ -27,7 +26,7 @@ use crate::app::route::{Navigation, Options, View};
 use crate::app::tables::PASTED_FILE;
 use crate::app::volume::OpenedVolume;
 use crate::views::background::{StepCounter, use_background};
-use crate::views::cluster::editors::quoted_labels;
+use crate::views::cluster::design::quoted_labels;
 use crate::views::diagnose::{Verdict, how_to_copy, pair};
 use crate::views::learn::erasure_link;
 use crate::widgets::answer::Additions;
@@ -62,7 +61,7 @@ pub fn RolloutView(props: &PlanProps) -> Html {
         Some(Ok((_, Some(start)))) => {
             let request = Request {
                 start: Start::clone(start),
-                rules: document.rules(),
+                design: document.design(),
                 options: props.options.clone(),
                 target: target(document).unwrap_or_default(),
             };
@@ -90,7 +89,7 @@ fn unchanged_volume(document: &Document) -> Option<&Same<OpenedVolume>> {
     let is_edited = document.actions().iter().any(|action| action.is_edit);
     document
         .volume()
-        .filter(|_| !is_edited && document.rules() == Rules::default())
+        .filter(|_| !is_edited && document.design().is_kaas())
 }
 
 /// Stands for a path that the page does not know, as in the command's usage line.

@@ -9,7 +9,7 @@ use orrery::plan::{
     self, Change, Forecast, KafkaPlanner, PlanInputs, PlanOptions, PlanStart, Repairs, WrittenStep,
     number_or_text, step_flags,
 };
-use orrery::protocol::rules::Rules;
+use orrery::protocol::design::Design;
 use serde_json::{Value, json};
 
 use crate::app::messages::{Key, keys, say, tell};
@@ -127,7 +127,7 @@ impl Start {
 #[derive(Clone, PartialEq)]
 pub struct Request {
     pub start: Start,
-    pub rules: Rules,
+    pub design: Design,
     pub options: Options,
     pub target: Target,
 }
@@ -149,6 +149,7 @@ impl Request {
                     repairs,
                     changes,
                     options,
+                    proposals: self.design.proposals,
                 };
                 inputs.answered(progress).await
             }
@@ -193,7 +194,7 @@ impl Request {
         Ok(PlanOptions {
             active,
             consumers: plan::consumers_from_json(&consumers).map_err(describe)?,
-            rules: self.rules,
+            rules: self.design.rules,
             limits: Vec::new(),
         })
     }

@@ -1,0 +1,187 @@
+//! A design of kaas: a value for each of its rules.
+//!
+//! [`Rules`] has the rules whose other variants are known to be faulty. It is released and cannot grow, so
+//! [`Proposals`] has the rules for which a change has been proposed. Any combination is valid.
+
+use borsh::{BorshDeserialize, BorshSerialize};
+
+use super::rules::{Divisor, FirstEntry, ListedBrokers, RULES, Rule, Rules, rules, variants};
+
+variants! {
+    /// Rule `offsetsLoad`.
+    OffsetsLoad {
+        /// When the first member joins.
+        #[default]
+        OnJoin = "on-join",
+        /// Also at an OffsetCommit or OffsetFetch, if nothing is cached for the group.
+        IfUncached = "if-uncached",
+        /// The same, and each assignment drops the cached offsets of the groups that the broker does not coordinate.
+        AfterMove = "after-move",
+        /// Before every use of the cache.
+        Always = "always",
+    }
+}
+variants! {
+    /// Rule `commitCheck`.
+    CommitCheck {
+        /// Any client may commit.
+        #[default]
+        None = "none",
+        /// Only a member of the current generation may, or a client that claims no membership.
+        Member = "member",
+    }
+}
+variants! {
+    /// Rule `failoverPin`.
+    FailoverPin {
+        /// They lose their pins, and so return with their broker.
+        #[default]
+        None = "none",
+        /// They are pinned to their fallback broker, and stay there.
+        Fallback = "fallback",
+    }
+}
+variants! {
+    /// Rule `fallback`.
+    Fallback {
+        /// The slot modulo the number of alive brokers.
+        #[default]
+        BySlot = "by-slot",
+        /// The hash of the group id modulo the number of alive brokers.
+        ById = "by-id",
+    }
+}
+variants! {
+    /// Rule `placement`.
+    Placement {
+        /// The hash of the group id modulo the number of brokers selects a slot.
+        #[default]
+        Modulo = "modulo",
+        /// The alive broker with the highest XXH64 of group id, byte 0 and broker id.
+        Rendezvous = "rendezvous",
+    }
+}
+
+rules! {
+    /// The selected variant of each rule for which a change has been proposed.
+    struct Proposals;
+    /// Those rules, in the order of the scenario format.
+    const PROPOSALS;
+
+    /// When a broker reads a group's offsets file.
+    offsets_load: OffsetsLoad = "offsetsLoad", "offset_store.rs";
+    /// Who may commit offsets.
+    commit_check: CommitCheck = "commitCheck", "manager.rs";
+    /// What the controller does with the groups of a broker that is not alive.
+    failover_pin: FailoverPin = "failoverPin", "balancer.rs";
+    /// Which broker takes a group whose slot's broker is not alive.
+    fallback: Fallback = "fallback", "group_hash.rs";
+    /// How a group without a pin is placed.
+    placement: Placement = "placement", "group_hash.rs";
+}
+
+/// A variant of every rule. The default is kaas.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
+pub struct Design {
+    pub rules: Rules,
+    pub proposals: Proposals,
+}
+
+/// The id of a rule, and one of its variants.
+pub type Choice = (&'static str, &'static str);
+
+/// Every rule of a design, in the order of the scenario format.
+pub fn all_rules() -> impl Iterator<Item = &'static Rule> + Clone {
+    RULES.iter().chain(PROPOSALS)
+}
+
+/// The rule with this id.
+#[must_use]
+pub fn find_rule(id: &str) -> Option<&'static Rule> {
+    all_rules().find(|rule| rule.id == id)
+}
+
+/// Every proposed change.
+pub fn proposed_variants() -> impl Iterator<Item = Choice> {
+    PROPOSALS.iter().flat_map(|rule| {
+        let others = rule.variants.iter().skip(1);
+        others.map(|variant| (rule.id, *variant))
+    })
+}
+
+impl Design {
+    /// kaas with one change, or `None` if the rule or the variant is unknown.
+    #[must_use]
+    pub fn only(rule: &str, variant: &str) -> Option<Self> {
+        let mut design = Self::default();
+        design.set(rule, variant).map(|()| design)
+    }
+
+    /// Returns the selected variant of a rule, or `None` for an unknown id.
+    #[must_use]
+    pub fn get(&self, id: &str) -> Option<&'static str> {
+        self.rules.get(id).or_else(|| self.proposals.get(id))
+    }
+
+    /// Selects a variant. Returns `None` and changes nothing if the id or variant is unknown.
+    pub fn set(&mut self, id: &str, variant: &str) -> Option<()> {
+        let known = self.rules.set(id, variant);
+        known.or_else(|| self.proposals.set(id, variant))
+    }
+
+    /// The variants in which it differs from kaas.
+    pub fn changes(self) -> impl Iterator<Item = Choice> {
+        all_rules().filter_map(move |rule| {
+            let variant = self.get(rule.id)?;
+            (rule.variants.first() != Some(&variant)).then_some((rule.id, variant))
+        })
+    }
+
+    #[must_use]
+    pub fn is_kaas(self) -> bool {
+        self == Self::default()
+    }
+
+    /// Whether it has a proposed change, and not only faulty ones.
+    #[must_use]
+    pub fn has_proposal(self) -> bool {
+        self.proposals != Proposals::default()
+    }
+
+    /// Whether it changes how offsets are loaded or committed.
+    #[must_use]
+    pub fn changes_offsets(self) -> bool {
+        self.proposals.offsets_load != OffsetsLoad::OnJoin
+            || self.proposals.commit_check != CommitCheck::None
+    }
+
+    /// The choice that leaves nothing to decide for the rule with this id, if the design has one.
+    #[must_use]
+    pub fn overriding(self, id: &str) -> Option<Choice> {
+        let is_rendezvous = self.proposals.placement == Placement::Rendezvous;
+        let by = match id {
+            "fallback" | "divisor" | "firstEntry" if is_rendezvous => "placement",
+            "fallback" if self.rules.divisor == Divisor::AliveCount => "divisor",
+            "fallback" if self.rules.listed_brokers == ListedBrokers::AliveOnly => "listedBrokers",
+            _ => return None,
+        };
+        Some((by, self.get(by)?))
+    }
+
+    /// Whether a group's slots, for any number of brokers, are all that its placement takes from its id.
+    #[must_use]
+    pub fn places_by_slot(self) -> bool {
+        self.rules.first_entry == FirstEntry::SameHash
+            && self.proposals.placement == Placement::Modulo
+            && self.proposals.fallback == Fallback::BySlot
+    }
+}
+
+impl From<Rules> for Design {
+    fn from(rules: Rules) -> Self {
+        Self {
+            rules,
+            proposals: Proposals::default(),
+        }
+    }
+}

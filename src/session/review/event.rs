@@ -1,0 +1,260 @@
+//! The events that every design goes through, and the cluster on which they happen.
+
+use std::num::NonZeroU32;
+use std::sync::Arc;
+
+use orrery_analysis::plan::{self, AllKeyword, BrokerSelection, ShutdownMode};
+use orrery_model::base::json::Json;
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::shown;
+use orrery_model::base::time::Millis;
+use orrery_scenario::value::{string, text_of, with};
+use orrery_scenario::written::{ClusterStep, WrittenStep};
+use serde::Serialize;
+
+use crate::design::TimedDesign;
+use crate::edit::{FAILOVER_MS, REBALANCE_MS};
+use crate::{Action, ActionKind, Change, Edit, Job, Session, SessionError, Systems, keys};
+
+/// The note on the steps of an event that the user watches.
+const WATCHED: &str = "watched";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, strum::IntoStaticStr)]
+#[serde(rename_all = "kebab-case")]
+#[strum(serialize_all = "kebab-case")]
+pub enum Event {
+    /// The busiest broker is killed.
+    Crash,
+    /// It returns, and is killed again. Only that second crash counts.
+    SecondCrash,
+    RollingRestart,
+    AddBroker,
+    /// The broker with the highest id is removed.
+    RemoveBroker,
+}
+
+impl Event {
+    pub const ALL: [Self; 5] = [
+        Self::Crash,
+        Self::SecondCrash,
+        Self::RollingRestart,
+        Self::AddBroker,
+        Self::RemoveBroker,
+    ];
+}
+
+/// The actions of an event. Every design gets the same ones, at the same times.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Script {
+    pub(super) event: Event,
+    /// The broker that crashes, joins or leaves.
+    broker: Arc<str>,
+    actions: Vec<Arc<Action>>,
+}
+
+impl Script {
+    /// `cluster` is under kaas' own design.
+    pub(super) fn of(event: Event, cluster: &Session) -> Result<Self, SessionError> {
+        let scene = cluster.primary().scene();
+        let busiest = scene
+            .busiest_broker()
+            .and_then(|index| scene.brokers.get(index));
+        let broker = match event {
+            Event::AddBroker => cluster.next_broker_ids().next().map(Arc::from),
+            Event::RemoveBroker => cluster.brokers().pop(),
+            _ => busiest.map(|broker| broker.id.clone()),
+        };
+        let broker = broker.ok_or_else(|| Message::new(keys::REVIEW_NO_GROUPS))?;
+        let at = cluster.edit_time();
+        let action = |edit| Ok::<_, SessionError>(Action::new(at, &cluster.expand(&edit)?, true));
+        let later =
+            |after, step| Action::new(at + after, &[WrittenStep::Cluster(step).into_json()], true);
+        let actions = match event {
+            Event::Crash => vec![action(Edit::Kill(broker.clone()))?],
+            Event::SecondCrash => vec![
+                action(Edit::Kill(broker.clone()))?,
+                later(FAILOVER_MS, ClusterStep::restart(&broker)),
+                later(2 * FAILOVER_MS, ClusterStep::Kill(broker.as_ref().into())),
+            ],
+            Event::RollingRestart => cluster.restart_actions()?,
+            Event::AddBroker => vec![action(Edit::AddBroker(None))?],
+            Event::RemoveBroker => vec![action(Edit::RemoveBroker(broker.clone()))?],
+        };
+        let actions = Vec::from_iter(actions.iter().map(|action| {
+            let noted = |step: &Json| with(step.clone(), "note", string(WATCHED));
+            Action::new(
+                action.at,
+                &Vec::from_iter(action.steps.iter().map(noted)),
+                true,
+            )
+        }));
+        Ok(Self {
+            event,
+            broker,
+            actions,
+        })
+    }
+
+    pub(super) fn title(&self) -> Message {
+        title(self.event).with("broker", shown(&self.broker))
+    }
+
+    /// The same event as the changes of a plan, and how many of its last steps count.
+    pub(super) fn planned(&self) -> (Vec<plan::Change>, usize) {
+        let broker = || self.broker.to_string();
+        let restart = |restart, how| plan::Change::Restart {
+            restart,
+            how,
+            batch: NonZeroU32::MIN,
+        };
+        let crash = plan::Change::Down { down: broker() };
+        match self.event {
+            Event::Crash => (vec![crash], 1),
+            Event::SecondCrash => {
+                let first = restart(BrokerSelection::These(vec![broker()]), ShutdownMode::Kill);
+                (vec![first, crash], 1)
+            }
+            Event::RollingRestart => {
+                let all = BrokerSelection::All(AllKeyword::All);
+                (vec![restart(all, ShutdownMode::Crash)], usize::MAX)
+            }
+            Event::AddBroker => (vec![plan::Change::Add { add: broker() }], 1),
+            Event::RemoveBroker => (vec![plan::Change::Remove { remove: broker() }], 1),
+        }
+    }
+
+    /// Simulates it after all actions of a session.
+    pub(super) fn after(&self, cluster: &Session) -> Result<Job, SessionError> {
+        let change = self.insertion(cluster.actions().len());
+        cluster.replay(vec![change], self.start(), Systems::Kaas, cluster)
+    }
+
+    fn insertion(&self, index: usize) -> Change {
+        let actions = self.actions.clone();
+        Change::Insert { index, actions }
+    }
+
+    fn start(&self) -> Millis {
+        self.actions.first().map_or(0, |first| first.at)
+    }
+}
+
+/// The name of an event that has no script.
+pub(super) fn title(event: Event) -> Message {
+    Message::new(keys::REVIEW_EVENT).with("event", <&str>::from(event))
+}
+
+/// The part of a session that builds its cluster.
+///
+/// That is all but the failures, restarts and watched events at its end, which are the user's own trials of that cluster.
+#[derive(Clone, Debug)]
+pub(super) struct Subject {
+    session: Session,
+    actions: usize,
+}
+
+impl Subject {
+    pub(super) fn of(session: &Session) -> Self {
+        let is_trial = |action: &Arc<Action>| {
+            let is_watched = action
+                .steps
+                .iter()
+                .any(|step| text_of(step, "note") == Some(WATCHED));
+            let is_failure = matches!(
+                action.kind,
+                ActionKind::Kill(_)
+                    | ActionKind::Stop(_)
+                    | ActionKind::Start(_)
+                    | ActionKind::Drain(_)
+                    | ActionKind::Wait
+            );
+            is_watched || is_failure
+        };
+        let last = session
+            .actions()
+            .iter()
+            .rposition(|action| !is_trial(action));
+        Self {
+            session: session.clone(),
+            actions: last.map_or(0, |index| index + 1),
+        }
+    }
+
+    pub(super) fn session(&self) -> &Session {
+        &self.session
+    }
+
+    pub(super) fn is_same_cluster(&self, other: &Self) -> bool {
+        Arc::ptr_eq(&self.session.history.origin, &other.session.history.origin)
+            && self.kept() == other.kept()
+            && self.end() == other.end()
+    }
+
+    /// Simulates the cluster under a design.
+    pub(super) fn under(&self, design: TimedDesign) -> Result<Job, SessionError> {
+        let session = &self.session;
+        let mut changes = self.removals()?;
+        changes.extend(session.changes_to(design));
+        session.replay(changes, self.end(), Systems::Kaas, session)
+    }
+
+    /// The changes that leave only the cluster, with its periodic tasks running.
+    fn removals(&self) -> Result<Vec<Change>, SessionError> {
+        let trials = self.actions..self.session.actions().len();
+        let remove = |index| Change::Replace {
+            index,
+            actions: Vec::new(),
+        };
+        let mut changes = Vec::from_iter(trials.rev().map(remove));
+        let mut modes = self.kept().iter().filter_map(|action| match action.kind {
+            ActionKind::SetManual(is_manual) => Some(is_manual),
+            _ => None,
+        });
+        if modes.next_back() == Some(true) {
+            let steps = self.session.expand(&Edit::SetManual(false))?;
+            let actions = vec![Action::new(self.end(), &steps, true)];
+            changes.push(Change::Insert {
+                index: self.actions,
+                actions,
+            });
+        }
+        Ok(changes)
+    }
+
+    fn kept(&self) -> &[Arc<Action>] {
+        self.session
+            .actions()
+            .get(..self.actions)
+            .unwrap_or_default()
+    }
+
+    /// When the cluster is ready. It does not depend on the design or on the trials.
+    fn end(&self) -> Millis {
+        self.kept().last().map_or(0, |last| last.at + REBALANCE_MS)
+    }
+}
+
+impl Session {
+    /// Plays an event of a review in place of the session's own trials, as one undo step.
+    ///
+    /// # Errors
+    /// The cluster cannot start, or the session follows a lab.
+    #[doc(hidden)]
+    pub fn watch(&self, script: &Script) -> Result<Job, SessionError> {
+        let subject = Subject::of(self);
+        let mut changes = subject.removals()?;
+        let first = subject.actions
+            + changes
+                .iter()
+                .map(|change| change.actions().len())
+                .sum::<usize>();
+        changes.push(script.insertion(first));
+        let played = match script.event {
+            Event::SecondCrash => first + script.actions.len() - 1,
+            _ => first,
+        };
+        Ok(self
+            .replay(changes, script.start(), Systems::Kaas, self)?
+            .playing(played))
+    }
+}

@@ -1,0 +1,100 @@
+//! The same events for many generated group ids. With a few groups, where they are placed is chance.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use orrery_analysis::plan::{
+    Exposure, GroupFacts, LastUse, Load, PlanStart, StepRisk, exposed_by_restart, steps_with_risk,
+};
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::error::ModelError;
+use orrery_model::kaas::assignment::Assignment;
+use orrery_model::kaas::cluster::{Caches, Committer};
+use orrery_model::protocol::design::Design;
+
+use super::event::{Event, Script};
+use crate::answer::{Measure, Measures};
+
+/// The number of generated groups. A cluster with as many needs none.
+pub(super) const GENERATED_GROUPS: u32 = 2_000;
+
+pub(super) fn generated_ids() -> impl Iterator<Item = Arc<str>> {
+    (0..GENERATED_GROUPS).map(|number| format!("group-{number}").into())
+}
+
+/// The brokers of an assignment with the generated groups, which have members and no pins yet.
+pub(super) fn generated_cluster(assignment: &Assignment) -> PlanStart {
+    let unpinned = Assignment {
+        consumer_groups: Vec::new(),
+        ..assignment.clone()
+    };
+    let active = GroupFacts {
+        partitions: 0,
+        last_use: LastUse::Current,
+    };
+    PlanStart {
+        groups: generated_ids().map(|id| (id, active)).collect(),
+        ..PlanStart::new(unpinned, [])
+    }
+}
+
+/// The measures that depend on where groups are placed.
+pub(super) fn measure(
+    cluster: &PlanStart,
+    script: &Script,
+    design: Design,
+) -> Result<Measures, ModelError> {
+    let (changes, counted) = script.planned();
+    let play = |committer| {
+        let exposure = Exposure {
+            committer,
+            caches: Caches::Empty,
+        };
+        let mut steps = steps_with_risk(cluster, &changes, design, exposure)?;
+        steps.drain(..steps.len().saturating_sub(counted));
+        let mut at_risk = BTreeSet::from_iter(steps.iter().flat_map(|step| step.at_risk.clone()));
+        // As for the cluster's own groups, a pod that is replaced can leave the broker list meanwhile.
+        if script.event == Event::RollingRestart {
+            let brokers = cluster
+                .assignment
+                .brokers
+                .iter()
+                .rev()
+                .map(|row| row.id.clone());
+            at_risk.extend(exposed_by_restart(
+                cluster,
+                brokers.collect(),
+                design,
+                exposure,
+            )?);
+        }
+        Ok::<_, ModelError>((steps, u64_of(at_risk.len())))
+    };
+    let ((steps, at_risk), (_, with_assign)) =
+        (play(Committer::Member)?, play(Committer::Assigned)?);
+    let loads = |step: &StepRisk| {
+        let alive = step.step.load.iter().filter(|load| load.is_alive);
+        Vec::from_iter(alive.map(Load::groups).map(u64::from))
+    };
+    let last = steps.last().map(loads).unwrap_or_default();
+    Ok(Measures::from([
+        (Measure::OffsetsAtRisk, at_risk),
+        (Measure::OffsetsAtRiskWithAssign, with_assign),
+        (
+            Measure::IdleBrokers,
+            u64_of(last.iter().filter(|load| **load == 0).count()),
+        ),
+        (
+            Measure::BusiestAfterwards,
+            last.into_iter().max().unwrap_or_default(),
+        ),
+        (
+            Measure::Moves,
+            steps.iter().map(|step| u64_of(step.step.moved.len())).sum(),
+        ),
+        (
+            Measure::Busiest,
+            steps.iter().flat_map(loads).max().unwrap_or_default(),
+        ),
+    ]))
+}

@@ -1,0 +1,369 @@
+//! Compares a design with kaas on one cluster: in [`Event`]s, in its guarantees, and during the upgrade.
+//!
+//! Nothing here knows which design is good. [`Review`] runs the model, `facts` compares the results, and `words` says them.
+
+mod event;
+mod facts;
+mod generated;
+mod markdown;
+mod upgrade;
+mod words;
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use orrery_analysis::plan::PlanStart;
+use orrery_model::base::cast::usize_of;
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::shown;
+use orrery_model::kaas::cluster::ASSIGNMENT;
+use orrery_model::protocol::design::Design;
+use orrery_verify::explore::{Bounds, Report, Verdict};
+use orrery_verify::search::{self, Search};
+
+use self::event::Subject;
+pub use self::event::{Event, Script};
+pub use self::facts::Trend;
+use self::generated::{GENERATED_GROUPS, generated_cluster};
+pub use self::words::{Comparison, EventRows, GuaranteeRow, Row, Value};
+pub use crate::answer::Measure;
+use crate::answer::Measures;
+use crate::design::TimedDesign;
+use crate::{Job, Progress, Session, SessionError, keys};
+
+/// The deadlines and events that one slice simulates.
+const SLICE: u64 = 2_000;
+/// The default bounds of Verify and `explore`.
+const BOUNDS: Bounds = Bounds {
+    brokers: 3,
+    groups: 2,
+    depth: 6,
+    states: 2_000_000,
+};
+
+/// The simulations and searches behind a comparison. They run in slices, and each result is kept.
+pub struct Review {
+    subject: Subject,
+    /// Further designs to try once the comparison is complete.
+    alternatives: Vec<TimedDesign>,
+    /// What the events are on this cluster. It is known once kaas' own trial has started.
+    stage: Option<Stage>,
+    trials: Vec<Trial>,
+    reports: Vec<(Question, Arc<Report>)>,
+    running: Option<(Task, Work)>,
+}
+
+struct Stage {
+    /// The cluster under kaas' own design.
+    cluster: Session,
+    /// An event that cannot happen on this cluster has the reason instead.
+    scripts: BTreeMap<Event, Result<Script, Message>>,
+    /// `None` for a cluster whose own groups decide.
+    generated: Option<PlanStart>,
+}
+
+/// One design on the cluster.
+struct Trial {
+    design: TimedDesign,
+    cluster: Session,
+    /// See [`facts::Facts::disputed`].
+    disputed: (u32, Option<u32>),
+    loses_on_return: bool,
+    outcomes: BTreeMap<Event, Result<Outcome, Message>>,
+}
+
+/// The costs of one event under one design.
+struct Outcome {
+    own: Measures,
+    generated: Measures,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Task {
+    Start(TimedDesign),
+    Play(TimedDesign, Event),
+    Search(Question),
+}
+
+/// One search. It depends on no cluster and no timer, and designs that it cannot tell apart share it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Question(search::Subject, Design);
+
+impl Question {
+    fn about(design: Design) -> [Self; 2] {
+        search::Subject::ALL.map(|subject| Self(subject, subject.noticed(design)))
+    }
+}
+
+enum Work {
+    Simulation(Box<Job>),
+    Search(Question, Search),
+}
+
+/// How many simulations and searches a comparison needs, and how many are done.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Completion {
+    pub done: usize,
+    pub total: usize,
+}
+
+impl Review {
+    /// Compares the session's design with kaas.
+    #[must_use]
+    pub fn new(session: &Session) -> Self {
+        Self {
+            subject: Subject::of(session),
+            alternatives: Vec::new(),
+            stage: None,
+            trials: Vec::new(),
+            reports: Vec::new(),
+            running: None,
+        }
+    }
+
+    /// Turns to another session, and keeps the results that still hold.
+    pub fn update(&mut self, session: &Session, alternatives: Vec<TimedDesign>) {
+        let subject = Subject::of(session);
+        if !subject.is_same_cluster(&self.subject) {
+            (self.stage, self.trials, self.running) = (None, Vec::new(), None);
+        }
+        (self.subject, self.alternatives) = (subject, alternatives);
+    }
+
+    /// Does one slice of work, and returns whether more remains.
+    ///
+    /// # Errors
+    /// The cluster cannot be simulated. An event that exceeds a limit only has that as its result.
+    pub fn advance(&mut self) -> Result<bool, SessionError> {
+        if let Some(task) = self.next_task() {
+            self.work_on(task)?;
+        }
+        Ok(self.has_work())
+    }
+
+    /// Does one slice of the search for a guarantee under a design. Returns its verdict once that search is done.
+    ///
+    /// # Errors
+    /// The guarantee is unknown.
+    pub fn verdict(&mut self, design: Design, id: &str) -> Result<Option<Verdict>, SessionError> {
+        let unknown = || Message::new(keys::REVIEW_NO_GUARANTEE).with("name", shown(id));
+        let subject = search::Subject::of(id).ok_or_else(unknown)?;
+        let question = Question(subject, subject.noticed(design));
+        if self.report(question).is_none() {
+            self.work_on(Task::Search(question))?;
+        }
+        let mut verdicts = self
+            .report(question)
+            .into_iter()
+            .flat_map(|report| &report.verdicts);
+        Ok(verdicts.find(|verdict| verdict.invariant == id).cloned())
+    }
+
+    /// Continues a task, in place of any other that is running.
+    fn work_on(&mut self, task: Task) -> Result<(), SessionError> {
+        let running = self.running.take().filter(|(own, _)| *own == task);
+        let work = running.map_or_else(|| self.start(task), |(_, work)| Ok(work));
+        match (work.and_then(|work| self.run_slice(task, work)), task) {
+            (Ok(rest), _) => self.running = rest.map(|work| (task, work)),
+            (Err(error), Task::Play(design, event)) => {
+                self.set_outcome(design, event, Err(error.0))
+            }
+            (Err(error), _) => return Err(error),
+        }
+        Ok(())
+    }
+
+    /// Returns the work that remains, or else records the result.
+    fn run_slice(&mut self, task: Task, work: Work) -> Result<Option<Work>, SessionError> {
+        match work {
+            Work::Simulation(job) => match job.advance(SLICE)? {
+                Progress::Pending(job) => return Ok(Some(Work::Simulation(Box::new(job)))),
+                Progress::Done(session) => self.record(task, session)?,
+            },
+            Work::Search(question, mut search) => match search.advance()? {
+                true => return Ok(Some(Work::Search(question, search))),
+                false => self.reports.push((question, Arc::new(search.report()))),
+            },
+        }
+        Ok(None)
+    }
+
+    #[must_use]
+    pub fn has_work(&self) -> bool {
+        self.next_task().is_some()
+    }
+
+    /// The progress of the comparison, without the alternatives.
+    #[must_use]
+    pub fn completion(&self) -> Completion {
+        let tasks = self.needed_tasks();
+        Completion {
+            done: tasks.iter().filter(|task| self.is_done(**task)).count(),
+            total: tasks.len(),
+        }
+    }
+
+    /// The number of finished simulations and searches. The results change only with it.
+    #[must_use]
+    pub fn results(&self) -> usize {
+        self.trials
+            .iter()
+            .map(|trial| 1 + trial.outcomes.len())
+            .sum::<usize>()
+            + self.reports.len()
+    }
+
+    /// The actions of an event, for [`Session::watch`].
+    #[must_use]
+    pub fn script(&self, event: Event) -> Option<&Script> {
+        self.stage.as_ref()?.scripts.get(&event)?.as_ref().ok()
+    }
+
+    fn design(&self) -> TimedDesign {
+        self.subject.session().timed_design()
+    }
+
+    fn is_snapshot(&self) -> bool {
+        self.subject.session().files().contains_key(ASSIGNMENT)
+    }
+
+    /// Both designs go through one event after the other, so that the first row does not wait for the rest.
+    /// Each change of a bundle is then tried alone.
+    fn needed_tasks(&self) -> Vec<Task> {
+        let mut pair = vec![TimedDesign::default(), self.design()];
+        pair.dedup();
+        let changes = self.design().changes();
+        let alone = changes
+            .iter()
+            .map(TimedDesign::only)
+            .filter(|_| changes.len() > 1);
+        tasks_of(&pair)
+            .chain(alone.flat_map(|design| Vec::from_iter(tasks_of(&[design]))))
+            .collect()
+    }
+
+    fn next_task(&self) -> Option<Task> {
+        let alternatives = self.alternatives.chunks(1).flat_map(tasks_of);
+        let mut tasks = self.needed_tasks().into_iter().chain(alternatives);
+        tasks.find(|task| !self.is_done(*task))
+    }
+
+    fn is_done(&self, task: Task) -> bool {
+        match task {
+            Task::Start(design) => self.trial(design).is_some(),
+            Task::Play(design, event) => self.outcome(design, event).is_some(),
+            Task::Search(question) => self.report(question).is_some(),
+        }
+    }
+
+    fn trial(&self, design: TimedDesign) -> Option<&Trial> {
+        self.trials.iter().find(|trial| trial.design == design)
+    }
+
+    fn outcome(&self, design: TimedDesign, event: Event) -> Option<&Result<Outcome, Message>> {
+        self.trial(design)?.outcomes.get(&event)
+    }
+
+    fn report(&self, question: Question) -> Option<&Arc<Report>> {
+        let found = self.reports.iter().find(|(own, _)| *own == question);
+        found.map(|(_, report)| report)
+    }
+
+    fn start(&self, task: Task) -> Result<Work, SessionError> {
+        let job = match task {
+            Task::Search(question @ Question(subject, design)) => {
+                return Ok(Work::Search(
+                    question,
+                    Search::new(subject, design, BOUNDS)?,
+                ));
+            }
+            Task::Start(design) => self.subject.under(design)?,
+            Task::Play(design, event) => {
+                let script = self
+                    .stage
+                    .as_ref()
+                    .and_then(|stage| stage.scripts.get(&event));
+                let (script, trial) = script
+                    .zip(self.trial(design))
+                    .ok_or(Message::new(keys::SESSION_NO_CHANGE))?;
+                script
+                    .as_ref()
+                    .map_err(Clone::clone)?
+                    .after(&trial.cluster)?
+            }
+        };
+        Ok(Work::Simulation(Box::new(job)))
+    }
+
+    fn record(&mut self, task: Task, session: Session) -> Result<(), SessionError> {
+        match task {
+            Task::Start(design) => {
+                if design.is_kaas() {
+                    self.stage = Some(Stage::of(&session, self.is_snapshot()));
+                }
+                let disputed = self.count_disputed(design).unwrap_or_default();
+                self.trials.push(Trial {
+                    design,
+                    cluster: session,
+                    disputed,
+                    loses_on_return: facts::loses_on_return(design.design)?,
+                    outcomes: BTreeMap::new(),
+                });
+            }
+            Task::Play(design, event) => {
+                let cluster = self
+                    .stage
+                    .as_ref()
+                    .and_then(|stage| stage.generated.as_ref());
+                let generated = cluster.zip(self.script(event));
+                let generated = generated
+                    .map(|(cluster, script)| generated::measure(cluster, script, design.design));
+                let outcome = Outcome {
+                    own: session.measures(),
+                    generated: generated.transpose()?.unwrap_or_default(),
+                };
+                self.set_outcome(design, event, Ok(outcome));
+            }
+            Task::Search(_) => {}
+        }
+        Ok(())
+    }
+
+    fn set_outcome(
+        &mut self,
+        design: TimedDesign,
+        event: Event,
+        outcome: Result<Outcome, Message>,
+    ) {
+        if let Some(trial) = self.trials.iter_mut().find(|trial| trial.design == design) {
+            trial.outcomes.insert(event, outcome);
+        }
+    }
+}
+
+impl Stage {
+    fn of(cluster: &Session, is_snapshot: bool) -> Self {
+        let script = |event| (event, Script::of(event, cluster).map_err(|error| error.0));
+        let has_few =
+            !is_snapshot && cluster.primary().scene().groups.len() < usize_of(GENERATED_GROUPS);
+        let view = cluster.kaas().ok().and_then(|kaas| kaas.reference());
+        Self {
+            cluster: cluster.clone(),
+            scripts: Event::ALL.map(script).into(),
+            generated: view
+                .filter(|_| has_few)
+                .map(|view| generated_cluster(view.assignment())),
+        }
+    }
+}
+
+fn tasks_of(designs: &[TimedDesign]) -> impl Iterator<Item = Task> {
+    let starts = designs.iter().map(|design| Task::Start(*design));
+    let events = Event::ALL.into_iter();
+    let events =
+        events.flat_map(|event| designs.iter().map(move |design| Task::Play(*design, event)));
+    let searches = designs
+        .iter()
+        .flat_map(|design| Question::about(design.design));
+    starts.chain(events).chain(searches.map(Task::Search))
+}

@@ -1,0 +1,512 @@
+//! A comparison as people read it. The page, the command and Markdown only lay it out.
+
+use orrery_analysis::answer::{Amount, Tone, sentence, value};
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::{Key, Message};
+use orrery_model::protocol::design::{CommitCheck, Fallback, OffsetsLoad};
+use orrery_scenario::overridden_rules;
+use orrery_verify::explore::Verdict;
+
+use super::facts::{Effect, Facts, Pair, Verdicts, moves_others};
+use super::generated::GENERATED_GROUPS;
+use super::{BOUNDS, Event, Measure, Question, Review, Trend, event};
+use crate::answer::told_time;
+use crate::design::{DesignChange, TimedDesign};
+use crate::keys;
+
+/// A design beside kaas. While the review runs, it has the rows that are known.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Comparison {
+    /// How the design differs from kaas. Without a change, only kaas' column means anything.
+    pub changes: Vec<DesignChange>,
+    /// The design and the cluster.
+    pub scope: Message,
+    /// What got better and what got worse. `None` until that is known.
+    pub conclusion: Option<Message>,
+    pub tone: Tone,
+    /// The changes that have no effect, and the faults that the design leaves as they are.
+    pub remarks: Vec<Message>,
+    pub events: Vec<EventRows>,
+    /// What the percentages are, if there are any.
+    pub legend: Option<Message>,
+    /// Those that differ come first, and then those that both designs break.
+    pub guarantees: Vec<GuaranteeRow>,
+    /// How many other guarantees hold, and how far all were searched.
+    pub searched: Option<Message>,
+    /// The cluster's groups on which old and new brokers disagree, and the sentence about the upgrade.
+    pub upgrade: Option<(u32, Message)>,
+    pub limits: Vec<Message>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct EventRows {
+    pub event: Event,
+    pub title: Message,
+    pub rows: Vec<Row>,
+    /// Why the event could not be simulated.
+    pub problem: Option<Message>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Row {
+    pub measure: Measure,
+    pub label: Message,
+    /// For kaas, and then for the design.
+    pub values: [Value; 2],
+    pub trend: Trend,
+    /// Those of several changes that have this trend alone.
+    pub causes: Vec<DesignChange>,
+    /// The trend and the causes in words.
+    pub verdict: Message,
+    pub cause: Option<Message>,
+    /// Whether readers see it. The others are the same in both designs, or repeat another row.
+    pub is_shown: bool,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Value {
+    pub amount: Amount,
+    /// The same for the generated groups, as a percentage of their number.
+    pub percent: Option<u64>,
+    /// The amount with the percentage.
+    pub text: Message,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct GuaranteeRow {
+    /// For kaas, and then for the design.
+    pub verdicts: [Verdict; 2],
+    /// Whether it holds in each, in words.
+    pub states: [Message; 2],
+    pub trend: Trend,
+    pub causes: Vec<DesignChange>,
+    pub cause: Option<Message>,
+}
+
+impl GuaranteeRow {
+    /// Whether either design breaks it.
+    #[must_use]
+    pub fn is_shown(&self) -> bool {
+        self.verdicts
+            .iter()
+            .any(|verdict| !verdict.steps.is_empty())
+    }
+}
+
+impl Review {
+    #[must_use]
+    pub fn comparison(&self) -> Comparison {
+        let design = self.design();
+        let (facts, changes) = (self.facts(design), design.changes());
+        let bundle = Bundle(
+            changes
+                .iter()
+                .map(|change| (change.clone(), self.facts(TimedDesign::only(change))))
+                .collect(),
+        );
+        let (gain, loss) = (facts.gain(), facts.loss());
+        let mut guarantees = Vec::from_iter(
+            facts
+                .guarantees
+                .iter()
+                .map(|both| guarantee_row(*both, &bundle)),
+        );
+        guarantees.sort_by_key(|row| {
+            (
+                row.trend == Trend::Same,
+                row.trend == Trend::Better,
+                !row.is_shown(),
+            )
+        });
+        let has_generated = facts.pairs.iter().any(|pair| pair.generated.is_some());
+        Comparison {
+            scope: self.scope(changes.len()),
+            tone: match (&gain, &loss) {
+                (None, Some(_)) => Tone::Error,
+                (Some(Effect::KeepsOffsets(holes)), None) if holes.is_empty() => Tone::Ok,
+                (None, None) | (Some(Effect::Cost(_) | Effect::Guarantees(_)), None) => {
+                    Tone::Neutral
+                }
+                _ => Tone::Warning,
+            },
+            conclusion: facts.is_complete.then(|| match changes.is_empty() {
+                true => kaas_conclusion(&facts),
+                false => conclusion(gain.as_ref(), loss.as_ref()),
+            }),
+            remarks: remarks(design, &facts, &bundle),
+            events: Event::ALL
+                .into_iter()
+                .filter_map(|event| self.event_rows(event, &facts, &bundle))
+                .collect(),
+            legend: has_generated
+                .then(|| Message::new(keys::REVIEW_GENERATED).with("count", GENERATED_GROUPS)),
+            searched: self
+                .searched(guarantees.iter().filter(|row| !row.is_shown()).count())
+                .filter(|_| !guarantees.is_empty()),
+            guarantees,
+            upgrade: self.upgrade(&facts).filter(|_| !changes.is_empty()),
+            limits: self.limits(&facts),
+            changes,
+        }
+    }
+
+    /// What a design does to this cluster, in one sentence, once it has been tried.
+    #[must_use]
+    pub fn main_effect(&self, design: TimedDesign) -> Option<Message> {
+        let facts = self.facts(design);
+        let effect = match (facts.gain(), facts.loss()) {
+            (Some(gain), None) => clause(&gain, Trend::Better),
+            (gain, loss) => conclusion(gain.as_ref(), loss.as_ref()),
+        };
+        facts.is_complete.then(|| sentence(effect))
+    }
+
+    fn scope(&self, changes: usize) -> Message {
+        let cluster = self
+            .stage
+            .as_ref()
+            .map_or(self.subject.session(), |stage| &stage.cluster);
+        let scene = cluster.primary().scene();
+        Message::new(keys::REVIEW_SCOPE)
+            .with("changes", u64_of(changes))
+            .with("groups", u64_of(scene.groups.len()))
+            .with("brokers", u64_of(scene.brokers.len()))
+    }
+
+    fn event_rows(
+        &self,
+        event: Event,
+        facts: &Facts<'_>,
+        bundle: &Bundle<'_>,
+    ) -> Option<EventRows> {
+        let [kaas, own] =
+            [TimedDesign::default(), self.design()].map(|design| self.outcome(design, event));
+        let problem = [kaas?, own?]
+            .into_iter()
+            .find_map(|outcome| outcome.as_ref().err());
+        let pairs = facts.pairs.iter().filter(|pair| pair.event == event);
+        let unnamed = || event::title(event).with("broker", "none");
+        Some(EventRows {
+            event,
+            title: self
+                .script(event)
+                .map_or_else(unnamed, |script| script.title()),
+            rows: pairs.map(|pair| row(*pair, facts, bundle)).collect(),
+            problem: problem.cloned(),
+        })
+    }
+
+    fn searched(&self, holding: usize) -> Option<Message> {
+        let reports = Question::about(self.design().design).map(|question| self.report(question));
+        let [offsets, ownership] = reports;
+        let searched = Message::new(keys::REVIEW_SEARCHED).with("depth", BOUNDS.depth);
+        let searched = searched.with("holding", u64_of(holding));
+        Some(
+            searched
+                .with("offsets", offsets?.states)
+                .with("ownership", ownership?.states),
+        )
+    }
+
+    fn upgrade(&self, facts: &Facts<'_>) -> Option<(u32, Message)> {
+        let groups = self
+            .trial(self.design())?
+            .cluster
+            .primary()
+            .scene()
+            .groups
+            .len();
+        let disputed = |key: Key, own: u32| {
+            Message::new(key)
+                .with("count", own)
+                .with("total", u64_of(groups))
+        };
+        let text = match facts.disputed {
+            (own, Some(generated @ 1..)) => disputed(keys::REVIEW_UPGRADE_GENERATED, own)
+                .with("percent", percent(generated.into())),
+            (0, _) => keys::REVIEW_UPGRADE_AGREED.into(),
+            (own, _) => disputed(keys::REVIEW_UPGRADE_DISPUTED, own),
+        };
+        Some((facts.disputed.0, text))
+    }
+
+    fn limits(&self, facts: &Facts<'_>) -> Vec<Message> {
+        let design = self.design();
+        let proposals = design.design.proposals;
+        let has = |measure| facts.pairs.iter().any(|pair| pair.measure == measure);
+        let limits = [
+            (
+                keys::REVIEW_LIMIT_READS,
+                proposals.offsets_load != OffsetsLoad::OnJoin,
+            ),
+            (
+                keys::REVIEW_LIMIT_COMMIT_SYNC,
+                proposals.commit_check == CommitCheck::Member,
+            ),
+            (
+                keys::REVIEW_LIMIT_UNLISTED,
+                proposals.fallback == Fallback::ById,
+            ),
+            (
+                keys::REVIEW_LIMIT_TIMERS,
+                design.intervals != TimedDesign::default().intervals,
+            ),
+            (keys::REVIEW_LIMIT_SNAPSHOT, self.is_snapshot()),
+            (
+                keys::REVIEW_LIMIT_NO_CONSUMERS,
+                has(Measure::Moves) && !has(Measure::LongestPause),
+            ),
+            (
+                keys::REVIEW_LIMIT_REPEATS,
+                has(Measure::LongestPause) && moves_others(facts.disputed),
+            ),
+            (keys::REVIEW_LIMIT_PAUSES, has(Measure::LongestPause)),
+            (keys::REVIEW_LIMIT_PROPOSAL, design.design.has_proposal()),
+        ];
+        limits
+            .into_iter()
+            .filter_map(|(key, applies)| applies.then_some(Message::new(key)))
+            .collect()
+    }
+}
+
+/// Each change of a design, and what it does alone.
+struct Bundle<'r>(Vec<(DesignChange, Facts<'r>)>);
+
+impl Bundle<'_> {
+    /// The changes that have this trend alone, and a phrase that names them. One change needs neither.
+    fn causes(
+        &self,
+        trend: Trend,
+        trend_of: impl Fn(&Facts<'_>) -> Option<Trend>,
+    ) -> (Vec<DesignChange>, Option<Message>) {
+        if self.0.len() < 2
+            || trend == Trend::Same
+            || self.0.iter().any(|(_, alone)| !alone.is_complete)
+        {
+            return (Vec::new(), None);
+        }
+        let causing = self
+            .0
+            .iter()
+            .filter(|(_, alone)| trend_of(alone) == Some(trend));
+        let causes = Vec::from_iter(causing.map(|(change, _)| change.clone()));
+        let names = causes
+            .iter()
+            .map(|change| Message::new(keys::REVIEW_CAUSE).with("name", vec![change.name()]));
+        let text = match listed(keys::REVIEW_LIST_AND, names.collect()) {
+            Some(names) => Message::new(keys::REVIEW_CAUSED_BY).with("names", vec![names]),
+            None => keys::REVIEW_CAUSED_TOGETHER.into(),
+        };
+        (causes, Some(text))
+    }
+}
+
+fn row(pair: Pair, facts: &Facts<'_>, bundle: &Bundle<'_>) -> Row {
+    let Pair { event, measure, .. } = pair;
+    let equals = |other| {
+        let other = facts.pair(event, other);
+        other.is_some_and(|other| (other.own, other.generated) == (pair.own, pair.generated))
+    };
+    let (trend, is_kaas) = (pair.trend(), bundle.0.is_empty());
+    let is_shown = match measure {
+        Measure::OffsetsAtRisk | Measure::Moves => true,
+        Measure::OffsetsAtRiskWithAssign => !equals(Measure::OffsetsAtRisk),
+        Measure::BusiestAfterwards if equals(Measure::Busiest) => false,
+        Measure::Busiest | Measure::LongestPause if is_kaas => event == Event::Crash,
+        _ => trend != Trend::Same,
+    };
+    let label = match measure {
+        Measure::OffsetsAtRisk if !equals(Measure::OffsetsAtRiskWithAssign) => {
+            keys::REVIEW_AT_RISK_SUBSCRIBED.into()
+        }
+        _ => Message::new(keys::REVIEW_MEASURE).with("measure", <&str>::from(measure)),
+    };
+    let ([kaas, own], generated) = (
+        pair.own,
+        pair.generated.map_or([None; 2], |both| both.map(Some)),
+    );
+    let [kaas_generated, own_generated] = generated;
+    let (causes, cause) = bundle.causes(trend, |alone| Some(alone.pair(event, measure)?.trend()));
+    Row {
+        measure,
+        label,
+        values: [
+            value_of(measure, kaas, kaas_generated),
+            value_of(measure, own, own_generated),
+        ],
+        trend,
+        causes,
+        verdict: Message::new(keys::REVIEW_TREND).with("trend", <&str>::from(trend)),
+        cause,
+        is_shown,
+    }
+}
+
+fn value_of(measure: Measure, own: u64, generated: Option<u64>) -> Value {
+    let (amount, percent) = match measure {
+        Measure::LongestPause | Measure::LongestOutage => {
+            (Amount::worded(Some(own), told_time(own)), None)
+        }
+        // It counts brokers, so the generated groups give the number itself.
+        Measure::IdleBrokers => (Amount::count(generated.unwrap_or(own)), None),
+        _ => (Amount::count(own), generated.map(percent)),
+    };
+    let text = match percent {
+        Some(percent) => Message::new(keys::REVIEW_VALUE)
+            .with("own", vec![value::count(own)])
+            .with("percent", percent),
+        None => amount.text.clone(),
+    };
+    Value {
+        amount,
+        percent,
+        text,
+    }
+}
+
+fn percent(generated: u64) -> u64 {
+    let all = u64::from(GENERATED_GROUPS);
+    (100 * generated + all / 2) / all
+}
+
+fn guarantee_row(both: Verdicts<'_>, bundle: &Bundle<'_>) -> GuaranteeRow {
+    let (Verdicts([kaas, _]), trend) = (both, both.trend());
+    let (causes, cause) = bundle.causes(trend, |alone| {
+        let mut all = alone.guarantees.iter();
+        all.find(|Verdicts([other, _])| other.invariant == kaas.invariant)
+            .map(|other| other.trend())
+    });
+    let (holds, broken) = (keys::REVIEW_HOLDS, keys::REVIEW_BROKEN);
+    let states = match both.broken() {
+        [false, false] => [holds, holds],
+        [false, true] => [holds, broken],
+        [true, false] => [broken, holds],
+        [true, true] => [broken, keys::REVIEW_STILL_BROKEN],
+    };
+    GuaranteeRow {
+        verdicts: both.0.map(Clone::clone),
+        states: states.map(Message::new),
+        trend,
+        causes,
+        cause,
+    }
+}
+
+fn kaas_conclusion(facts: &Facts<'_>) -> Message {
+    let key = match facts.has_risk(Measure::OffsetsAtRisk) {
+        [true, _] => keys::REVIEW_KAAS_LOSES,
+        [false, _] => keys::REVIEW_KAAS_BREAKS,
+    };
+    Message::new(key)
+        .with("broken", u64_of(facts.broken_in_both()))
+        .with("total", u64_of(facts.guarantees.len()))
+}
+
+fn conclusion(gain: Option<&Effect>, loss: Option<&Effect>) -> Message {
+    // A gain that has its own "except" or "but" is a whole sentence.
+    let is_qualified = match gain {
+        Some(Effect::KeepsOffsets(holes)) => !holes.is_empty(),
+        Some(Effect::KeepsOffsetsOnce) => true,
+        _ => false,
+    };
+    let [gain, loss] = [(gain, Trend::Better), (loss, Trend::Worse)]
+        .map(|(effect, trend)| Some(clause(effect?, trend)));
+    match (gain, loss) {
+        (None, None) => keys::REVIEW_NO_DIFFERENCE.into(),
+        (Some(gain), None) if is_qualified => gain,
+        (Some(gain), None) => Message::new(keys::REVIEW_ONLY_GAIN).with("gain", vec![gain]),
+        (None, Some(loss)) => Message::new(keys::REVIEW_ONLY_LOSS).with("loss", vec![loss]),
+        (Some(gain), Some(loss)) => {
+            let key = if is_qualified {
+                keys::REVIEW_GAIN_THEN_LOSS
+            } else {
+                keys::REVIEW_GAIN_BUT_LOSS
+            };
+            Message::new(key)
+                .with("gain", vec![gain])
+                .with("loss", vec![loss])
+        }
+    }
+}
+
+/// A gain begins a sentence, and a loss continues one.
+fn clause(effect: &Effect, trend: Trend) -> Message {
+    let is_gain = trend == Trend::Better;
+    match effect {
+        Effect::KeepsOffsets(holes) => {
+            let holes = holes
+                .iter()
+                .map(|hole| Message::new(keys::REVIEW_HOLE).with("hole", <&str>::from(*hole)));
+            match listed(keys::REVIEW_LIST_OR, holes.collect()) {
+                Some(holes) => {
+                    Message::new(keys::REVIEW_KEEPS_OFFSETS_EXCEPT).with("holes", vec![holes])
+                }
+                None => keys::REVIEW_KEEPS_OFFSETS.into(),
+            }
+        }
+        Effect::KeepsOffsetsOnce => keys::REVIEW_KEEPS_OFFSETS_ONCE.into(),
+        Effect::Cost(pair) => Message::new(if is_gain {
+            keys::REVIEW_GAIN
+        } else {
+            keys::REVIEW_LOSS
+        })
+        .with("event", <&str>::from(pair.event))
+        .with("measure", <&str>::from(pair.measure)),
+        Effect::Guarantees(count) => {
+            let key = if is_gain {
+                keys::REVIEW_GUARANTEES_GAINED
+            } else {
+                keys::REVIEW_GUARANTEES_LOST
+            };
+            Message::new(key).with("count", u64_of(*count))
+        }
+        Effect::Upgrade => keys::REVIEW_UPGRADE_LOSS.into(),
+    }
+}
+
+fn remarks(design: TimedDesign, facts: &Facts<'_>, bundle: &Bundle<'_>) -> Vec<Message> {
+    let mut remarks = overridden_rules(design.design);
+    let is_idle = |(change, alone): &&(DesignChange, Facts<'_>)| {
+        let has_effect = alone.gain().is_some() || alone.loss().is_some();
+        bundle.0.len() > 1
+            && alone.is_complete
+            && !has_effect
+            && design.design.overriding(change.rule).is_none()
+    };
+    let idle = bundle.0.iter().filter(is_idle);
+    remarks.extend(
+        idle.map(|(change, _)| {
+            Message::new(keys::REVIEW_NO_EFFECT).with("name", vec![change.name()])
+        }),
+    );
+    let is_unsaid = !bundle.0.is_empty() && !matches!(facts.gain(), Some(Effect::KeepsOffsetsOnce));
+    let keeps_risk = facts.is_complete && facts.has_risk(Measure::OffsetsAtRisk) == [true; 2];
+    remarks.extend((is_unsaid && keeps_risk).then(|| keys::REVIEW_STILL_LOSES.into()));
+    let newly_broken = facts
+        .guarantees
+        .iter()
+        .filter(|both| both.trend() == Trend::Worse);
+    remarks.extend(newly_broken.map(|Verdicts([_, own])| {
+        Message::new(keys::REVIEW_NEWLY_BROKEN).with("guarantee", vec![own.sentence.clone()])
+    }));
+    let broken = facts.broken_in_both();
+    let still_broken =
+        Message::new(keys::REVIEW_GUARANTEES_STILL_BROKEN).with("count", u64_of(broken));
+    remarks.extend((!bundle.0.is_empty() && broken > 0).then_some(still_broken));
+    remarks
+}
+
+/// "a", "a or b", "a, b or c", where `last` has the conjunction.
+fn listed(last: Key, mut items: Vec<Message>) -> Option<Message> {
+    let join = |key, first, second| {
+        Message::new(key)
+            .with("first", vec![first])
+            .with("second", vec![second])
+    };
+    let end = items.pop()?;
+    let start = items
+        .into_iter()
+        .reduce(|first, second| join(keys::VARIANT_NAMES, first, second));
+    Some(start.map_or(end.clone(), |start| join(last, start, end)))
+}

@@ -1,0 +1,223 @@
+//! The comparison of a design with kaas. The expected trends are those of kaas 44f5471 patched with each change.
+//!
+//! `cargo xtask bless` regenerates the golden file.
+
+use std::sync::LazyLock;
+
+use orrery_model::base::messages::Locale;
+use orrery_model::protocol::design::proposed_variants;
+use orrery_model::protocol::rules::faulty_variants;
+use orrery_session::TimedDesign;
+use orrery_session::review::{Comparison, Event, Measure, Review, Row, Trend};
+use orrery_testing::golden;
+
+use crate::exposure::before;
+use crate::support::*;
+
+const BUNDLE: &str = "offsetsLoad=always failoverPin=fallback";
+
+/// The example under each proposed change and under [`BUNDLE`]. One review serves all, so that kaas is tried once.
+static COMPARISONS: LazyLock<Vec<(String, Comparison)>> = LazyLock::new(|| {
+    let proposed = proposed_variants().map(|(rule, variant)| format!("{rule}={variant}"));
+    let mut review = Review::new(&example());
+    let cluster = example();
+    let compared = proposed.chain([BUNDLE.to_owned()]).map(|rules| {
+        let comparison = compare(&mut review, &cluster, &rules);
+        (rules, comparison)
+    });
+    compared.collect()
+});
+
+fn redesigned(cluster: &Session, rules: &str) -> Session {
+    let mut design = TimedDesign::default();
+    for (rule, value) in rules.split(' ').filter_map(|pair| pair.split_once('=')) {
+        design.set(rule, value).unwrap();
+    }
+    cluster.redesign(design).unwrap().finish().unwrap()
+}
+
+fn compare(review: &mut Review, cluster: &Session, rules: &str) -> Comparison {
+    review.update(&redesigned(cluster, rules), Vec::new());
+    while review.advance().unwrap() {}
+    review.comparison()
+}
+
+fn of(rules: &str) -> &'static Comparison {
+    &COMPARISONS.iter().find(|(own, _)| own == rules).unwrap().1
+}
+
+fn row(comparison: &Comparison, event: Event, measure: Measure) -> &Row {
+    let rows = comparison.events.iter().find(|own| own.event == event);
+    let mut rows = rows.unwrap().rows.iter();
+    rows.find(|row| row.measure == measure).unwrap()
+}
+
+/// The design's own value.
+fn number(comparison: &Comparison, event: Event, measure: Measure) -> u64 {
+    let [_, own] = &row(comparison, event, measure).values;
+    own.amount.number.unwrap()
+}
+
+#[test]
+fn comparisons_of_the_example_match_the_golden_file() {
+    let all = COMPARISONS
+        .iter()
+        .map(|(_, own)| own.markdown(1, Locale::English));
+    golden(
+        "snapshots/design-reviews.md",
+        &Vec::from_iter(all).join("\n"),
+    );
+}
+
+#[test]
+fn repairs_lose_offsets_where_they_did_on_real_kaas() {
+    // After a first and a second crash, for consumers that subscribe and then for those with `assign()`.
+    for (rules, expected) in [
+        ("offsetsLoad=if-uncached", [[false, true], [false, true]]),
+        ("offsetsLoad=after-move", [[false, false], [false, false]]),
+        ("offsetsLoad=always", [[false, false], [false, false]]),
+        ("commitCheck=member", [[false, false], [true, true]]),
+        ("fallback=by-id", [[true, true], [true, true]]),
+        ("placement=rendezvous", [[true, true], [true, true]]),
+    ] {
+        let measures = [Measure::OffsetsAtRisk, Measure::OffsetsAtRiskWithAssign];
+        let events = [Event::Crash, Event::SecondCrash];
+        let loses =
+            measures.map(|measure| events.map(|event| number(of(rules), event, measure) > 0));
+        assert_eq!(loses, expected, "{rules}");
+    }
+}
+
+#[test]
+fn design_that_breaks_a_guarantee_is_not_called_a_repair() {
+    let conclusion = |rules| of(rules).conclusion.as_ref().unwrap().text();
+    assert!(conclusion("offsetsLoad=after-move").contains("except during a transaction"));
+    assert!(conclusion("commitCheck=member").contains("except with assign()"));
+    assert!(!conclusion("offsetsLoad=always").contains("except"));
+}
+
+#[test]
+fn stale_cache_is_named_although_no_event_returns_a_group() {
+    let cluster = example();
+    let rules = "offsetsLoad=if-uncached failoverPin=fallback";
+    let comparison = compare(&mut Review::new(&cluster), &cluster, rules);
+    let conclusion = comparison.conclusion.unwrap().text();
+    assert!(
+        !conclusion.contains("no longer") || conclusion.contains("when a group returns"),
+        "{conclusion}"
+    );
+}
+
+#[test]
+fn events_that_did_not_happen_show_no_repair() {
+    let cluster = open(
+        r#"{"scenario": 1, "name": "empty", "title": "No groups", "flavor": "kaas", "clock": "auto", "steps": [{"cluster": "recompute"}]}"#,
+    );
+    let comparison = compare(
+        &mut Review::new(&cluster),
+        &cluster,
+        "offsetsLoad=if-uncached",
+    );
+    assert!(comparison.events[0].problem.is_some());
+    let conclusion = comparison.conclusion.unwrap().text();
+    assert!(!conclusion.contains("no longer"), "{conclusion}");
+}
+
+#[test]
+fn pinning_to_the_fallback_leaves_a_broker_empty_after_a_rolling_restart() {
+    let idle = row(
+        of("failoverPin=fallback"),
+        Event::RollingRestart,
+        Measure::IdleBrokers,
+    );
+    assert_eq!(
+        idle.values.each_ref().map(|value| value.amount.number),
+        [Some(0), Some(1)]
+    );
+}
+
+#[test]
+fn rendezvous_moves_fewer_groups_but_its_upgrade_is_a_hazard() {
+    let disputed = |rules| {
+        of(rules)
+            .upgrade
+            .as_ref()
+            .unwrap()
+            .1
+            .text()
+            .contains("disagree")
+    };
+    assert!(disputed("placement=rendezvous"));
+    assert!(!disputed("offsetsLoad=after-move"));
+    let moves = row(of("placement=rendezvous"), Event::AddBroker, Measure::Moves);
+    assert_eq!(moves.trend, Trend::Better);
+}
+
+#[test]
+fn each_difference_of_a_bundle_names_its_change() {
+    let causes = |event, measure| {
+        let causes = &row(of(BUNDLE), event, measure).causes;
+        Vec::from_iter(causes.iter().map(|change| change.rule))
+    };
+    assert_eq!(
+        causes(Event::Crash, Measure::OffsetsAtRisk),
+        ["offsetsLoad"]
+    );
+    assert_eq!(
+        causes(Event::RollingRestart, Measure::IdleBrokers),
+        ["failoverPin"]
+    );
+}
+
+#[test]
+fn first_event_is_known_before_the_others_and_before_any_search() {
+    let mut review = Review::new(&redesigned(&example(), "offsetsLoad=always"));
+    while review.comparison().events.is_empty() {
+        assert!(review.advance().unwrap());
+    }
+    let early = review.comparison();
+    assert_eq!((early.events.len(), early.guarantees.len()), (1, 0));
+    assert_eq!(early.conclusion, None);
+}
+
+#[test]
+fn on_a_snapshot_a_broker_may_have_had_the_group_before() {
+    let cluster = before("runs/kaas-pod-deleted-1.tar.gz");
+    let mut review = Review::new(&cluster);
+    for (rules, loses) in [
+        ("offsetsLoad=if-uncached", true),
+        ("offsetsLoad=after-move", false),
+    ] {
+        let comparison = compare(&mut review, &cluster, rules);
+        let at_risk = number(&comparison, Event::Crash, Measure::OffsetsAtRisk);
+        assert_eq!((at_risk > 0, &comparison.legend), (loses, &None), "{rules}");
+    }
+}
+
+#[test]
+fn saved_session_keeps_its_design() {
+    let session = redesigned(
+        &example(),
+        "offsetsLoad=always placement=rendezvous sweep=none statusMs=500",
+    );
+    let opened = open(&session.to_scenario("A design").unwrap());
+    assert_eq!(opened.timed_design(), session.timed_design());
+}
+
+#[test]
+fn no_known_bad_rule_is_an_unqualified_gain() {
+    let cluster = example();
+    let mut review = Review::new(&cluster);
+    let mut conclusions = String::new();
+    for (rule, variant) in faulty_variants() {
+        let comparison = compare(&mut review, &cluster, &format!("{rule}={variant}"));
+        let conclusion = comparison.conclusion.unwrap().text();
+        assert!(
+            !conclusion.contains("nothing that was tried gets worse")
+                && !conclusion.contains("no longer"),
+            "{variant}: {conclusion}"
+        );
+        conclusions += &format!("{rule}={variant}: {conclusion}\n");
+    }
+    golden("snapshots/design-reviews-of-bad-rules.txt", &conclusions);
+}

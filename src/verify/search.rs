@@ -1,0 +1,106 @@
+//! Either search, in slices of similar length, as the page and the command run them.
+
+use orrery_model::base::messages::Message;
+use orrery_model::protocol::design::{Design, Proposals};
+use orrery_scenario::RunError;
+
+use crate::explore::{Bounds, Report, TwoSearches};
+use crate::invariant::INVARIANTS;
+use crate::offsets::{Guarantee, OffsetsSearch};
+
+/// The states that one slice expands. A state of the full simulation costs far more than one of the abstract model.
+const OFFSETS_SLICE: u32 = 4;
+const OWNERSHIP_SLICE: u32 = 500;
+
+/// What a set of guarantees is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Subject {
+    Offsets,
+    /// Which broker coordinates a group, and which have it in memory.
+    Ownership,
+}
+
+pub enum Search {
+    Offsets(Box<OffsetsSearch>),
+    Ownership(Box<TwoSearches>),
+}
+
+impl Subject {
+    pub const ALL: [Self; 2] = [Self::Offsets, Self::Ownership];
+
+    /// The subject of the guarantee with this id.
+    #[must_use]
+    pub fn of(id: &str) -> Option<Self> {
+        let has = |subject: &Self| subject.guarantees().iter().any(|(own, _)| *own == id);
+        Self::ALL.into_iter().find(has)
+    }
+
+    /// The id and the statement of each guarantee, in the order of a report.
+    #[must_use]
+    pub fn guarantees(self) -> Vec<(&'static str, Message)> {
+        match self {
+            Self::Offsets => Guarantee::ALL.map(|own| (own.id(), own.sentence())).into(),
+            Self::Ownership => INVARIANTS
+                .iter()
+                .map(|own| (own.id, own.sentence()))
+                .collect(),
+        }
+    }
+
+    /// The design without the changes that this search cannot notice.
+    #[must_use]
+    pub fn noticed(self, mut design: Design) -> Design {
+        // Every search starts with brokers that have loaded an assignment.
+        design.rules.bootstrap = Default::default();
+        if self == Self::Ownership {
+            design.proposals = Proposals {
+                offsets_load: Default::default(),
+                commit_check: Default::default(),
+                ..design.proposals
+            };
+        }
+        design
+    }
+}
+
+impl Search {
+    /// The search about offsets takes only the depth from `bounds`.
+    ///
+    /// # Errors
+    /// More brokers or groups than can be explored.
+    pub fn new(subject: Subject, design: Design, bounds: Bounds) -> Result<Self, RunError> {
+        Ok(match subject {
+            Subject::Offsets => Self::Offsets(Box::new(OffsetsSearch::new(design, bounds.depth)?)),
+            Subject::Ownership => Self::Ownership(Box::new(TwoSearches::new(bounds, design)?)),
+        })
+    }
+
+    /// Searches one slice, and returns whether more remain.
+    ///
+    /// # Errors
+    /// As [`OffsetsSearch::search`].
+    pub fn advance(&mut self) -> Result<bool, RunError> {
+        match self {
+            Self::Offsets(search) => search.search(OFFSETS_SLICE),
+            Self::Ownership(search) => Ok(search.search(OWNERSHIP_SLICE)),
+        }
+    }
+
+    /// The number of states found so far.
+    #[must_use]
+    pub fn states(&self) -> u32 {
+        match self {
+            Self::Offsets(search) => search.states(),
+            Self::Ownership(search) => search.states(),
+        }
+    }
+
+    /// The results so far, with every counterexample that was found.
+    #[must_use]
+    pub fn report(&self) -> Report {
+        match self {
+            Self::Offsets(search) => search.report(),
+            Self::Ownership(search) => search.combined_report(),
+        }
+    }
+}

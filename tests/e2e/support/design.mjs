@@ -1,0 +1,12 @@
+import { button, choose } from "./page.mjs";
+
+export const openDesign = (page) => choose(page, "View", "Change the design…");
+
+export const showBadRules = (page) => page.getByText("Known bad rules", { exact: true }).click();
+
+/** Selects a faulty rule in the open view, and returns to the cluster. */
+export async function chooseBadRule(page, name) {
+  await showBadRules(page);
+  await page.getByRole("radio", { name }).click();
+  await button(page, "Back to the cluster").click();
+}

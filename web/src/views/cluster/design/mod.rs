@@ -1,0 +1,75 @@
+//! Change the design: the choices in the column, and their comparison with kaas beside it.
+
+mod choices;
+mod counterexample;
+mod labels;
+mod results;
+mod review;
+
+use orrery::protocol::design::proposed_variants;
+use orrery::protocol::rules::faulty_variants;
+use orrery::session::{DesignChange, TimedDesign};
+use yew::prelude::*;
+
+use self::choices::Choices;
+pub use self::choices::demonstration;
+pub use self::counterexample::PresentCounterexample;
+pub use self::labels::{quoted_labels, rule_labels};
+use self::results::Results;
+use self::review::use_review;
+use super::ClusterViewProps;
+use super::editors::kaas_only;
+use super::hooks::use_value;
+use super::state::{Comparison, Setting};
+use crate::app::commands::{Command, use_commands};
+use crate::app::messages::{keys, t};
+use crate::platform::{browser, dom};
+
+#[component]
+pub fn DesignView(props: &ClusterViewProps) -> Html {
+    let (document, on_navigate) = (&props.document, props.on_navigate.clone());
+    let is_changed = !document.timed_design().is_kaas();
+    let on_close = Callback::from(move |()| {
+        // Back in the cluster, a changed design plays beside kaas.
+        if is_changed {
+            on_navigate.emit(Setting::Comparison(Some(Comparison::Rules)).into());
+        }
+        on_navigate.emit(Setting::Editor(None).into());
+        browser::after_paint(|| dom::focus(".cluster-figures"));
+    });
+    use_commands(keys::DESIGN_TITLE, {
+        let on_close = on_close.clone();
+        move || vec![Command::new(t(keys::DESIGN_BACK), on_close.clone()).keys(&["Esc"])]
+    });
+    use_effect_with((), |()| {
+        dom::focus(".design-choices");
+        // A phone can have been scrolled to the button that opens this view.
+        dom::find(".design-choices > .link")
+            .iter()
+            .for_each(dom::bring_into_view);
+    });
+    let (shows_faulty, on_faulty) = use_value(document.rules() != Default::default());
+    let faulty = faulty_variants().filter(|_| *shows_faulty);
+    let only = |(rule, value): (_, &str)| {
+        TimedDesign::only(&DesignChange {
+            rule,
+            value: value.to_owned(),
+        })
+    };
+    let review = use_review(
+        document,
+        proposed_variants().chain(faulty).map(only).collect(),
+    );
+    let choices = html! { <Choices view={props.clone()} review={review.clone()} shows_faulty={*shows_faulty} {on_faulty} /> };
+    html! {
+        <div class="cluster design">
+            <section class="design-choices" aria-labelledby="design-title" tabindex="-1">
+                <button type="button" class="link" aria-label={t(keys::DESIGN_BACK)} onclick={on_close.reform(|_| ())}>{ "‹ " }{ t(keys::DESIGN_CLUSTER) }</button>
+                <h2 id="design-title">{ t(keys::DESIGN_TITLE) }</h2>
+                <p class="lead">{ t(keys::DESIGN_LEAD) }</p>
+                { kaas_only(document, &props.on_action, choices) }
+            </section>
+            <Results {review} on_action={&props.on_action} on_navigate={&props.on_navigate} {on_close} />
+        </div>
+    }
+}

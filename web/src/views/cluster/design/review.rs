@@ -1,0 +1,103 @@
+//! Runs the comparison of designs in slices that keep the page responsive.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use js_sys::Date;
+use orrery::base::messages::Message;
+use orrery::session::review::{Comparison, Completion, Event, Review, Script};
+use orrery::session::{Session, TimedDesign};
+use yew::prelude::*;
+
+use crate::app::document::Document;
+use crate::app::messages::tell;
+use crate::platform::browser;
+use crate::widgets::same::Same;
+
+const SLICE_MS: f64 = 30.0;
+
+thread_local! {
+    /// It outlives the view, so that the results are there at once when the user returns from an event or a counterexample.
+    static REVIEW: RefCell<Option<Review>> = const { RefCell::new(None) };
+}
+
+/// Calls `act` with the page's review, which is about this session if it has none yet.
+pub fn with_review<T>(session: &Session, act: impl FnOnce(&mut Review) -> T) -> T {
+    REVIEW.with_borrow_mut(|review| act(review.get_or_insert_with(|| Review::new(session))))
+}
+
+/// What is known so far.
+pub struct Known {
+    pub comparison: Comparison,
+    pub completion: Completion,
+    /// The main effect of each alternative that has been tried.
+    pub effects: Vec<(TimedDesign, Message)>,
+    pub scripts: Vec<(Event, Rc<Script>)>,
+    /// Why the cluster cannot be simulated.
+    pub error: Option<String>,
+}
+
+impl Known {
+    fn of(review: &Review, alternatives: &[TimedDesign], error: Option<String>) -> Same<Self> {
+        let effect = |design: &TimedDesign| Some((*design, review.main_effect(*design)?));
+        let script = |event| Some((event, Rc::new(review.script(event)?.clone())));
+        Same::new(Self {
+            comparison: review.comparison(),
+            completion: review.completion(),
+            effects: alternatives.iter().filter_map(effect).collect(),
+            scripts: Event::ALL.into_iter().filter_map(script).collect(),
+            error,
+        })
+    }
+}
+
+/// Compares the document's design with kaas, and then tries the alternatives. It renders again with each result.
+#[hook]
+pub fn use_review(document: &Document, alternatives: Vec<TimedDesign>) -> Same<Known> {
+    let inputs = (document.clone(), alternatives);
+    let known = use_memo(inputs.clone(), |(document, alternatives)| {
+        RefCell::new(with_review(document, |review| {
+            review.update(document, alternatives.clone());
+            Known::of(review, alternatives, None)
+        }))
+    });
+    let (shared, update) = (known.clone(), use_force_update());
+    use_effect_with(inputs, move |(document, alternatives)| {
+        let (document, alternatives) = (document.clone(), alternatives.clone());
+        let is_current = Rc::new(Cell::new(true));
+        let is_wanted = is_current.clone();
+        wasm_bindgen_futures::spawn_local(async move {
+            let mut has_work = true;
+            while has_work {
+                browser::yield_now().await;
+                if !is_wanted.get() {
+                    return;
+                }
+                let news = with_review(&document, |review| {
+                    let results = review.results();
+                    let outcome = run_slice(review);
+                    has_work = outcome == Ok(true);
+                    let is_new = outcome.is_err() || review.results() != results;
+                    is_new.then(|| Known::of(review, &alternatives, outcome.err()))
+                });
+                if let Some(news) = news {
+                    shared.replace(news);
+                    update.force_update();
+                }
+            }
+        });
+        move || is_current.set(false)
+    });
+    known.borrow().clone()
+}
+
+/// Returns whether work remains.
+fn run_slice(review: &mut Review) -> Result<bool, String> {
+    let deadline = Date::now() + SLICE_MS;
+    while review.advance().map_err(|error| tell(&error.0))? {
+        if Date::now() >= deadline {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
