@@ -1,5 +1,5 @@
 // `kaas-orrery/lab`: a simulated cluster that real Kafka clients can connect to. Node.js only.
-import type { ClusterEvent, Coverage, RuleVariants, VolumeFile } from "./types.js";
+import type { ClusterEvent, Coverage, DesignRules, VolumeFile } from "./types.js";
 
 export interface LabOptions {
   /** The simulated system. Defaults to the scenario's, and otherwise to `kaas`. */
@@ -10,8 +10,8 @@ export interface LabOptions {
   topics?: Record<string, number>;
   /** Broker settings, as in a scenario head: for example `{ groupInitialRebalanceDelayMs: 0 }`. */
   config?: Record<string, number | string | boolean>;
-  /** Faulty variants of kaas' rules. */
-  rules?: RuleVariants;
+  /** Changes to the rules of kaas. */
+  rules?: DesignRules;
   /** A scenario to play first, as JSON text or an object. Its simulated consumers keep running. */
   scenario?: string | object;
   /** The volume to start from, or the snapshot that the scenario names. See `readVolume`. */

@@ -939,7 +939,7 @@ export interface Move {
  * @param changes One change or several, in order. Brokers can be named by id or by pod.
  * @throws OrreryError if brokers would reject assignment.json, or a change or option is invalid.
  */
-export function plan(files: Volume, changes: PlanChange | readonly PlanChange[], options?: PlanOptions): Plan;
+export function plan(files: Volume, changes: PlanChange | ProposedChange | readonly (PlanChange | ProposedChange)[], options?: PlanOptions): Plan;
 
 /** See {@link plan}. */
 export interface PlanOptions extends AnswerOptions {
@@ -954,7 +954,7 @@ export interface PlanOptions extends AnswerOptions {
   paths?: List;
   /** With `"kafka"`, `files` must be {@link KafkaTables}. */
   flavor?: "kaas" | "kafka";
-  rules?: RuleVariants;
+  rules?: DesignRules;
   redact?: boolean;
 }
 
@@ -1013,6 +1013,9 @@ export type BrokerChange =
   | { scale: number }
   /** Every broker follows another variant of a rule. */
   | { [Rule in keyof RuleVariants]-?: { rule: Rule; variant: NonNullable<RuleVariants[Rule]> } }[keyof RuleVariants];
+
+/** A step of a plan in which every broker adopts a proposed change. */
+export type ProposedChange = { [Rule in keyof ProposedRules]-?: { rule: Rule; variant: NonNullable<ProposedRules[Rule]> } }[keyof ProposedRules];
 
 /** See {@link plan}. */
 export interface Plan {
@@ -1152,17 +1155,17 @@ export type Tier = "explicit" | "hash" | "none";
 export function explain(groupId: string, tables: KafkaTables | null, options: { flavor: "kafka"; partitions?: number; redact?: false }): KafkaExplanation;
 /** With pseudonyms, and without the hash, which would confirm a guessed id. */
 export function explain(groupId: string, tables: KafkaTables | null, options: { flavor: "kafka"; partitions?: number; redact?: boolean }): Omit<KafkaExplanation, "hash"> & { hash: number | null };
-export function explain(groupId: string, assignment: Volume, options: AnalysisOptions & { rules?: RuleVariants; flavor?: "kaas"; redact: boolean | undefined }): Omit<Explanation, "hash"> & { hash: number | null };
+export function explain(groupId: string, assignment: Volume, options: AnalysisOptions & { rules?: DesignRules; flavor?: "kaas"; redact: boolean | undefined }): Omit<Explanation, "hash"> & { hash: number | null };
 /**
  * Who coordinates a group, every step of the answer with its numbers, and all minimal changes that would give another.
  *
  * @param assignment A volume, or assignment.json as text or object.
  * @throws OrreryError where brokers refuse the assignment, with path, line and column.
  */
-export function explain(groupId: string, assignment: Volume, options: AnalysisOptions & { rules?: RuleVariants; flavor: "kaas" }): Explanation;
+export function explain(groupId: string, assignment: Volume, options: AnalysisOptions & { rules?: DesignRules; flavor: "kaas" }): Explanation;
 /** The answer for either system, as the content decides. Test `system` before using a field that only one has. */
-export function explain(groupId: string, tables: KafkaTables, options?: AnalysisOptions & { rules?: RuleVariants; flavor?: "kaas" }): DetectedExplanation;
-export function explain(groupId: string, assignment: Volume, options?: AnalysisOptions & { rules?: RuleVariants; flavor?: "kaas" }): Explanation;
+export function explain(groupId: string, tables: KafkaTables, options?: AnalysisOptions & { rules?: DesignRules; flavor?: "kaas" }): DetectedExplanation;
+export function explain(groupId: string, assignment: Volume, options?: AnalysisOptions & { rules?: DesignRules; flavor?: "kaas" }): Explanation;
 
 /**
  * The answer for content that may be of either system. For tables, it has the fields of a {@link KafkaExplanation} too,
@@ -1198,7 +1201,7 @@ export interface Explanation {
   agrees: boolean;
   /** FNV-1a 32 of the id. */
   hash: number;
-  /** Index among the sorted rows; null without rows. */
+  /** Index among the sorted rows; null without rows, and with `placement: "rendezvous"`. */
   slot: number | null;
   /** Where the hash points when everybody is alive. */
   homeBroker: string | null;
@@ -1296,7 +1299,7 @@ export interface Assigned {
  * @param previous The assignment before, or null if there is none.
  * @throws OrreryError where an argument is refused, with its path.
  */
-export function recompute(previous: string | Assignment | object | null, inputs: RecomputeInputs | string, rules?: RuleVariants): Recompute;
+export function recompute(previous: string | Assignment | object | null, inputs: RecomputeInputs | string, rules?: DesignRules): Recompute;
 
 /** What a recompute reads. */
 export interface RecomputeInputs {
@@ -1359,6 +1362,23 @@ export interface RuleVariants {
   /** What a broker accepts before it knows an assignment. */
   bootstrap?: "always-true-until-swap" | "none";
 }
+
+/** Proposed changes, which no release of kaas has. The first value of each rule is that of kaas, and the default. */
+export interface ProposedRules {
+  /** When a broker reads a group's offsets file. */
+  offsetsLoad?: "on-join" | "if-uncached" | "after-move" | "always";
+  /** Who may commit offsets. */
+  commitCheck?: "none" | "member";
+  /** Whether the controller pins the groups of a dead broker to their fallback. */
+  failoverPin?: "none" | "fallback";
+  /** Which broker takes a group whose slot's broker is not alive. */
+  fallback?: "by-slot" | "by-id";
+  /** How a group without a pin is placed. */
+  placement?: "modulo" | "rendezvous";
+}
+
+/** A design of kaas. Any combination is valid. */
+export interface DesignRules extends RuleVariants, ProposedRules {}
 
 /** The rule behind a move, a decision, an event or a step of an explanation. */
 export type RuleId =
@@ -1566,8 +1586,9 @@ export interface Twins {
  *
  * @param head What sets the `rules`: a scenario or its head, as JSON text or an object. The real rules without it.
  * @param options `brokers`: 1 to 4 (3). `groups`: 1 or 2 (2). `depth`: how many events one after the other (6); 8 take some seconds.
+ *   `rules`: changes on top of those of `head`.
  */
-export function explore(head?: string | ScenarioHead | object, options?: { brokers?: number; groups?: number; depth?: number }): Explored;
+export function explore(head?: string | ScenarioHead | object, options?: { brokers?: number; groups?: number; depth?: number; rules?: DesignRules }): Explored;
 
 /** See {@link explore}. */
 export interface Explored {
@@ -1593,6 +1614,107 @@ export interface Explored {
     /** If it holds in these states: the number of events that break it with one group on at most two brokers, or null. */
     brokenAfter: number | null;
   }[];
+  /** The same for the guarantees about offsets. That search always has one group on two brokers, and ends early at 50,000 states. */
+  offsets?: Explored;
+  /** One sentence for each given rule that has no effect on the searches. */
+  remarks?: string[];
+}
+
+/**
+ * Compares a design with kaas on one cluster: in five events, in its guarantees, and during the upgrade.
+ *
+ * @param cluster A scenario, as JSON text or an object, or the files of a volume snapshot.
+ * @param options `rules`: changes on top of the scenario's own. `snapshot`: as for {@link runScenario}.
+ * @throws OrreryError for an unknown rule or value, and for an invalid scenario. A scenario for Apache Kafka is translated to kaas.
+ */
+export function compareDesign(cluster: string | Scenario | object | readonly VolumeFile[], options?: AnswerOptions & { rules?: DesignRules & DesignTimers; snapshot?: Volume }): DesignComparison;
+
+/** The timers of a scenario's `config` that belong to a design. Each is 0 to 60,000 ms. */
+export interface DesignTimers {
+  statusMs?: number;
+  aliveCheckMs?: number;
+  filePollMs?: number;
+  reaperMs?: number;
+}
+
+/** See {@link compareDesign}. */
+export interface DesignComparison {
+  /** What got better and what got worse. */
+  conclusion: string;
+  tone: Answer["tone"];
+  /** The design and the cluster in one sentence. */
+  scope: string;
+  /** How the design differs from kaas. */
+  changes: { rule: string; value: string; name: string }[];
+  /** The changes that have no effect, and the faults that the design leaves as they are. */
+  remarks: string[];
+  events: DesignEvent[];
+  /** What the percentages are; null if there are none. */
+  legend: string | null;
+  /** Those that differ come first, and then those that both designs break. */
+  guarantees: DesignGuarantee[];
+  /** How far the guarantees were searched. */
+  searched: string;
+  /** The cluster's groups on which a broker with the old rules and one with the new disagree; null without a change. */
+  upgrade: { disputedGroups: number; text: string } | null;
+  /** What was not simulated. */
+  limits: string[];
+}
+
+/** What one event costs under kaas and under the design. */
+export interface DesignEvent {
+  /** `crash`, `second-crash`, `rolling-restart`, `add-broker` or `remove-broker`. */
+  event: string;
+  title: string;
+  rows: (DesignDifference & {
+    /** Such as `offsets-at-risk` or `moves`. Lower is better. */
+    measure: string;
+    label: string;
+    kaas: DesignValue;
+    design: DesignValue;
+    /** `trend` in words. */
+    verdict: string;
+    /** Whether the command prints it without `--all`. */
+    isShown: boolean;
+  })[];
+  /** Why the event could not be simulated. It then has no rows. */
+  problem: string | null;
+}
+
+export interface DesignValue {
+  /** A count, or a time in milliseconds. */
+  number: number;
+  /** The same for 2,000 generated groups, as a percentage of their number. It decides the trend. A snapshot has none. */
+  percent: number | null;
+  text: string;
+}
+
+/** One guarantee under kaas and under the design. */
+export interface DesignGuarantee extends DesignDifference {
+  /** Its id, as in {@link explore}. */
+  guarantee: string;
+  sentence: string;
+  kaas: DesignVerdict;
+  design: DesignVerdict;
+}
+
+export interface DesignVerdict {
+  /** Whether no searched order of events breaks the guarantee. */
+  holds: boolean;
+  text: string;
+  /** The events of the shortest counterexample. */
+  steps: string[];
+  /** A scenario that plays them and fails, or null. */
+  scenario: string | null;
+}
+
+export interface DesignDifference {
+  /** How the design compares with kaas. */
+  trend: "better" | "same" | "worse";
+  /** If the design has several changes: the rules that cause this trend alone. */
+  causes: string[];
+  /** `causes` in words. */
+  cause: string | null;
 }
 
 /**
@@ -1666,7 +1788,7 @@ export function figure(subject: FigureSubject, style?: FigureStyle): string;
 
 /** What to draw. The fields are the arguments of the function that computes it. */
 export type FigureSubject =
-  | { kind: "explain"; group: string; files: Volume | KafkaTables | null; options?: AnalysisOptions & { rules?: RuleVariants; flavor?: "kaas" | "kafka"; partitions?: number } }
+  | { kind: "explain"; group: string; files: Volume | KafkaTables | null; options?: AnalysisOptions & { rules?: DesignRules; flavor?: "kaas" | "kafka"; partitions?: number } }
   | { kind: "plan"; files: Volume; changes: PlanChange | readonly PlanChange[]; options?: Parameters<typeof plan>[2] }
   | { kind: "deploy"; options?: DeploymentOptions }
   | { kind: "run"; scenario: string | Scenario | object; options?: { seed?: number; snapshot?: Volume } };
@@ -2359,7 +2481,7 @@ export type Evidence = { supports: boolean } & (
   | {
       /** Under these rules, so many events cannot break the invariant (`holds`), or can (`breaks`). See {@link explore}. */
       invariant: string;
-      rules?: RuleVariants;
+      rules?: DesignRules;
       holds?: number;
       breaks?: number;
     }

@@ -80,6 +80,12 @@ export function parseDuration(text: string, name: string, max: number): number {
   return ms;
 }
 
+export function parsePair(text: string, option: string): [string, string | number] {
+  const [, name, value] = /^([^=]+)=(.+)$/.exec(text) ?? [];
+  if (name === undefined) throw invalidValue(option, text, "NAME=VALUE");
+  return [name, /^-?\d+$/.test(value) ? Number(value) : value];
+}
+
 /** Splits the values of `--fail-on` at commas, except those that group digits. The core checks them. */
 export function parseConditions(lists: string[] = []): string[] {
   return lists.flatMap((list) => list.split(/,(?!\d)/));

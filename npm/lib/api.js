@@ -15,6 +15,7 @@ export { drill, runbook } from "./learn.js";
 export { OrreryError };
 export { diagnose } from "./diagnose.js";
 export { compareDeployment } from "./deployment.js";
+export { compareDesign, explore } from "./design.js";
 export { figure } from "./figure.js";
 export { plan } from "./plan.js";
 export { exportWalkthrough } from "./walkthrough.js";
@@ -116,13 +117,6 @@ export function compareAssignors(left, right, group, settings) {
   const names = [check.text(left, "left"), check.text(right, "right")];
   const { text, written } = check.json(group, "group");
   return ask(() => core().compareAssignors(...names, text, redactOf(settings)), { group: written });
-}
-
-export function explore(head = {}, settings) {
-  const { text, written } = check.json(head, "head");
-  const { brokers = 3, groups = 2, depth = 6 } = check.options(settings, "options", ["brokers", "groups", "depth"]);
-  const bounds = [check.integer(brokers, "brokers", 1, 4), check.integer(groups, "groups", 1, 2), check.integer(depth, "depth", 0, 1000)];
-  return ask(() => core().explore(text, ...bounds), { head: written });
 }
 
 /** A cluster that is driven step by step. */

@@ -28,6 +28,7 @@ mod plan;
 mod policy;
 mod recompute;
 mod report;
+mod review;
 mod routing;
 mod rules;
 mod scenarios;

@@ -2,7 +2,10 @@
 
 use orrery::analysis::arguments::read;
 use orrery::base::json;
+use orrery::base::json::de::Mismatch;
+use orrery::base::messages::Message;
 use orrery::protocol::design::{Design, all_rules};
+use orrery::session::TimedDesign;
 use wasm_bindgen::prelude::*;
 
 use crate::error::in_argument;
@@ -21,4 +24,38 @@ pub fn parse_rules(text: Option<String>) -> Result<Design, JsValue> {
         Some(rules)
     });
     rules.map_err(in_argument("rules"))
+}
+
+/// Refuses an unknown rule or timer, and a value that it cannot have.
+#[wasm_bindgen(js_name = checkRule)]
+pub fn check_rule(rule: &str, value: &str) -> Result<(), JsValue> {
+    let mut design = TimedDesign::default();
+    design.set(rule, value).map_err(in_argument("--rule"))
+}
+
+/// Applies `{rule: variant}` and `{timer: ms}` to a design. Also returns a remark on each value that is kaas' own and changes nothing.
+pub fn choose(
+    mut design: TimedDesign,
+    text: Option<String>,
+) -> Result<(TimedDesign, Vec<Message>), JsValue> {
+    let json = json::parse(text.as_deref().unwrap_or("{}")).map_err(in_argument("rules"))?;
+    let (start, mut remarks) = (design, Vec::new());
+    let read = read(&json, |node| {
+        if node.json.as_object().is_none() {
+            node.mismatch(Mismatch::Type("object"));
+        }
+        for (member, field) in node.members() {
+            let (rule, value) = (member.key.as_str(), field.json);
+            let value = value
+                .as_str()
+                .map_or_else(|| value.to_text(), str::to_owned);
+            match design.set(rule, &value) {
+                Ok(()) => remarks.extend(design.unchanged_remark(start, rule)),
+                Err(problem) => field.report(problem),
+            }
+        }
+        Some(())
+    });
+    read.map_err(in_argument("rules"))?;
+    Ok((design, remarks))
 }

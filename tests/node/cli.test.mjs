@@ -367,7 +367,7 @@ test("the command line uses every message of its catalogue and no missing one", 
   const isUsed = (key) => new RegExp(`">?${key.replace(/^column-/, "")}"`).test(code);
   assert.deepEqual(english.filter((key) => !isUsed(key)), [], "unused");
   const used = code.match(/(?<=(sentence|refuse|progress)\(")[^"]+|(?<=")(help|usage|show|gate|learn|claims)-[a-z-]+(?=")/g);
-  const known = [...english, ...keys("en/package"), ...keys("en/diagnose", "src/diagnose"), ...keys("en/core", "src/analysis")];
+  const known = [...english, ...keys("en/package"), ...keys("en/diagnose", "src/diagnose"), ...keys("en/core", "src/analysis"), ...keys("en/core", "src/session")];
   assert.deepEqual(used.filter((key) => !known.includes(key)), [], "missing");
   assert.deepEqual(keys("zh/cli").sort(), english.sort(), "translated");
 });

@@ -30,7 +30,7 @@ test("commands", () => {
   writeFileSync(join(volume, "group.json"), group);
   const lines = [...blocks("console"), ...blocks("")].flatMap((block) => block.split("\n"));
   const commands = lines.map((line) => /^(?:\$|npx) kaas-orrery (.*?)(?: > .*)?$/.exec(line)?.[1]).filter(Boolean);
-  assert.equal(commands.length, 17);
+  assert.equal(commands.length, 18);
   const statuses = commands.map((command) => {
     const words = here(command).match(/"[^"]*"|\S+/g).map((word) => word.replace(/"/g, ""));
     return `${cli(words, { cwd: volume }).status} ${command}`;

@@ -119,6 +119,8 @@ test("every export is declared, and its results satisfy the declaration", async 
   sampleTables(samples);
   samples.call("figure", { kind: "deploy", options: { consumers: 1, partitions: 2 } }, { theme: "dark" });
   samples.call("exportWalkthrough", json("../src/content/walkthroughs/design-stable-divisor.json"));
+  const rules = { offsetsLoad: "always", statusMs: 500 };
+  samples.call("compareDesign", json("../src/content/walkthroughs/design-stable-divisor.json"), { rules });
   samples.call("runbook");
   for (const { id } of orrery.drill(1).fixes) samples.call("drill", 1, { fix: id });
   assert.deepEqual([...samples.exports].sort(), Object.keys(orrery).sort(), "every export needs a sample");

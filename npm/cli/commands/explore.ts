@@ -1,14 +1,16 @@
 import { Command } from "commander";
 
+import { exploreWithProgress } from "../../lib/design.js";
 import { sentence } from "../../lib/messages.js";
-import { readText } from "../input.ts";
-import { orrery } from "../library.ts";
+import { inFile, readText } from "../input.ts";
 import { type OutputOptions, printResult } from "../output.ts";
+import { parseRules, type RuleFlags, ruleOption } from "../rule-option.ts";
 import { progress } from "../terminal.ts";
 import { allOption, formatOption, parseInteger } from "../usage.ts";
 import { exploredDocument } from "../views/explore.ts";
+import { count } from "../words.js";
 
-interface Options extends OutputOptions {
+interface Options extends OutputOptions, RuleFlags {
   depth?: string;
 }
 
@@ -17,6 +19,7 @@ export function exploreCommand(): Command {
     .summary(sentence("help-explore"))
     .description(sentence("help-explore-details"))
     .argument("[file]", sentence("help-explore-file"))
+    .addOption(ruleOption())
     .option("--depth <n>", sentence("help-explore-depth"))
     .addOption(formatOption())
     .addOption(allOption())
@@ -25,12 +28,15 @@ export function exploreCommand(): Command {
 
 async function explore(file: string | undefined, options: Options): Promise<void> {
   const depth = parseInteger(options.depth ?? "6", "--depth", 1, 9);
+  const rules = parseRules(options);
   const head = file === undefined ? undefined : await readText(file);
   try {
-    progress("progress-exploring", { depth });
-    const result = orrery.explore(head, { depth });
-    await printResult(options, result, (all) => exploredDocument(result, file, all));
+    const onProgress = (states: number) => progress("progress-exploring", { depth, states: count(states) });
+    onProgress(0);
+    const result = exploreWithProgress(head, { depth, rules }, onProgress);
+    const source = [file ?? [], options.rule ?? []].flat().join(", ");
+    await printResult(options, result, (all) => exploredDocument(result, source, all));
   } catch (error) {
-    throw error instanceof orrery.OrreryError ? Object.assign(error, { file }) : error;
+    throw file === undefined ? error : inFile(error, file);
   }
 }

@@ -12,7 +12,16 @@ import { openBrowser } from "../browser.ts";
 import { printVerdict, runService, type ServiceFlags, serviceOptions, withServiceOptions } from "../lab-service.ts";
 import { firstFew } from "../lists.ts";
 import { print, warn } from "../output.ts";
-import { collect, invalidValue, oneOf, parseDuration, parseInteger, reasonOf, UsageError } from "../usage.ts";
+import {
+  collect,
+  invalidValue,
+  oneOf,
+  parseDuration,
+  parseInteger,
+  parsePair,
+  reasonOf,
+  UsageError,
+} from "../usage.ts";
 
 interface Options extends ServiceFlags {
   flavor?: string;
@@ -139,12 +148,6 @@ function parseTopic(text: string): [string, number] {
   const [, name, count = "1"] = /^([^:]+)(?::(\d+))?$/.exec(text) ?? [];
   if (name === undefined) throw invalidValue("--topic", text, "NAME:PARTITIONS");
   return [name, parseInteger(count, "--topic", 1, PARTITIONS_MAX)];
-}
-
-function parsePair(text: string, option: string): [string, string | number] {
-  const [, name, value] = /^([^=]+)=(.+)$/.exec(text) ?? [];
-  if (name === undefined) throw invalidValue(option, text, "NAME=VALUE");
-  return [name, /^-?\d+$/.test(value) ? Number(value) : value];
 }
 
 async function source(path: string | undefined): Promise<LabOptions> {

@@ -1,33 +1,53 @@
 import { Command } from "commander";
 
+import { compareDesignWithProgress } from "../../lib/design.js";
 import { sentence } from "../../lib/messages.js";
-import { loadScenario } from "../input.ts";
+import type { DesignRules } from "../../types.d.ts";
+import { loadScenario, loadScenarioOrVolume, loadSnapshot } from "../input.ts";
 import { orrery } from "../library.ts";
 import { ExitCode, type OutputOptions, printProblems, printResult, warn } from "../output.ts";
+import { parseRules, type RuleFlags, ruleOption } from "../rule-option.ts";
 import { progress } from "../terminal.ts";
 import { allOption, formatOption } from "../usage.ts";
+import { designDocument } from "../views/design.ts";
 import { twinDocument } from "../views/twin.ts";
+
+type Options = OutputOptions & RuleFlags;
 
 export function twinCommand(): Command {
   return new Command("twin")
     .summary(sentence("help-twin"))
     .description(sentence("help-twin-details"))
     .argument("<file>", sentence("help-twin-file"))
+    .addOption(ruleOption())
     .addOption(formatOption())
     .addOption(allOption())
     .action(twin);
 }
 
-async function twin(file: string, options: OutputOptions): Promise<void> {
+async function twin(file: string, options: Options): Promise<void> {
+  const rules = parseRules(options);
   try {
-    const { text, snapshot } = await loadScenario(file);
-    if (snapshot.length > 0) warn(sentence("twin-snapshot"));
-    progress("progress-simulating");
-    const result = orrery.twins(text, { lang: options.lang });
-    await printResult(options, result, (all) => twinDocument(result, all));
+    await (options.rule ? compareWithDesign(file, rules, options) : compareWithKafka(file, options));
   } catch (error) {
     if (!(error instanceof orrery.OrreryError)) throw error;
     printProblems(error, file);
     process.exitCode = error.code === "error-too-many" ? ExitCode.limitReached : ExitCode.badInput;
   }
+}
+
+async function compareWithKafka(file: string, options: Options): Promise<void> {
+  const { text, snapshot } = await loadScenario(file);
+  if (snapshot.length > 0) warn(sentence("twin-snapshot"));
+  progress("progress-simulating");
+  const result = orrery.twins(text, { lang: options.lang });
+  await printResult(options, result, (all) => twinDocument(result, all));
+}
+
+async function compareWithDesign(path: string, rules: DesignRules, options: Options): Promise<void> {
+  const cluster = await loadScenarioOrVolume(path);
+  const snapshot = typeof cluster === "string" ? await loadSnapshot(path, cluster) : undefined;
+  const onProgress = (done: number, total: number) => progress("progress-comparing", { done, total });
+  const result = compareDesignWithProgress(cluster, { rules, snapshot, lang: options.lang }, onProgress);
+  await printResult(options, result, (all) => designDocument(result, all));
 }

@@ -3,8 +3,13 @@ import type { Explored } from "../../types.d.ts";
 import { type Block, heading, items, line, steps, title } from "../document.ts";
 import { count } from "../words.js";
 
-export function exploredDocument(result: Explored, path: string | undefined, all: boolean): Block[] {
-  const { brokers, groups, levels, states, verdicts } = result;
+/** `source` names the scenario and the rules of the command line. */
+export function exploredDocument(result: Explored, source: string, all: boolean): Block[] {
+  const searches = [
+    { subject: "offsets", search: result.offsets },
+    { subject: "ownership", search: result },
+  ];
+  const verdicts = searches.flatMap(({ search }) => search?.verdicts ?? []);
   const violated = verdicts.filter((verdict) => verdict.steps.length > 0);
   const holding = verdicts
     .filter(({ steps, brokenAfter }) => steps.length === 0 && brokenAfter === null)
@@ -12,10 +17,11 @@ export function exploredDocument(result: Explored, path: string | undefined, all
   const deeper = verdicts.flatMap(({ sentence: invariant, brokenAfter }) =>
     brokenAfter === null ? [] : [heading(sentence("explore-deeper", { invariant, events: brokenAfter }), "error")],
   );
-  const rules = path ?? sentence("explore-default-rules");
+  const rules = source || sentence("explore-default-rules");
   return [
     title(sentence("explore-title", { violated: violated.length + deeper.length, count: verdicts.length, rules })),
-    line(sentence("explore-bounds", { states: count(states), depth: levels.length - 1, brokers, groups })),
+    ...(result.remarks ?? []).map((remark) => line(remark, "warning")),
+    ...searches.flatMap(({ subject, search }) => (search ? [boundsLine(subject, search)] : [])),
     ...violated.flatMap((verdict) => [
       heading(sentence("explore-violated", { invariant: verdict.sentence }), "error"),
       steps(verdict.steps),
@@ -24,4 +30,9 @@ export function exploredDocument(result: Explored, path: string | undefined, all
     heading(sentence("explore-holds"), "ok"),
     ...items(holding, all),
   ];
+}
+
+function boundsLine(subject: string, { brokers, groups, levels, states }: Explored): Block {
+  const depth = levels.length - 1;
+  return line(sentence("explore-bounds", { subject, states: count(states), depth, brokers, groups }));
 }

@@ -131,15 +131,24 @@ help-run-seed = seed for generated member ids, 0 to 2^53-1
 help-run-record = rewrite the files, replacing "?" placeholders with actual values
 help-run-all = also show the notes and assumptions; with --record, replace all expectations
 
-help-twin = run a scenario in kaas and in Apache Kafka
+help-twin = compare kaas with Kafka or a changed design
 help-twin-details =
     Runs a scenario in both systems, counts the responses that clients receive, and marks each difference as by design or a defect. In Kafka, a dead broker is replaced after 9 seconds unless it is back by then.
 
+    With --rule, it compares kaas with that design instead, on the cluster of a scenario or of a volume snapshot. It simulates crashes, a rolling restart and scaling, searches for broken guarantees, and checks the upgrade itself. --all adds the counterexamples. These changes are proposals, which no release of kaas has:
+      offsetsLoad=if-uncached|after-move|always
+      commitCheck=member
+      failoverPin=fallback
+      fallback=by-id
+      placement=rendezvous
+
     Exit codes: 0 success, 2 bad input or no equivalent scenario, 3 limit reached.
 
-    Example:
+    Examples:
       kaas-orrery twin scenario.json
-help-twin-file = scenario file for either system
+      kaas-orrery twin snapshot/ --rule offsetsLoad=after-move
+help-twin-file = scenario file for either system; with --rule, also a volume snapshot
+help-rule = a changed rule of kaas, such as offsetsLoad=after-move; repeatable
 
 help-open = serve the web interface on 127.0.0.1
 help-open-details =
@@ -168,7 +177,7 @@ help-lab-flavor = kaas or kafka (default: the scenario's, or kaas)
 help-lab-brokers = the number of brokers (default: 3)
 help-lab-topic = create a topic; repeatable (default: events:6)
 help-lab-config = a broker setting, as in a scenario; repeatable
-help-lab-rule = a faulty variant of a kaas rule, such as sweep=none; repeatable
+help-lab-rule = a changed rule of kaas, such as offsetsLoad=always or sweep=none; repeatable
 help-lab-drill = start in an incident to diagnose and fix; odd seeds need only kafka-consumer-groups
 help-lab-port = the first broker's port; the others follow it (default: any free ports)
 help-lab-page-port = the page's port (default: any free port)
@@ -243,12 +252,13 @@ help-export-markdown = write the scenario's walkthrough to this directory: walkt
 
 help-explore = check invariants in every order of events
 help-explore-details =
-    Searches every order of events in a kaas cluster of 3 brokers and 2 groups. Reports the invariants that hold and the shortest counterexample to each of the others. JSON output includes counterexamples as scenarios.
+    Searches every order of events in small kaas clusters: one group on 2 brokers for lost offsets, and 2 groups on 3 brokers for ownership. Reports the invariants that hold and the shortest counterexample to each of the others. JSON output includes counterexamples as scenarios.
 
     Exit codes: 0 whether or not an invariant is violated, 2 bad input.
 
-    Example:
+    Examples:
       kaas-orrery explore --depth 4
+      kaas-orrery explore --rule offsetsLoad=after-move
 help-explore-file = scenario whose "rules" to use (default: the rules of kaas)
 help-explore-depth = maximum number of events, 1 to 9 (default: 6)
 
@@ -315,7 +325,7 @@ help-plan-drain = mark brokers as draining and leave them up
 help-plan-add = add brokers
 help-plan-remove = remove brokers permanently
 help-plan-scale = scale to n brokers by ordinal, as a StatefulSet does
-help-plan-rule = switch to a rule variant, such as divisor=alive-count
+help-plan-rule = switch to a changed rule of kaas, such as placement=rendezvous
 help-plan-how = how restarted brokers stop: crash (default; SIGTERM, as in Kubernetes), replace (the pod also leaves the broker list), kill (SIGKILL) or drain (hypothetical)
 help-plan-batch = brokers to restart at a time (default: 1)
 help-plan-active = groups with consumers: all, entries (pinned in assignment.json) or a file that lists them (default: pinned or recently committed)
@@ -378,6 +388,7 @@ usage-claim = unknown claim "{ $id }". Did you mean { $closest }? kaas-orrery cl
 usage-explain = --explain cannot be used with a path ({ $path })
 usage-same-copy = --fail-on worse needs a copy from before the step and another from after it
 usage-stdin = only one of the two volumes can be read from stdin
+usage-rule-twice = --rule gives { $rule } two values: { $first } and { $second }. A design has one value for each rule.
 usage-steps = a plan needs at least one step: { $known }
 usage-assignors = --assignor takes one assignor, or two to compare
 usage-no-scenarios = { $path }: no .json files found
@@ -435,7 +446,8 @@ progress-analyzing = Analyzing groups…
 progress-simulating = Simulating…
 deploy-long = This takes about { $runs } long simulations, and can need minutes.
 progress-runs = Simulating run { $run } of { $runs }…
-progress-exploring = Exploring states up to depth { $depth }…
+progress-exploring = Exploring states up to depth { $depth }: { $states } so far…
+progress-comparing = Comparing the designs: { $done } of { $total } simulations and searches…
 progress-writing = Writing the result: { $megabytes } MB
 
 ## Tables
@@ -709,10 +721,16 @@ twin-difference = { $differs ->
 
 explore-title = { $violated } of { $count } invariants violated ({ $rules })
 explore-default-rules = the rules of kaas
-explore-bounds = Checked { $states ->
+explore-bounds = { $subject ->
+    [offsets] Offsets
+   *[ownership] Ownership
+}: checked { $states ->
     [one] 1 state
    *[other] { $states } states
-} of { $brokers } brokers and { $groups } groups, up to depth { $depth }.
+} of { $brokers } brokers and { $groups ->
+    [one] 1 group
+   *[other] { $groups } groups
+}, up to depth { $depth }.
 explore-holds = Invariants that hold in all these states
 explore-violated = Violated: { $invariant }
 explore-deeper = Violated after { $events } events, with one group on two brokers: { $invariant }

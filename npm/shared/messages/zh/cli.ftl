@@ -137,15 +137,24 @@ help-run-seed = 生成成员 id 所用的种子，0 到 2^53-1
 help-run-record = 重写文件，用实际值替换 "?" 占位符
 help-run-all = 同时显示说明和假设；与 --record 一起使用时替换所有预期
 
-help-twin = 在 kaas 和 Apache Kafka 中运行同一场景
+help-twin = 将 kaas 与 Apache Kafka 或修改后的设计对比
 help-twin-details =
     在两个系统中运行场景，统计客户端收到的响应， 并标明每项差异是设计使然还是缺陷。 在 Kafka 中，宕机的 broker 若 9 秒内未恢复即被接替。
+
+    带 --rule 时，改为在场景或卷快照的集群上将该设计与 kaas 对比： 模拟崩溃、滚动重启和扩缩容，搜索被打破的保证，并检查升级过程本身。 --all 会附上反例。 以下改动都是提案，kaas 的任何版本都没有：
+      offsetsLoad=if-uncached|after-move|always
+      commitCheck=member
+      failoverPin=fallback
+      fallback=by-id
+      placement=rendezvous
 
     退出码：0 成功，2 输入有误或没有对应场景，3 达到上限。
 
     示例：
       kaas-orrery twin scenario.json
-help-twin-file = 任一系统的场景文件
+      kaas-orrery twin snapshot/ --rule offsetsLoad=after-move
+help-twin-file = 任一系统的场景文件；带 --rule 时也可以是卷快照
+help-rule = kaas 的一条改动后的规则，例如 offsetsLoad=after-move；可重复
 
 help-open = 在 127.0.0.1 上提供页面
 help-open-details =
@@ -174,7 +183,7 @@ help-lab-flavor = kaas 或 kafka（默认：场景指定的系统，否则为 ka
 help-lab-brokers = broker 数量（默认：3）
 help-lab-topic = 创建 topic；可重复（默认：events:6）
 help-lab-config = broker 设置，写法与场景相同；可重复
-help-lab-rule = kaas 规则的错误变体，例如 sweep=none；可重复
+help-lab-rule = kaas 的一条改动后的规则，例如 offsetsLoad=always 或 sweep=none；可重复
 help-lab-drill = 从一起待诊断和修复的事故开始；奇数种子只需使用 kafka-consumer-groups
 help-lab-port = 第一个 broker 的端口，其余依次递增（默认：任意空闲端口）
 help-lab-page-port = 页面的端口（默认：任意空闲端口）
@@ -249,12 +258,13 @@ help-export-markdown = 将场景的演示写入此目录：walkthrough.md 和每
 
 help-explore = 在所有事件顺序下检查不变式
 help-explore-details =
-    在含 3 个 broker 和 2 个消费者组的 kaas 集群中搜索所有事件顺序， 报告成立的不变式，以及其余不变式的最短反例。 JSON 输出以场景形式给出反例。
+    在小型 kaas 集群中搜索所有事件顺序： 用 2 个 broker 上的 1 个消费者组检查 offset，用 3 个 broker 上的 2 个消费者组检查归属。 报告成立的不变式，以及其余不变式的最短反例。 JSON 输出以场景形式给出反例。
 
     退出码：0 无论不变式是否成立，2 输入有误。
 
     示例：
       kaas-orrery explore --depth 4
+      kaas-orrery explore --rule offsetsLoad=after-move
 help-explore-file = 使用该场景的 "rules"（默认：kaas 的规则）
 help-explore-depth = 最大事件数，1 到 9（默认：6）
 
@@ -321,7 +331,7 @@ help-plan-drain = 将 broker 标记为排空并保持运行
 help-plan-add = 添加 broker
 help-plan-remove = 永久移除 broker
 help-plan-scale = 像 StatefulSet 一样按序号扩缩至 n 个 broker
-help-plan-rule = 切换到规则变体，例如 divisor=alive-count
+help-plan-rule = 切换到 kaas 的一条改动后的规则，例如 placement=rendezvous
 help-plan-how = 重启时 broker 的停止方式：crash（默认；SIGTERM，与 Kubernetes 相同）、replace（Pod 同时离开 broker 列表）、kill（SIGKILL）或 drain（假设）
 help-plan-batch = 每批重启的 broker 数（默认：1）
 help-plan-active = 有消费者的组：all、entries（在 assignment.json 中固定）或列出这些组的文件（默认：已固定或最近提交过）
@@ -384,6 +394,7 @@ usage-claim = 未知的论断 "{ $id }"。是否想输入 { $closest }？kaas-or
 usage-explain = --explain 不能与路径（{ $path }）同时使用
 usage-same-copy = --fail-on worse 需要两份快照：步骤之前一份，之后一份
 usage-stdin = 两个卷中只能有一个从 stdin 读取
+usage-rule-twice = --rule 给 { $rule } 指定了两个值：{ $first } 和 { $second }。一个设计中每条规则只有一个值。
 usage-steps = 计划至少需要一个步骤：{ $known }
 usage-assignors = --assignor 接受一个分配器，或两个用于比较
 usage-no-scenarios = { $path }：未找到 .json 文件
@@ -441,7 +452,8 @@ progress-analyzing = 正在分析消费者组…
 progress-simulating = 正在模拟…
 deploy-long = 这需要约 { $runs } 次较长的模拟，可能耗时数分钟。
 progress-runs = 正在进行第 { $run } 次模拟，共 { $runs } 次…
-progress-exploring = 正在搜索状态，最大深度 { $depth }…
+progress-exploring = 正在搜索状态，最大深度 { $depth }：已有 { $states } 个…
+progress-comparing = 正在对比设计：已完成 { $done } 项模拟和搜索，共 { $total } 项…
 progress-writing = 正在写入结果：{ $megabytes } MB
 
 ## Tables
@@ -697,7 +709,10 @@ twin-difference = { $differs ->
 
 explore-title = { $count } 个不变式中有 { $violated } 个被违反（{ $rules }）
 explore-default-rules = kaas 的规则
-explore-bounds = 已检查 { $brokers } 个 broker、{ $groups } 个消费者组的 { $states } 个状态，最大深度 { $depth }。
+explore-bounds = { $subject ->
+    [offsets] Offset
+   *[ownership] 归属
+}：已检查 { $brokers } 个 broker、{ $groups } 个消费者组的 { $states } 个状态，最大深度 { $depth }。
 explore-holds = 在所有这些状态下都成立的不变式
 explore-violated = 被违反：{ $invariant }
 explore-deeper = 在两个 broker、一个组时，经过 { $events } 个事件后被违反：{ $invariant }

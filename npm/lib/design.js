@@ -1,0 +1,51 @@
+// @ts-check
+// What a design of kaas guarantees, and how it compares with kaas itself.
+import { answerLanguage } from "./answer.js";
+import * as check from "./arguments.js";
+import { core } from "./core.js";
+import { ask } from "./error.js";
+import { filesOf } from "./scenarios.js";
+
+/** @type {typeof import("./types.js").explore} */
+export function explore(head, options) {
+  return exploreWithProgress(head, options);
+}
+
+/** @type {typeof import("./types.js").compareDesign} */
+export function compareDesign(cluster, options) {
+  return compareDesignWithProgress(cluster, options);
+}
+
+/**
+ * @param {Parameters<typeof explore>[0]} head
+ * @param {Parameters<typeof explore>[1]} settings
+ * @param {(states: number) => void} [onProgress]
+ * @returns {ReturnType<typeof explore>}
+ */
+export function exploreWithProgress(head = {}, settings = undefined, onProgress = undefined) {
+  const { text, written } = check.json(head, "head");
+  const options = check.options(settings, "options", ["brokers", "groups", "depth", "rules"]);
+  const { brokers = 3, groups = 2, depth = 6 } = options;
+  check.integer(brokers, "brokers", 1, 4);
+  check.integer(groups, "groups", 1, 2);
+  check.integer(depth, "depth", 0, 1000);
+  const rules = check.optionalJson(options.rules, "rules");
+  const search = () => core().explore(text, rules.text, brokers, groups, depth, onProgress);
+  return JSON.parse(ask(search, { head: written, rules: rules.written }));
+}
+
+/**
+ * @param {Parameters<typeof compareDesign>[0]} cluster
+ * @param {Parameters<typeof compareDesign>[1]} settings
+ * @param {(done: number, total: number) => void} [onProgress] Counts simulations and searches.
+ * @returns {ReturnType<typeof compareDesign>}
+ */
+export function compareDesignWithProgress(cluster, settings, onProgress) {
+  const options = check.options(settings, "options", ["rules", "snapshot", "lang"]);
+  const language = answerLanguage(options);
+  const rules = check.optionalJson(options.rules, "rules");
+  const scenario = Array.isArray(cluster) ? undefined : check.json(cluster, "cluster");
+  const files = scenario ? filesOf(scenario.text, options.snapshot) : check.volume(cluster, "cluster").files;
+  const compare = () => core().compareDesign(scenario?.text, files, rules.text, language, onProgress);
+  return JSON.parse(ask(compare, { cluster: scenario?.written, rules: rules.written }));
+}

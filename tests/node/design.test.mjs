@@ -1,0 +1,86 @@
+// Proposed rules in the command and the library.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { compareDesign, explain, explore, plan, readVolume, runScenario } from "kaas-orrery";
+
+import { cli, golden, json } from "./support/project.mjs";
+import { sampleArchive } from "./support/samples.mjs";
+
+const VOLUME = sampleArchive("healthy");
+const files = await readVolume(VOLUME);
+const twin = (...args) => cli(["twin", VOLUME, ...args]);
+
+test("twin compares a design with kaas on a snapshot, in text and in Markdown", () => {
+  const { status, stdout } = twin("--rule", "offsetsLoad=after-move", "--rule", "placement=rendezvous");
+  assert.equal(status, 0);
+  golden("twin-design.txt", stdout);
+  const markdown = twin("--rule", "failoverPin=fallback", "--format", "md", "--lang", "zh").stdout;
+  golden("twin-design.zh.md", markdown);
+});
+
+test("the JSON is the library's result, and its counterexamples fail", () => {
+  const printed = JSON.parse(twin("--rule", "offsetsLoad=after-move", "--format", "json").stdout);
+  assert.deepEqual(printed, compareDesign(files, { rules: { offsetsLoad: "after-move" } }));
+  const worse = printed.guarantees.filter(({ trend }) => trend === "worse");
+  assert.deepEqual(
+    worse.map(({ guarantee, kaas, design }) => [guarantee, kaas.holds, runScenario(design.scenario).ok]),
+    [["moved-transaction-keeps-offsets", true, false]],
+  );
+});
+
+test("the rules of the options add to those of a scenario", () => {
+  const scenario = json("../src/content/walkthroughs/design-stable-divisor.json");
+  const { changes, remarks } = compareDesign(
+    { ...scenario, rules: { placement: "rendezvous" } },
+    { rules: { fallback: "by-id", commitCheck: "none" } },
+  );
+  assert.deepEqual(
+    changes.map(({ rule }) => rule),
+    ["fallback", "placement"],
+  );
+  assert.match(remarks.join("\n"), /commitCheck[^\n]*\n[^\n]*no effect/);
+});
+
+for (const [rules, message] of [
+  [["offsetLoad=always"], /no rule "offsetLoad".*offsetsLoad/],
+  [["offsetsLoad=never"], /no variant "never".*after-move/],
+  [["statusMs=-1"], /statusMs.*60,000/],
+  [["offsetsLoad"], /NAME=VALUE/],
+  [["offsetsLoad=always", "offsetsLoad=after-move"], /two values/],
+]) {
+  test(`twin and explore refuse ${rules.join(" with ")}`, () => {
+    const flags = rules.flatMap((rule) => ["--rule", rule]);
+    for (const { status, stdout, stderr } of [twin(...flags), cli(["explore", ...flags])]) {
+      assert.deepEqual([status, stdout], [2, ""]);
+      assert.match(stderr, message);
+    }
+  });
+}
+
+test("explore takes rules, and says which of them it cannot notice", () => {
+  const isBroken = (rules) => explore({}, { depth: 3, rules }).offsets.verdicts[0].steps.length > 0;
+  assert.deepEqual([isBroken({}), isBroken({ offsetsLoad: "if-uncached" })], [true, false]);
+  assert.match(cli(["explore", "--depth", "1", "--rule", "statusMs=500"]).stdout, /no effect/);
+});
+
+test("a plan names groups that can lose offsets only if its design loses them", () => {
+  const stops = (offsetsLoad) =>
+    plan(files, { restart: "all" }, { rules: { offsetsLoad } }).answer.harms.some(({ kinds }) =>
+      kinds.includes("offsets-at-risk"),
+    );
+  assert.deepEqual(["on-join", "if-uncached", "after-move", "always"].map(stops), [true, true, false, false]);
+  const { limits } = plan(files, [{ rule: "offsetsLoad", variant: "after-move" }, { restart: "all" }]).answer;
+  assert.match(limits.join("\n"), /Other orders of events can still lose/);
+});
+
+test("explain places a group without a pin by the design's rule", () => {
+  const { steps } = json("vectors/kaas-proposals/placement-rendezvous.json");
+  const end = steps.findIndex((step) => "cluster" in step);
+  assert.ok(end > 0);
+  const assignment = { ...JSON.parse(files.find(({ path }) => path === "assignment.json").text), consumerGroups: [] };
+  assignment.brokers = assignment.brokers.slice(0, 3);
+  for (const { expectOwner, is } of steps.slice(0, end)) {
+    assert.equal(explain(expectOwner, assignment, { rules: { placement: "rendezvous" } }).coordinator, is.broker);
+  }
+});
