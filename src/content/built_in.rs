@@ -90,6 +90,7 @@ static FILES: &[(&str, &str)] = embed!(
         "design-sweep",
         "design-read-filter",
         "design-lazy-takeover",
+        "design-repairs",
         "design-transactions",
         "design-apache-kafka",
     ]

@@ -344,6 +344,21 @@ fn a_lesson_has_a_prediction_a_setting_and_real_lines() {
     }
 }
 
+#[test]
+fn the_slides_of_the_repairs_mark_exactly_the_runs_that_lose_an_offset() {
+    let (_, steps) = built_in(BuiltIn::named("design-repairs").unwrap());
+    let losses = steps.iter().map(|step| {
+        let svg = step.svg(Locale::English);
+        [">gone, was ", ">381, was 662<"].map(|mark| svg.matches(mark).count())
+    });
+    let expected = [[1, 0], [1, 0], [0, 2], [2, 0], [0, 1], [1, 0], [0, 1]];
+    assert_eq!(Vec::from_iter(losses), expected);
+    let first_repair = steps[1].svg(Locale::English);
+    for effect in [">overwrites the file<", ">reads, then updates<"] {
+        assert_eq!(first_repair.matches(effect).count(), 1, "{effect}");
+    }
+}
+
 /// Each argument has its captions, and the figure of its first comparison.
 #[test]
 fn the_design_document_is_current() {

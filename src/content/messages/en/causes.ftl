@@ -69,6 +69,7 @@ built-in-title = { $name ->
     [design-sweep] Why the sweep walks the groups in memory
     [design-read-filter] Why listings show only a broker's own groups
     [design-lazy-takeover] Lazy takeover, and the offsets that an early commit loses
+    [design-repairs] Four repairs of lost offsets, and which of them holds
     [design-transactions] Why transactional offsets wait for the commit
     [design-apache-kafka] The same failure in Apache Kafka
    *[tour] The two-minute tour

@@ -69,6 +69,7 @@ built-in-title = { $name ->
     [design-sweep] 为什么清理要遍历内存中的组
     [design-read-filter] 为什么列表只显示 broker 自己的组
     [design-lazy-takeover] 惰性接管，以及过早提交丢失的 Offset
+    [design-repairs] 丢失 Offset 的四种修复，以及哪一种真正有效
     [design-transactions] 为什么事务 Offset 要等到事务提交
     [design-apache-kafka] Apache Kafka 中的同一故障
    *[tour] 两分钟导览
