@@ -1,7 +1,8 @@
 // @ts-check
 // The time from a click on "Rolling restart" to its headline, with 7 brokers and 200 groups in both systems.
+// Beside it, the time in which "Change the design" simulates its first event and all its events on that cluster.
 //
-// `node benches/headline.mjs [OTHER_ORRERY_HTML]` prints the median, and its ratio to that of another build.
+// `node benches/headline.mjs [OTHER_ORRERY_HTML]` prints the medians, and their ratios to the restart of another build.
 // `--profile FILE` also saves a CPU profile. Its functions have names in a build with ORRERY_NAMES=1.
 import { writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
@@ -14,6 +15,9 @@ import { executable, FLAGS, singleFile } from "../tests/e2e/support.mjs";
 const PATIENCE_MS = 300_000;
 const { values, positionals } = parseArgs({ allowPositionals: true, options: { profile: { type: "string" } } });
 const ROUNDS = values.profile ? 1 : 5;
+const DESIGN_EVENTS = 5;
+/** All events of both designs may take this many rolling restarts. */
+const DESIGN_RATIO_MAX = 3;
 const CONSUMER = {
   client: "start",
   at: 0,
@@ -40,8 +44,11 @@ const SCENARIO = {
 
 const browser = await chromium.launch({ executablePath: executable(), args: FLAGS });
 
-/** @param {string} url */
-async function measure(url) {
+/**
+ * @param {string} url
+ * @param {object} scenario
+ */
+async function open(url, scenario) {
   const page = await browser.newPage({
     viewport: { width: 1280, height: 720 },
     reducedMotion: "reduce",
@@ -50,10 +57,39 @@ async function measure(url) {
   page.setDefaultTimeout(PATIENCE_MS);
   await page.goto(url);
   await page.getByRole("heading", { level: 1 }).waitFor();
-  const buffer = Buffer.from(JSON.stringify(SCENARIO));
+  const buffer = Buffer.from(JSON.stringify(scenario));
   await page.locator("#open-files").setInputFiles({ name: "scenario.json", mimeType: "application/json", buffer });
   await page.locator("[data-broker]").nth(6).waitFor();
   await page.locator("#progress[aria-busy=false]").waitFor({ state: "attached" });
+  return page;
+}
+
+/**
+ * The times until the first event and until all events are known for kaas and for a design.
+ * @param {string} url
+ */
+async function measureDesign(url) {
+  const page = await open(url, { ...SCENARIO, rules: { offsetsLoad: "after-move" } });
+  await page.getByRole("button", { name: "View", exact: true }).click();
+  const times = await page
+    .getByRole("menuitem", { name: "Change the design…" })
+    .evaluate(async (/** @type {HTMLElement} */ item, events) => {
+      const start = performance.now();
+      const until = async (/** @type {number} */ count) => {
+        while (document.querySelectorAll(".design-events tbody").length < count)
+          await new Promise(requestAnimationFrame);
+        return performance.now() - start;
+      };
+      item.click();
+      return { first: await until(1), all: await until(events) };
+    }, DESIGN_EVENTS);
+  await page.context().close();
+  return times;
+}
+
+/** @param {string} url */
+async function measure(url) {
+  const page = await open(url, SCENARIO);
   await page.getByRole("radio", { name: "Both" }).click();
   await page.getByRole("region", { name: "Apache Kafka" }).waitFor();
   const profiler = values.profile ? await page.context().newCDPSession(page) : undefined;
@@ -78,10 +114,20 @@ try {
     url,
     times: /** @type {number[]} */ ([]),
   }));
-  for (let round = 0; round < ROUNDS; round += 1) for (const { url, times } of builds) times.push(await measure(url));
-  const [own = Number.NaN, other] = builds.map(({ times }) => times.sort((a, b) => a - b)[ROUNDS >> 1]);
+  const designs = [];
+  for (let round = 0; round < ROUNDS; round += 1) {
+    for (const { url, times } of builds) times.push(await measure(url));
+    designs.push(await measureDesign(singleFile));
+  }
+  const median = (/** @type {number[]} */ times) => times.sort((a, b) => a - b)[ROUNDS >> 1] ?? Number.NaN;
+  const [own = Number.NaN, other] = builds.map(({ times }) => median(times));
   console.log(`This build: ${Math.round(own)} ms`);
   if (other) console.log(`The other: ${Math.round(other)} ms. Ratio: ${(own / other).toFixed(2)}`);
+  const all = median(designs.map(({ all }) => all));
+  const ratio = all / (other ?? own);
+  console.log(`A design's first event: ${Math.round(median(designs.map(({ first }) => first)))} ms`);
+  console.log(`All its events: ${Math.round(all)} ms. Ratio: ${ratio.toFixed(2)}, at most ${DESIGN_RATIO_MAX}`);
+  if (ratio > DESIGN_RATIO_MAX) process.exitCode = 1;
 } finally {
   await browser.close();
 }
