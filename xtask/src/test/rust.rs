@@ -35,7 +35,7 @@ const SLOW_TESTS: &[&str] = &[
     "phases::the_arithmetic_of_a_route_leads_to_its_arrow_in_every_phase",
     "explore::verdicts_do_not_depend_on_group_ids",
     "explore::violations_match_the_documented_table",
-    "offsets::shortest_counterexamples_match_golden_files",
+    "offsets::table_of_the_rules_has_the_shortest_counterexamples",
     "replay::a_long_run_saves_its_beginning_and_the_page_keeps_its_end",
     "replay::a_page_that_starts_from_a_checkpoint_sees_what_the_lab_does",
 ];
