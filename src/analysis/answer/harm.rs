@@ -3,7 +3,7 @@
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 
-use super::{Answer, Tone};
+use super::{Answer, HarmKind, Tone};
 use crate::keys;
 
 /// One kind of harm, with what it affects.
@@ -23,6 +23,12 @@ pub struct Harm {
 impl Harm {
     /// A harm has this many facts, and then counts the others.
     pub(crate) const FACTS_MAX: usize = 3;
+
+    /// A harm of the table.
+    #[must_use]
+    pub fn of(kind: HarmKind, tone: Tone, facts: impl IntoIterator<Item = Message>) -> Self {
+        Self::new(kind.code(), tone, kind.label(), facts)
+    }
 
     /// Keeps the first few facts, and counts the others.
     #[must_use]
@@ -53,16 +59,6 @@ impl Harm {
             ..self
         }
     }
-}
-
-/// The label of a variant of the message `harm-label`.
-pub(crate) fn harm_label(variant: &str) -> Message {
-    Message::new(keys::HARM_LABEL).with("variant", variant)
-}
-
-/// The heading of the steps for a variant of the message `harm-repair`.
-pub(crate) fn repair_heading(variant: &str) -> Message {
-    Message::new(keys::HARM_REPAIR).with("variant", variant)
 }
 
 impl Answer {

@@ -5,16 +5,19 @@ use orrery_model::base::messages::Message;
 use super::Tone;
 use crate::keys;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// The urgencies of harms come first, with the highest at the top. Those of plans and rollouts follow.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Urgency {
     /// Consumers are harmed until someone acts.
     ActNow,
     /// Consumers work now, but a later event will harm them.
     ActSoon,
-    /// The state is expected to end by itself.
-    Wait,
     /// The input does not tell, and a step says what would.
     Check,
+    /// The state is expected to end by itself.
+    Wait,
+    /// It does no harm as things are.
+    Review,
     Nothing,
     /// A plan is safe only without running consumers.
     StopConsumers,
@@ -36,6 +39,7 @@ impl Urgency {
             Self::ActSoon => (Tone::Warning, keys::URGENCY_ACT_SOON),
             Self::Wait => (Tone::Warning, keys::URGENCY_WAIT),
             Self::Check => (Tone::Warning, keys::URGENCY_CHECK),
+            Self::Review => (Tone::Warning, keys::URGENCY_REVIEW),
             Self::Nothing => (Tone::Ok, keys::URGENCY_NOTHING),
             Self::StopConsumers => (Tone::Error, keys::URGENCY_STOP_CONSUMERS),
             Self::StopRollout => (Tone::Error, keys::URGENCY_STOP),

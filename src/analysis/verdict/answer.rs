@@ -4,9 +4,7 @@ use orrery_input::volume::Volume;
 use orrery_model::base::messages::{Key, Message};
 
 use super::{Assessment, Headline, Line, SAMPLE_MAX, Sample, Status, Unchecked, harms, problem};
-use crate::answer::{
-    Answer, Command, Step, System, Tone, Urgency, repair_heading, sentence, then, under, value,
-};
+use crate::answer::{Answer, Command, Step, System, Tone, Urgency, sentence, then, under, value};
 use crate::keys;
 use crate::overview::Effect;
 use crate::volume::{Finding, FindingKind, Severity};
@@ -229,8 +227,8 @@ fn shown(findings: &[Finding], redaction: Option<&dyn Redact>) -> Vec<Finding> {
 
 /// Puts the steps under the heading of the first finding's problem.
 fn repairs(findings: &[Finding], steps: Vec<Step>) -> Vec<Step> {
-    match findings.first().and_then(|first| first.kind.problem()) {
-        Some(problem) => under(&repair_heading(problem), steps),
+    match findings.first().and_then(Finding::harm) {
+        Some(harm) => under(&harm.repair(), steps),
         None => steps,
     }
 }

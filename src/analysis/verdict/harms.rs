@@ -9,8 +9,8 @@ use orrery_model::base::names::{first_few, shown};
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 use super::{Assessment, Headline, Line, NAMES_MAX, Outage, Redact};
-use crate::answer::{Harm, Tone, harm_label};
-use crate::ignore::{BROKER_NOT_BACK, CONSUMPTION_STOPPED, Field};
+use crate::answer::{Harm, HarmKind, Tone};
+use crate::ignore::Field;
 use crate::keys;
 use crate::overview::Effect;
 use crate::volume::{Finding, FindingKind, Severity, catalog};
@@ -49,7 +49,7 @@ pub(super) fn all(
         let findings = samples.iter_mut().flat_map(|sample| &mut sample.findings);
         findings.for_each(|finding| redaction.hide_in_finding(finding));
     }
-    let problems = samples.chunk_by(|one, next| one.kind.problem() == next.kind.problem());
+    let problems = samples.chunk_by(|one, next| one.kind.harm == next.kind.harm);
     let harms = problems.filter_map(|samples| of_findings(samples, &assessment.headline));
     let (errors, warnings): (Vec<_>, Vec<_>) = harms.partition(|harm| harm.tone == Tone::Error);
     let others = [stalled(assessment), down(assessment, redaction)];
@@ -84,9 +84,9 @@ fn of_findings(samples: &[Sample], headline: &Headline) -> Option<Harm> {
     Some(Harm {
         kinds: samples.iter().map(|sample| sample.kind.name()).collect(),
         tone,
-        label: harm_label(kind.problem()?),
+        label: kind.harm?.label(),
         facts: vec![fact],
-        is_described: matches!(headline, Headline::Problem(worst) if worst.has(kind)),
+        is_described: matches!(headline, Headline::Problem(worst) if kind.harm == Some(worst.harm)),
     })
 }
 
@@ -151,12 +151,7 @@ fn stalled(assessment: &Assessment) -> Option<Harm> {
         _ => None,
     })?;
     let fact = phrase(Noun::Group, &[quoted(group)].into(), true);
-    let harm = Harm::new(
-        CONSUMPTION_STOPPED,
-        Tone::Error,
-        harm_label("stalled"),
-        [fact],
-    );
+    let harm = Harm::of(HarmKind::Stalled, Tone::Error, [fact]);
     Some(harm.described_if(assessment.headline.stalled_group().is_some()))
 }
 
@@ -172,11 +167,6 @@ fn down(assessment: &Assessment, redaction: Option<&dyn Redact>) -> Option<Harm>
     }
     let names = BTreeSet::from_iter(ids.iter().map(|id| shown(id)));
     let fact = phrase(Noun::Broker, &names, true);
-    let harm = Harm::new(
-        BROKER_NOT_BACK,
-        Tone::Warning,
-        harm_label("broker-down"),
-        [fact],
-    );
+    let harm = Harm::of(HarmKind::BrokerNotBack, Tone::Warning, [fact]);
     (!ids.is_empty()).then(|| harm.described_if(assessment.headline == Headline::Degraded))
 }

@@ -7,13 +7,13 @@ use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Message;
 
 use super::remedy::Remedy;
-use crate::answer::{Command, Harm, Step, System, Tone, harm_label, repair_heading, then, under};
+use crate::answer::{Command, Harm, HarmKind, Step, System, Tone, then, under};
 use crate::difference::Restore;
-use crate::difference::changes::offsets::{LOST, OffsetChange, OffsetDiff, RESET};
+use crate::difference::changes::offsets::{OffsetChange, OffsetDiff};
 use crate::difference::meaning::worse::Regressions;
-use crate::difference::meaning::worse::problem::{Fault, LogDamage, Problem, Status, TOPIC_LOST};
+use crate::difference::meaning::worse::problem::{Fault, LogDamage, Problem, Status};
 use crate::difference::restore::Obstacle;
-use crate::ignore::{BROKER_NOT_BACK, Field, Subject};
+use crate::ignore::{Field, Subject};
 use crate::keys;
 use crate::volume::{Severity, catalog};
 use crate::wording::listed;
@@ -48,8 +48,8 @@ impl Incident<'_> {
     pub fn harms(&self) -> Vec<Harm> {
         let kinds = by_kind(self.worse.with(Status::Worse)).into_iter();
         let harms = kinds.filter_map(|(kind, problems)| match (kind, self.offsets) {
-            (LOST, Some(offsets)) => Some(self.of_offsets(LOST, &offsets.lost)),
-            (RESET, Some(offsets)) => Some(self.of_offsets(RESET, &offsets.reset)),
+            (HarmKind::OffsetLost, Some(offsets)) => Some(self.of_offsets(kind, &offsets.lost)),
+            (HarmKind::OffsetReset, Some(offsets)) => Some(self.of_offsets(kind, &offsets.reset)),
             _ => of_problems(self.worse, kind, &problems),
         });
         harms.collect()
@@ -60,13 +60,13 @@ impl Incident<'_> {
         !self.restore.idle.is_empty()
     }
 
-    fn of_offsets(&self, code: &'static str, changes: &[OffsetChange]) -> Harm {
+    fn of_offsets(&self, kind: HarmKind, changes: &[OffsetChange]) -> Harm {
         let groups = changes.chunk_by(|one, next| one.group_id == next.group_id);
         let facts = groups.filter_map(|changes| {
             let first = changes.first()?;
             let name = |one: &OffsetChange| format!("{}-{}", one.topic, one.partition);
-            let fact = Message::new(match code {
-                LOST => keys::HARM_OFFSETS_LOST,
+            let fact = Message::new(match kind {
+                HarmKind::OffsetLost => keys::HARM_OFFSETS_LOST,
                 _ => keys::HARM_OFFSETS_RESET,
             })
             .with("group", &*first.group_id)
@@ -75,13 +75,13 @@ impl Incident<'_> {
             .with("high", first.before.to_string())
             .with("low", first.after.unwrap_or_default().to_string());
             Some(
-                match code == LOST && self.restore.idle.contains(&first.group_id) {
+                match kind == HarmKind::OffsetLost && self.restore.idle.contains(&first.group_id) {
                     true => then(fact, keys::HARM_OFFSETS_IDLE.into()),
                     false => fact,
                 },
             )
         });
-        Harm::new(code, Tone::Error, harm_label(code), facts)
+        Harm::of(kind, Tone::Error, facts)
     }
 
     /// Whether the problem is a committed offset beyond the log end offset that the restore steps already reset.
@@ -108,7 +108,10 @@ impl Incident<'_> {
             |one: &Problem| matches!(one.fault, Fault::KaasBroker { .. } | Fault::Rollout(_));
         if !self.restore_steps.is_empty() && self.worse.open().any(can_move_groups) {
             let again = Remedy::CompareAgain(System::Kaas).step();
-            repairs.push((Stage::Brokers, again.under(repair_heading(BROKER_NOT_BACK))));
+            repairs.push((
+                Stage::Brokers,
+                again.under(HarmKind::BrokerNotBack.repair()),
+            ));
         }
         // Kubernetes itself waits for a broker that is not back.
         let has_other_harm = !self.worse.with(Status::Worse).all(can_move_groups);
@@ -143,47 +146,15 @@ const fn has_named_steps(problem: &Problem) -> bool {
 
 /// Whether the problem is listed as a harm, as opposed to missing data or a change to review.
 pub fn is_harm(problem: &Problem) -> bool {
-    kind_of(&problem.fault).is_some()
+    problem.fault.harm().is_some()
 }
 
-/// The problems that are harms, by the variant of their label.
-fn by_kind<'w>(
-    problems: impl Iterator<Item = &'w Problem>,
-) -> Vec<(&'static str, Vec<&'w Problem>)> {
-    grouped(problems.filter_map(|problem| Some((kind_of(&problem.fault)?, problem))))
+/// The problems that are harms, by their kind.
+fn by_kind<'w>(problems: impl Iterator<Item = &'w Problem>) -> Vec<(HarmKind, Vec<&'w Problem>)> {
+    grouped(problems.filter_map(|problem| Some((problem.fault.harm()?, problem))))
 }
 
-fn kind_of(fault: &Fault) -> Option<&'static str> {
-    Some(match fault {
-        Fault::Finding(finding) => finding.kind.problem()?,
-        Fault::Log {
-            damage: LogDamage::Offline,
-            ..
-        } => "topic-offline",
-        Fault::Topics { .. }
-        | Fault::Log { .. }
-        | Fault::Offsets { .. }
-        | Fault::KaasBroker { .. }
-        | Fault::FewerReplicas { .. }
-        | Fault::TransactionLost(_)
-        | Fault::KafkaBroker { .. } => fault.code(),
-        Fault::Interrupted { .. } | Fault::QuorumInterrupted { .. } => "interrupted",
-        Fault::Replicas { .. } => "replicas",
-        Fault::ProducerIds { .. } => "producer-ids",
-        Fault::SilentBroker { is_ready: true, .. } => "no-commits",
-        Fault::SilentBroker { .. } => "frozen",
-        Fault::Lagging(_) | Fault::StreamsStopped(_) => "stalled",
-        Fault::Change { .. }
-        | Fault::Rollout(_)
-        | Fault::TimesUnknown
-        | Fault::NotCompared(_)
-        | Fault::BrokersUnknown => {
-            return None;
-        }
-    })
-}
-
-fn of_problems(worse: &Regressions, kind: &str, problems: &[&Problem]) -> Option<Harm> {
+fn of_problems(worse: &Regressions, kind: HarmKind, problems: &[&Problem]) -> Option<Harm> {
     let first = &problems.first()?.fault;
     let tone = match first {
         Fault::Finding(finding) if finding.kind.severity != Severity::Error => Tone::Warning,
@@ -195,7 +166,7 @@ fn of_problems(worse: &Regressions, kind: &str, problems: &[&Problem]) -> Option
     let names = grouped(problems.iter().map(|one| (one.fault.name(), ())));
     Some(Harm {
         kinds: names.into_iter().map(|(name, _)| name).collect(),
-        ..Harm::new(first.name(), tone, harm_label(kind), facts)
+        ..Harm::of(kind, tone, facts)
     })
 }
 
@@ -214,11 +185,11 @@ fn repairs<'w>(problems: impl Iterator<Item = &'w Problem>) -> Vec<(Stage, Step)
             continue;
         };
         let (stage, heading) = match &first.fault {
-            Fault::Topics { .. } => (Stage::Topics, TOPIC_LOST),
+            Fault::Topics { .. } => (Stage::Topics, *kind),
             Fault::Finding(one) if one.kind.is_outage() && !one.kind.lacks_replicas() => {
                 (Stage::Brokers, *kind)
             }
-            fault if fault.is_outage() => (Stage::Brokers, BROKER_NOT_BACK),
+            fault if fault.is_outage() => (Stage::Brokers, HarmKind::BrokerNotBack),
             Fault::Log { .. } => (Stage::Records, *kind),
             Fault::ProducerIds { .. } => (Stage::Errors, *kind),
             Fault::Finding(one) if one.kind.severity == Severity::Error => (Stage::Errors, *kind),
@@ -228,7 +199,7 @@ fn repairs<'w>(problems: impl Iterator<Item = &'w Problem>) -> Vec<(Stage, Step)
             Stage::Brokers => problems.iter().flat_map(of_outage).collect(),
             _ => steps_for_kind(problems),
         };
-        for step in under(&repair_heading(heading), own) {
+        for step in under(&heading.repair(), own) {
             // One check of the replicas serves all brokers.
             if stage != Stage::Brokers || !all.iter().any(|(_, known)| repeats(&step, known)) {
                 all.push((stage, step));

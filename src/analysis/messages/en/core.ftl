@@ -25,12 +25,15 @@ harm-label = { $variant ->
     [stuck-transaction] Transaction stuck
     [wrong-slot] Transaction in wrong slot
     [producer-ids] Producer ids at risk
+    [shared-producer-id] Producer id shared
     [unread-folder] Folder not read
     [not-ready] Broker not Ready
     [frozen] Broker may be frozen
     [unstored-commits] Commits may not be stored
+    [offsets-directory] Offsets file is a directory
     [draining] Pinned to a draining broker
     [markers] Transaction marker pending
+    [owed-markers] Transaction not complete
     [no-timeout] Transaction without timeout
     [invalid-offsets] Offsets look wrong
     [stopped] Group has no members
@@ -52,7 +55,6 @@ harm-label = { $variant ->
     [rebalancing] Group rebalancing
     [skewed] Coordinators uneven
     [idle] Members idle
-    [broker-down] Broker down
     [topic-lost] Topic lost
     [log-truncated] Records lost
     [offset-lost] Offset lost
@@ -87,12 +89,15 @@ harm-repair = { $variant ->
     [stuck-transaction] End the stuck transaction
     [wrong-slot] Check the transaction's slot
     [producer-ids] Keep producer ids unique
+    [shared-producer-id] Give each producer its own id
     [unread-folder] Make the folder readable
     [not-ready] Replace the broker's pod
     [frozen] Check the broker that stores no commits
     [unstored-commits] Make kaas store the commits
+    [offsets-directory] Move the directory out of the way
     [draining] Move the groups off the draining broker
     [markers] Check that the transaction completes
+    [owed-markers] Wait for the transaction
     [no-timeout] End the open transaction
     [invalid-offsets] Check the committed offsets
     [stopped] Start the group's consumers
@@ -116,6 +121,10 @@ harm-repair = { $variant ->
     [idle] Check the idle members
     [topic-lost] Bring the data back
     [log-truncated] Recover the lost records
+    [offset-lost] Restore the lost offsets
+    [offset-reset] Restore the offsets that moved back
+    [offsets-at-risk] Stop the consumers
+    [replicas-left] Move the replicas
     [broker-not-back] Bring the brokers back
     [no-commits] Check why the commits stopped
     [quorum] Restore the quorum
@@ -256,6 +265,7 @@ urgency-act-now = Act now
 urgency-act-soon = Act soon
 urgency-wait = Wait, and check again
 urgency-check = Check further
+urgency-review = Not urgent
 urgency-nothing = Nothing to do
 urgency-stop = Stop the rollout
 urgency-stop-consumers = Stop the consumers first
@@ -573,12 +583,15 @@ verdict-worst = { $problem ->
     [stuck-transaction] A stuck transaction can block read_committed consumers{ $affected }
     [wrong-slot] A transaction in the wrong slot can duplicate records{ $affected }
     [producer-ids] Reused producer ids can make brokers drop records
+    [shared-producer-id] Producers that share an id can lose records
     [unread-folder] A folder of the volume could not be read
     [not-ready] A broker is not Ready and has not failed over{ $affected }
     [frozen] A broker may be frozen{ $affected }
     [unstored-commits] Commits may not be stored{ $affected }
+    [offsets-directory] A directory keeps commits from being stored{ $affected }
     [draining] The exit of a draining broker can interrupt { $groups }
     [markers] A pending transaction can block read_committed consumers{ $affected }
+    [owed-markers] A transaction is waiting for its markers, and can block read_committed consumers{ $affected }
     [no-timeout] A transaction without a timeout can block read_committed consumers{ $affected }
     [invalid-offsets] Committed offsets look wrong for { $groups }
     [unfenced] A stale coordinator could overwrite the offsets of { $groups }

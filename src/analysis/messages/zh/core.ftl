@@ -25,12 +25,15 @@ harm-label = { $variant ->
     [stuck-transaction] 事务卡住
     [wrong-slot] 事务位于错误的槽
     [producer-ids] 生产者 ID 可能重复
+    [shared-producer-id] 生产者 ID 被共用
     [unread-folder] 未能读取目录
     [not-ready] broker 未就绪
     [frozen] broker 可能已卡死
     [unstored-commits] 提交可能未保存
+    [offsets-directory] Offset 文件是目录
     [draining] 固定在排空中的 broker
     [markers] 事务标记未写入
+    [owed-markers] 事务尚未完成
     [no-timeout] 事务没有超时
     [invalid-offsets] Offset 可能有误
     [stopped] 消费者组没有成员
@@ -52,7 +55,6 @@ harm-label = { $variant ->
     [rebalancing] 消费者组正在重平衡
     [skewed] 协调器分布不均
     [idle] 成员空闲
-    [broker-down] broker 宕机
     [topic-lost] 主题丢失
     [log-truncated] 记录丢失
     [offset-lost] Offset 丢失
@@ -87,12 +89,15 @@ harm-repair = { $variant ->
     [stuck-transaction] 结束卡住的事务
     [wrong-slot] 检查事务所在的槽
     [producer-ids] 保持生产者 ID 唯一
+    [shared-producer-id] 让每个生产者使用自己的 ID
     [unread-folder] 使该目录可读
     [not-ready] 替换该 broker 的 Pod
     [frozen] 检查不再保存提交的 broker
     [unstored-commits] 让 kaas 保存提交
+    [offsets-directory] 移走该目录
     [draining] 把这些组迁出排空中的 broker
     [markers] 确认事务能够完成
+    [owed-markers] 等待事务完成
     [no-timeout] 结束未完成的事务
     [invalid-offsets] 检查已提交的 Offset
     [stopped] 启动该组的消费者
@@ -116,6 +121,10 @@ harm-repair = { $variant ->
     [idle] 检查空闲的成员
     [topic-lost] 找回数据
     [log-truncated] 恢复丢失的记录
+    [offset-lost] 恢复丢失的 Offset
+    [offset-reset] 恢复回退的 Offset
+    [offsets-at-risk] 停止消费者
+    [replicas-left] 迁移副本
     [broker-not-back] 恢复 broker
     [no-commits] 查明提交停止的原因
     [quorum] 恢复仲裁
@@ -232,6 +241,7 @@ urgency-act-now = 立即处理
 urgency-act-soon = 尽快处理
 urgency-wait = 等待后再检查
 urgency-check = 需要进一步确认
+urgency-review = 不紧急
 urgency-nothing = 无需处理
 urgency-stop = 停止滚动变更
 urgency-stop-consumers = 先停止消费者
@@ -542,12 +552,15 @@ verdict-worst = { $problem ->
     [stuck-transaction] 无法结束的事务可能阻塞 read_committed 消费者{ $affected }
     [wrong-slot] 槽位错误的事务可能重复写入记录{ $affected }
     [producer-ids] 重复分配的生产者 ID 可能使 broker 丢弃记录
+    [shared-producer-id] 共用 ID 的生产者可能丢失记录
     [unread-folder] 无法读取卷中的某个目录
     [not-ready] 有 broker 未就绪且没有故障转移{ $affected }
     [frozen] 有 broker 可能已卡死{ $affected }
     [unstored-commits] 提交可能不会被保存{ $affected }
+    [offsets-directory] 一个目录使提交无法保存{ $affected }
     [draining] 正在排空的 broker 退出时可能中断 { $groups }
     [markers] 未完成的事务可能阻塞 read_committed 消费者{ $affected }
+    [owed-markers] 事务正在等待其标记，可能阻塞 read_committed 消费者{ $affected }
     [no-timeout] 不会超时的事务可能阻塞 read_committed 消费者{ $affected }
     [invalid-offsets] { $groups }的已提交 Offset 异常
     [unfenced] { $groups }的 Offset 可能被过期的协调器覆盖

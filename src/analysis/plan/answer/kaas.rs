@@ -9,7 +9,7 @@ use orrery_model::sim::Progress;
 
 use super::risk::{Damage, Repair};
 use super::{Advice, Assessment, Doubt, WorstHarm};
-use crate::answer::{Answer, Harm, Tone, harm_label, then};
+use crate::answer::{Answer, Harm, HarmKind, Tone, then};
 use crate::keys;
 use crate::plan::classes::Groups;
 use crate::plan::decision::{Outage, has_only_restarts};
@@ -114,25 +114,24 @@ impl<'a> PlanInputs<'a> {
         let unstored = listing(keys::PLAN_UNSTORED, &self.repairs.unstored);
         let others = [
             (
-                "bad-offsets",
+                HarmKind::BadOffsets,
                 Tone::Error,
                 listing(keys::PLAN_HARM_DAMAGED, &damaged),
             ),
-            ("producer-ids", Tone::Error, reused),
+            (HarmKind::ProducerIds, Tone::Error, reused),
             (
-                "unstored-commits",
+                HarmKind::UnstoredCommits,
                 Tone::Warning,
                 unstored.filter(|_| plan.moves > 0),
             ),
             (
-                "offsets-at-risk",
+                HarmKind::OffsetsAtRisk,
                 Tone::Warning,
                 listing(keys::PLAN_HARM_EXPOSED, &facts.exposed),
             ),
         ];
-        let others = (others.into_iter()).filter_map(|(kind, tone, fact)| {
-            Some(Harm::new(kind, tone, harm_label(kind), [fact?]))
-        });
+        let others = (others.into_iter())
+            .filter_map(|(kind, tone, fact)| Some(Harm::of(kind, tone, [fact?])));
         let outage = Outage::of(plan).map(|outage| outage.harm(plan));
         let all = outage.into_iter().chain(others);
         all.chain(self.existing_errors()).collect()
@@ -143,7 +142,7 @@ impl<'a> PlanInputs<'a> {
         let health = &self.start.health;
         let fact = Message::new(keys::PLAN_HARM_ERRORS)
             .with("count", health.errors)
-            .with("problem", vec![harm_label(health.other_error?.problem()?)]);
+            .with("problem", vec![health.other_error?.harm?.label()]);
         let label = keys::PLAN_HARM_EXISTING.into();
         Some(Harm::new("existing-errors", Tone::Error, label, [fact]))
     }

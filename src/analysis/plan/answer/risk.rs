@@ -6,7 +6,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
 
 use super::Advice;
-use crate::answer::{Fix, Harm, Tone, harm_label, then};
+use crate::answer::{Fix, Harm, HarmKind, Tone, then};
 use crate::keys;
 use crate::plan::Plan;
 use crate::plan::decision::Outage;
@@ -95,7 +95,7 @@ impl Outage {
             .with("count", plan.unserved())
             .with("groups", plan.groups)
             .with("action", Vec::from_iter(action));
-        Harm::new("commits-fail", Tone::Error, harm_label("fenced"), [fact])
+        Harm::of(HarmKind::Fenced, Tone::Error, [fact])
     }
 }
 

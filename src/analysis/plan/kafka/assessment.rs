@@ -9,7 +9,7 @@ use orrery_model::base::names::first_few;
 use super::availability::{Cause, FailureSeverity, Unavailable};
 use super::quorum::QuorumLoss;
 use super::{Action, KafkaPlanner, Prediction};
-use crate::answer::{Answer, Harm, Tone, harm_label, sentence, then};
+use crate::answer::{Answer, Harm, HarmKind, Tone, sentence, then};
 use crate::ignore::Field;
 use crate::keys;
 use crate::plan::answer::{Advice, Assessment, Doubt, WorstHarm};
@@ -143,14 +143,13 @@ impl KafkaPlanner<'_> {
         let plan = &prediction.plan;
         let unwritable = self.partitions(prediction.unwritable).map(|partitions| {
             let fact = sentence(partitions.message(keys::TABLES_PLAN_UNWRITABLE));
-            Harm::new("commits-fail", Tone::Error, harm_label("fenced"), [fact])
+            Harm::of(HarmKind::Fenced, Tone::Error, [fact])
         });
         let of_offsets = Outage::of(plan)
             .map(|outage| outage.harm(plan))
             .or(unwritable);
         let stranded = self.stranded().map(|((risk, _), _)| {
-            let label = harm_label("replicas-left");
-            Harm::new("replicas-left", Tone::Warning, label, [sentence(risk)])
+            Harm::of(HarmKind::ReplicasLeft, Tone::Warning, [sentence(risk)])
         });
         let [lost, offline, below] = STATES.map(|state| prediction.harm(state));
         // The conclusion describes the harm to `__consumer_offsets`, unless partitions are lost.
@@ -255,13 +254,15 @@ impl Prediction {
             true => Tone::Error,
             false => Tone::Warning,
         };
-        let (kind, label) = match state {
-            State::Lost => ("partition-lost", "log-truncated"),
-            State::Offline => ("partition-offline", "topic-offline"),
-            State::BelowMinIsr => ("below-min-isr", "topic-below-min-isr"),
-        };
         let facts = self.failures(state).map(|failure| fact(state, failure));
-        Some(Harm::new(kind, tone, harm_label(label), facts))
+        Some(match state {
+            State::Lost => Harm {
+                kinds: vec!["partition-lost"],
+                ..Harm::of(HarmKind::LogTruncated, tone, facts)
+            },
+            State::Offline => Harm::of(HarmKind::TopicOffline, tone, facts),
+            State::BelowMinIsr => Harm::of(HarmKind::TopicBelowMinIsr, tone, facts),
+        })
     }
 
     /// Describes the partition failures that the list of harms counts but has no room to name.

@@ -5,11 +5,10 @@ use orrery_model::base::messages::Message;
 
 use super::leadership::Action;
 use super::steps::Step;
-use crate::answer::{Harm, Tone, harm_label};
+use crate::answer::{Harm, HarmKind, Tone};
 use crate::keys;
 use crate::plan::answer::Advice;
 use crate::tables::controllers::Controllers;
-use crate::volume::catalog::QUORUM_LOST;
 
 /// The first stop of a node after which no majority of the controllers is caught up.
 pub(super) struct QuorumLoss {
@@ -93,12 +92,7 @@ impl QuorumLoss {
         } else {
             Tone::Warning
         };
-        Harm::new(
-            QUORUM_LOST.name(),
-            tone,
-            harm_label("quorum"),
-            [self.fact()],
-        )
+        Harm::of(HarmKind::Quorum, tone, [self.fact()])
     }
 
     pub const fn remedy(&self) -> Option<Advice<'static>> {

@@ -62,12 +62,12 @@ impl LazyReport {
     pub fn draft(&self, volume: &Volume, redaction: Option<&dyn Redact>) -> Draft<'_> {
         let finding = |index| self.findings.get(self.source(volume), index);
         let is_described = |kind: &FindingKind| match self.assessment.headline {
-            Headline::Problem(worst) => worst.has(kind),
+            Headline::Problem(worst) => kind.harm == Some(worst.harm),
             Headline::InactiveBroker => kind == catalog::BROKER_WITHOUT_RECENT_COMMITS,
             _ => false,
         };
         let mut kinds = self.findings_by_kind(SAMPLE_MAX);
-        kinds.retain(|summary| summary.kind.problem().is_some() || is_described(summary.kind));
+        kinds.retain(|summary| summary.kind.harm.is_some() || is_described(summary.kind));
         let samples = Vec::from_iter(kinds.into_iter().map(|summary| Sample {
             kind: summary.kind,
             count: summary.count,

@@ -12,7 +12,7 @@ use orrery_model::kaas::assignment::Health;
 use serde::Serialize;
 
 use super::consumption::{Case, Lagging};
-use crate::answer::{System, sentence};
+use crate::answer::{HarmKind, System, sentence};
 use crate::difference::changes::offsets::{LOST, NOT_COMPARED, OffsetChange, RESET};
 use crate::difference::changes::progress::COMMIT_MS_MAX;
 use crate::ignore::{BROKER_NOT_BACK, Field, ROLLOUT_UNFINISHED, Subject};
@@ -174,13 +174,43 @@ impl Problem {
     pub fn blocks_restart(&self) -> bool {
         match &self.fault {
             Fault::TimesUnknown | Fault::NotCompared(_) | Fault::BrokersUnknown => true,
-            Fault::Finding(finding) => finding.kind.holds_restart(),
-            fault => fault.is_outage(),
+            Fault::Rollout(_) => true,
+            // A restart cannot undo a loss, and the guard reports one in any case.
+            fault => !fault.is_loss() && fault.harm().is_some_and(HarmKind::holds_restart),
         }
     }
 }
 
 impl Fault {
+    /// `None` for missing data, and for a change to review.
+    pub fn harm(&self) -> Option<HarmKind> {
+        Some(match self {
+            Self::Finding(finding) => finding.harm()?,
+            Self::Topics { .. } => HarmKind::TopicLost,
+            Self::Log {
+                damage: LogDamage::Offline,
+                ..
+            } => HarmKind::TopicOffline,
+            Self::Log { .. } => HarmKind::LogTruncated,
+            Self::Offsets { first, .. } if first.after.is_none() => HarmKind::OffsetLost,
+            Self::Offsets { .. } => HarmKind::OffsetReset,
+            Self::KaasBroker { .. } | Self::KafkaBroker { .. } => HarmKind::BrokerNotBack,
+            Self::FewerReplicas { .. } => HarmKind::ReplicasReduced,
+            Self::TransactionLost(_) => HarmKind::TransactionStateLost,
+            Self::Interrupted { .. } | Self::QuorumInterrupted { .. } => HarmKind::Interrupted,
+            Self::Replicas { .. } => HarmKind::Replicas,
+            Self::ProducerIds { .. } => HarmKind::ProducerIds,
+            Self::SilentBroker { is_ready: true, .. } => HarmKind::NoCommits,
+            Self::SilentBroker { .. } => HarmKind::Frozen,
+            Self::Lagging(_) | Self::StreamsStopped(_) => HarmKind::Stalled,
+            Self::Change { .. }
+            | Self::Rollout(_)
+            | Self::TimesUnknown
+            | Self::NotCompared(_)
+            | Self::BrokersUnknown => return None,
+        })
+    }
+
     /// Whether a broker, a controller or a replica is missing, as during any restart.
     pub fn is_outage(&self) -> bool {
         match self {
