@@ -92,9 +92,13 @@ impl Step {
         }
     }
 
-    /// What a consumer with `assign()` needs after a restart of kaas.
-    pub(crate) fn load_offsets() -> Self {
-        Self::new(keys::STEP_LOAD_OFFSETS).running(Command::LoadOffsets)
+    /// Sets the caveat.
+    #[must_use]
+    pub fn unless(self, caveat: impl Into<Message>) -> Self {
+        Self {
+            caveat: Some(caveat.into()),
+            ..self
+        }
     }
 
     /// Sets the command.

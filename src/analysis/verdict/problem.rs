@@ -7,7 +7,7 @@ use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::first_few;
 
-use crate::answer::{Command, Step, then};
+use crate::answer::{Command, Remedy, Step, then};
 use crate::keys;
 use crate::volume::{Finding, catalog::Id};
 
@@ -79,7 +79,7 @@ fn pin(finding: &Finding) -> Message {
 fn reassignment(first: &Finding) -> Vec<Step> {
     let (before_move, before_start): (Vec<_>, Vec<_>) =
         (first.preconditions().iter()).partition(|repair| repair.is_of_reassignment());
-    let mut steps = vec![Step::save_offsets()];
+    let mut steps = vec![Remedy::SaveOffsets.step()];
     steps.extend(before_move.iter().map(|repair| repair.step()));
     steps.push(Step::new(keys::STEP_RECOMPUTE).running(Command::Recompute));
     if let (Id::ENTRY_NAMES_DEAD_BROKER, Some(broker)) = (first.kind.id, first.broker()) {
@@ -90,6 +90,6 @@ fn reassignment(first: &Finding) -> Vec<Step> {
         let pod = Command::DescribePod((!first.is_redacted).then(|| broker.to_owned()));
         steps.push(Step::alternative(repairs.fold(start, then)).running(pod));
     }
-    steps.push(Step::check_result());
+    steps.push(Remedy::CheckResult.step());
     steps
 }

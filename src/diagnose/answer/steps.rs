@@ -1,6 +1,6 @@
 //! Puts the advice for a cause in the order in which to follow it.
 
-use orrery_analysis::answer::{Command, Step, then};
+use orrery_analysis::answer::{Command, Remedy, Step, then};
 use orrery_model::base::messages::Message;
 
 use super::{candidates, values};
@@ -128,7 +128,7 @@ impl Action {
     fn steps(&self, found: &DiagnosedCause) -> Vec<Step> {
         match self {
             Self::SaveOffsets => {
-                let mut step = Step::save_offsets();
+                let mut step = Remedy::SaveOffsets.step();
                 step.text = if_needed(found, step.text);
                 vec![step]
             }

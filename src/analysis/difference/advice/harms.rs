@@ -6,8 +6,7 @@ use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Message;
 
-use super::remedy::Remedy;
-use crate::answer::{Command, Harm, HarmKind, Step, System, Tone, then, under};
+use crate::answer::{Command, Harm, HarmKind, Remedy, Step, System, Tone, then, under};
 use crate::difference::Restore;
 use crate::difference::changes::offsets::{OffsetChange, OffsetDiff};
 use crate::difference::meaning::worse::Regressions;
@@ -267,7 +266,7 @@ pub(super) fn steps(problem: &Problem) -> Vec<Step> {
         }
         Fault::Interrupted { .. } => Remedy::AvoidOutage,
         Fault::QuorumInterrupted { .. } => return catalog::CONTROLLER_BEHIND.step_templates(),
-        Fault::FewerReplicas { .. } => Remedy::AddReplicas,
+        Fault::FewerReplicas { .. } => Remedy::RestoreReplicas,
         Fault::TransactionLost(_) => Remedy::RestartProducers,
         Fault::KaasBroker { .. } => Remedy::CheckPods,
         Fault::KafkaBroker { is_unsynced, .. } if !*is_unsynced => Remedy::ElectLeaders,
@@ -285,7 +284,7 @@ pub(super) fn steps(problem: &Problem) -> Vec<Step> {
         Fault::StreamsStopped(_) => Remedy::CheckConsumers,
         Fault::ProducerIds { .. } => {
             let restart = Step::new(problem.fault.named(keys::WORSE_DO_NEXT_BLOCK));
-            return vec![Step::save_offsets(), restart];
+            return vec![Remedy::SaveOffsets.step(), restart];
         }
         _ => return Vec::new(),
     };

@@ -4,7 +4,6 @@ mod gated;
 pub mod harms;
 pub mod movement;
 mod offsets;
-pub mod remedy;
 pub mod restore;
 pub mod tables;
 pub mod trend;

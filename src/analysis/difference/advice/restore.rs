@@ -9,7 +9,7 @@ use orrery_model::base::collect::grouped;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Key, Message};
 
-use crate::answer::{Command, ResetTo, Step, then, under};
+use crate::answer::{Command, Remedy, ResetTo, Step, then, under};
 use crate::difference::Request;
 use crate::difference::restore::{LeftOut, Obstacle, Restore, SCRIPT};
 use crate::keys;
@@ -51,7 +51,7 @@ pub fn steps(restore: &Restore, request: &Request, has_changed_pods: bool) -> Ve
         Vec::from_iter(has_consumers.then(|| Step::for_groups(keys::DIFF_DO_STOP, groups)));
     steps.extend(commit_files(restore, request));
     steps.extend(resets(&recreated, &truncated, restore.has_topic_ids));
-    steps.extend(has_changed_pods.then(Step::load_offsets));
+    steps.extend(has_changed_pods.then(|| Remedy::LoadOffsets.step()));
     steps.extend(has_consumers.then(|| Step::new(keys::DIFF_DO_START)));
     if let Some(first) = steps.first_mut() {
         first.caveat = Some(Message::new(match restore.groups.is_empty() {

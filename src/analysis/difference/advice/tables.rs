@@ -2,10 +2,9 @@
 
 use orrery_model::base::messages::Message;
 
-use super::remedy::Remedy;
 use super::trend::{self, Note};
 use super::{gated, offsets};
-use crate::answer::{Answer, Step, Tone};
+use crate::answer::{Answer, Remedy, Step, Tone};
 use crate::difference::changes::offsets::OffsetDiff;
 use crate::difference::changes::tables::TableChanges;
 use crate::difference::meaning::checks::{Checked, Doubt};

@@ -4,9 +4,8 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 
 use super::movement::Movement;
-use super::remedy::Remedy;
 use super::{gated, offsets};
-use crate::answer::{Amount, Answer, Metric, Step, Tone, then};
+use crate::answer::{Amount, Answer, Metric, Remedy, Step, Tone, then};
 use crate::difference::changes::offsets::{OffsetDiff, groups_of};
 use crate::difference::changes::volumes::LazyDiff;
 use crate::difference::meaning::checks::{Checked, Doubt};

@@ -8,8 +8,7 @@ use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::{first_few, shown};
 
 use super::harms;
-use super::remedy::Remedy;
-use crate::answer::{Amount, Answer, GateStatus, Metric, Tone, then};
+use crate::answer::{Amount, Answer, GateStatus, Metric, Remedy, Tone, then};
 use crate::difference::meaning::worse::Regressions;
 use crate::difference::meaning::worse::problem::{Fault, Problem, Status};
 use crate::ignore::{Ignore, Subject, by_partition};

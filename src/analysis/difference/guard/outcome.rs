@@ -5,8 +5,8 @@ use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 
 use super::{Awaited, Cause, Compared, Ending, Exit, Guard, Phase, Start};
-use crate::answer::{Answer, Command, GateStatus, Step, System, Target, Tone, Worse, then};
-use crate::difference::advice::{self, remedy::Remedy};
+use crate::answer::{Answer, Command, GateStatus, Remedy, Step, System, Target, Tone, Worse, then};
+use crate::difference::advice;
 use crate::difference::meaning::worse::problem::PROGRESS_UNKNOWN;
 use crate::ignore::Subject;
 use crate::keys;
@@ -148,7 +148,7 @@ impl Guard {
     ) {
         outcome.note_exit(exit, self.evidence.system());
         let answer = &mut outcome.answer;
-        let load = Step::load_offsets();
+        let load = Remedy::LoadOffsets.step();
         let is_in_restore = answer.steps.iter().any(|step| step.command == load.command);
         if self.evidence.system() == System::Kaas
             && !self.evidence.restarted.is_empty()

@@ -2,14 +2,14 @@
 
 use orrery_model::base::messages::Message;
 
-use super::{Advice, Assessment};
-use crate::answer::{Answer, GateStatus as Status};
+use super::Assessment;
+use crate::answer::{Answer, GateStatus as Status, Remedy};
 use crate::keys;
 use crate::plan::facts::Warning;
 use crate::plan::{Decision, GateStatus};
 
 impl Assessment<'_> {
-    pub(super) fn gated(&self, mut answer: Answer, advice: &[Advice<'_>]) -> Answer {
+    pub(super) fn gated(&self, mut answer: Answer, advice: &[Remedy<'_>]) -> Answer {
         let (facts, decision, status) = (self.facts, self.stated_decision(), self.gate_status());
         let mut exceeded = Vec::new();
         for check in facts.checks(GateStatus::Exceeded) {
@@ -72,7 +72,7 @@ impl Assessment<'_> {
     }
 
     /// What the limits lack or assume, unless the reason or a step says it.
-    fn unchecked(&self, status: Status, advice: &[Advice<'_>]) -> Vec<&Warning> {
+    fn unchecked(&self, status: Status, advice: &[Remedy<'_>]) -> Vec<&Warning> {
         let unknown = self.facts.checks(GateStatus::Unknown);
         let mut warnings = Vec::from_iter(unknown.filter_map(|check| check.missing.first()));
         if status == Status::Passed && self.stated_decision() == Decision::Go {

@@ -7,9 +7,9 @@ use orrery_model::base::names::first_few;
 use orrery_model::protocol::design::{Design, Proposals};
 use orrery_model::sim::Progress;
 
-use super::risk::{Damage, Repair};
-use super::{Advice, Assessment, Doubt, WorstHarm};
-use crate::answer::{Answer, Harm, HarmKind, Tone, then};
+use super::risk::Damage;
+use super::{Assessment, Doubt, WorstHarm};
+use crate::answer::{Answer, Harm, HarmKind, OffsetsRepair, Remedy, Tone, then};
 use crate::keys;
 use crate::plan::classes::Groups;
 use crate::plan::decision::{Outage, has_only_restarts};
@@ -67,7 +67,7 @@ impl<'a> PlanInputs<'a> {
             caveats: facts.warnings.iter().filter(can_change_go).collect(),
             has_all_groups: self.start.gaps.is_empty(),
             has_all_times: plan.unserved() == 0 && !self.start.health.has_frozen_broker,
-            outage_remedies: vec![Advice::KeepBrokerRunning],
+            outage_remedies: vec![Remedy::KeepBrokerRunning],
             procedure: self.procedure(plan, facts),
         };
         let mut answer = assessment.answer();
@@ -173,7 +173,7 @@ impl<'a> PlanInputs<'a> {
     }
 
     /// The groups with a damaged offsets file that a coordinator may have to load.
-    fn exposed_groups(&self, plan: &Plan, facts: &Facts) -> Vec<&'a Repair> {
+    fn exposed_groups(&self, plan: &Plan, facts: &Facts) -> Vec<&'a OffsetsRepair> {
         let all = self.repairs.offsets.iter();
         if facts.has_restart || self.repairs.offsets.is_empty() {
             return all.collect();
@@ -222,7 +222,7 @@ impl<'a> PlanInputs<'a> {
             .or(suspects.is_none().then_some(Doubt::NoFileTimes))
     }
 
-    fn procedure(&self, plan: &'a Plan, facts: &'a Facts) -> Vec<Advice<'a>> {
+    fn procedure(&self, plan: &'a Plan, facts: &'a Facts) -> Vec<Remedy<'a>> {
         if plan.moves == 0 && !facts.has_restart {
             return Vec::new();
         }
@@ -237,10 +237,10 @@ impl<'a> PlanInputs<'a> {
         };
         let deletes_pods = self.changes.iter().all(sends_sigterm);
         let mut advice =
-            Advice::changes(plan, facts, has_only_restarts(self.changes), deletes_pods);
+            Remedy::changes(plan, facts, has_only_restarts(self.changes), deletes_pods);
         if !facts.exposed.is_empty() {
-            advice.insert(0, Advice::StopConsumers(&facts.exposed));
-            advice.extend([Advice::LoadOffsets, Advice::StartConsumers]);
+            advice.insert(0, Remedy::StopConsumers(&facts.exposed));
+            advice.extend([Remedy::LoadOffsets, Remedy::StartConsumers]);
         }
         advice
     }

@@ -9,12 +9,11 @@ mod risk;
 
 use orrery_model::base::messages::Message;
 
-pub(super) use self::advice::Advice;
 pub(super) use self::risk::{Doubt, WorstHarm};
 use super::decision::brokers_out_of_service;
 use super::facts::{Effect, Facts, System, Warning};
 use super::{Decision, Plan};
-use crate::answer::{Answer, Harm, Tone, Urgency};
+use crate::answer::{Answer, Harm, Remedy, Tone, Urgency};
 use crate::keys;
 
 /// What a plan means for the operator. Its harm and its doubt disregard the limits.
@@ -34,9 +33,9 @@ pub(super) struct Assessment<'a> {
     /// Whether the times are known, and not only lower bounds.
     pub has_all_times: bool,
     /// What to do if the changes cause an outage.
-    pub outage_remedies: Vec<Advice<'a>>,
+    pub outage_remedies: Vec<Remedy<'a>>,
     /// How to make the changes. Empty if they need no precautions.
-    pub procedure: Vec<Advice<'a>>,
+    pub procedure: Vec<Remedy<'a>>,
 }
 
 impl Assessment<'_> {
@@ -111,7 +110,7 @@ impl Assessment<'_> {
         self.doubt.as_ref().is_some_and(Doubt::needs_new_plan)
     }
 
-    fn advice(&self) -> Vec<Advice<'_>> {
+    fn advice(&self) -> Vec<Remedy<'_>> {
         let mut advice = match &self.harm {
             Some(
                 WorstHarm::Outage(..)
@@ -129,7 +128,7 @@ impl Assessment<'_> {
             advice.extend_from_slice(&self.procedure);
         } else if self.harm.is_some() && !self.procedure.is_empty() && !self.needs_new_plan() {
             // The step for a doubt that needs a new plan already says to plan again.
-            advice.push(Advice::PlanAgain);
+            advice.push(Remedy::PlanAgain);
         }
         advice
     }

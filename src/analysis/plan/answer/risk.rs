@@ -5,17 +5,13 @@ use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
 
-use super::Advice;
-use crate::answer::{Fix, Harm, HarmKind, Tone, then};
+use crate::answer::{Harm, HarmKind, OffsetsRepair, Remedy, Tone, then};
 use crate::keys;
 use crate::plan::Plan;
 use crate::plan::decision::Outage;
 use crate::plan::facts::{Effect, Partitions, System, Warning};
 
 const NAMES_SHOWN: usize = 2;
-
-/// A group, and the edit that its offsets file needs if that is known.
-pub type Repair = (String, Option<Fix>);
 
 /// The worst effect on consumers.
 pub enum WorstHarm<'a> {
@@ -31,7 +27,7 @@ pub enum WorstHarm<'a> {
 
 /// The damaged files that a broker would load. At least one of the lists has an entry.
 pub struct Damage<'a> {
-    pub offsets: Vec<&'a Repair>,
+    pub offsets: Vec<&'a OffsetsRepair>,
     pub producer_ids: Vec<&'a String>,
 }
 
@@ -100,14 +96,14 @@ impl Outage {
 }
 
 impl Damage<'_> {
-    pub fn repairs(&self) -> Vec<Advice<'_>> {
+    pub fn repairs(&self) -> Vec<Remedy<'_>> {
         // A repair changes the files, so the offsets are saved before it.
-        let mut advice = vec![Advice::SaveOffsets];
+        let mut advice = vec![Remedy::SaveOffsets];
         if !self.offsets.is_empty() {
-            advice.push(Advice::RepairOffsets(&self.offsets));
+            advice.push(Remedy::RepairOffsets(&self.offsets));
         }
         if !self.producer_ids.is_empty() {
-            advice.push(Advice::RepairProducerIds(&self.producer_ids));
+            advice.push(Remedy::RepairProducerIds(&self.producer_ids));
         }
         advice
     }
@@ -124,19 +120,19 @@ impl Doubt<'_> {
     }
 
     /// The step that settles the doubt.
-    pub fn advice(&self) -> Option<Advice<'_>> {
+    pub fn advice(&self) -> Option<Remedy<'_>> {
         Some(match *self {
-            Self::Input(_) => Advice::CompleteInput,
-            Self::Broker(_, []) => Advice::CheckInactiveBroker,
-            Self::Broker(_, suspects) => Advice::CheckBrokers(suspects),
+            Self::Input(_) => Remedy::CompleteInput,
+            Self::Broker(_, []) => Remedy::CheckInactiveBroker,
+            Self::Broker(_, suspects) => Remedy::CheckBrokers(suspects),
             Self::Errors { unrepaired: 0, .. } => return None,
-            Self::Errors { unrepaired, .. } => Advice::ResolveErrors(unrepaired),
-            Self::Hold(Warning::MissingReplicas(_)) => Advice::SyncReplicas,
-            Self::Hold(Warning::UnfinishedRollout) => Advice::AwaitRollout,
-            Self::Hold(Warning::MissingControllers(_)) => Advice::SyncControllers,
-            Self::Hold(Warning::Reassignment) => Advice::AwaitReassignment,
-            Self::Hold(_) => Advice::ResolveHold,
-            Self::NoFileTimes => Advice::CheckAllBrokers,
+            Self::Errors { unrepaired, .. } => Remedy::ResolveErrors(unrepaired),
+            Self::Hold(Warning::MissingReplicas(_)) => Remedy::SyncReplicas,
+            Self::Hold(Warning::UnfinishedRollout) => Remedy::AwaitRolloutAndPlan,
+            Self::Hold(Warning::MissingControllers(_)) => Remedy::SyncControllers,
+            Self::Hold(Warning::Reassignment) => Remedy::AwaitReassignment,
+            Self::Hold(_) => Remedy::ResolveHold,
+            Self::NoFileTimes => Remedy::CheckAllBrokers,
         })
     }
 

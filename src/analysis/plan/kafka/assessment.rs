@@ -9,10 +9,10 @@ use orrery_model::base::names::first_few;
 use super::availability::{Cause, FailureSeverity, Unavailable};
 use super::quorum::QuorumLoss;
 use super::{Action, KafkaPlanner, Prediction};
-use crate::answer::{Answer, Harm, HarmKind, Tone, sentence, then};
+use crate::answer::{Answer, Harm, HarmKind, Remedy, Tone, sentence, then};
 use crate::ignore::Field;
 use crate::keys;
-use crate::plan::answer::{Advice, Assessment, Doubt, WorstHarm};
+use crate::plan::answer::{Assessment, Doubt, WorstHarm};
 use crate::plan::decision::Outage;
 use crate::plan::facts::Facts;
 use crate::tables::replicas::{Partition, State};
@@ -64,14 +64,14 @@ impl KafkaPlanner<'_> {
         let interruption = (severity == FailureSeverity::Condition).then(|| {
             (
                 about(keys::TABLES_PLAN_CONDITION),
-                Advice::AddReplicasOrAccept,
+                Remedy::AddReplicasOrAccept,
             )
         });
         let (condition, remedy) = interruption.or_else(|| self.stranded()).unzip();
         let condition = condition.or_else(|| self.quorum_loss.as_ref()?.condition());
         let mut procedure = Vec::from_iter(remedy.filter(|_| self.can_reassign()));
         if self.has_restart {
-            procedure.extend(Advice::changes(plan, facts, self.has_only_restarts, false));
+            procedure.extend(Remedy::changes(plan, facts, self.has_only_restarts, false));
         }
         let has_quorum = (self.controller_findings.iter()).all(|one| one.kind != QUORUM_LOST);
         let hold = self.hold();
@@ -118,13 +118,13 @@ impl KafkaPlanner<'_> {
         answer
     }
 
-    fn remedies(&self, prediction: &Prediction) -> Vec<Advice<'static>> {
+    fn remedies(&self, prediction: &Prediction) -> Vec<Remedy<'static>> {
         let mut all = Vec::from_iter(self.quorum_loss.as_ref().and_then(QuorumLoss::remedy));
         all.extend(prediction.remedies());
         // The running reassignment may be the remedy.
-        if !self.can_reassign() && all.iter().any(Advice::changes_replication) {
+        if !self.can_reassign() && all.iter().any(Remedy::changes_replication) {
             all.retain(|one| !one.changes_replication());
-            all.push(Advice::AwaitReassignment);
+            all.push(Remedy::AwaitReassignment);
         }
         all
     }
@@ -202,7 +202,7 @@ impl KafkaPlanner<'_> {
     }
 
     /// The warning and the advice for a plan that removes brokers which still hold replicas.
-    fn stranded(&self) -> Option<((Message, Message), Advice<'static>)> {
+    fn stranded(&self) -> Option<((Message, Message), Remedy<'static>)> {
         let removals = self
             .steps
             .iter()
@@ -219,19 +219,19 @@ impl KafkaPlanner<'_> {
         )?;
         Some((
             (risk, keys::TABLES_PLAN_REASON_STRANDED.into()),
-            Advice::MoveReplicas,
+            Remedy::MoveReplicas,
         ))
     }
 }
 
 impl Prediction {
     /// A remedy for each cause of a no-go.
-    fn remedies(&self) -> Vec<Advice<'static>> {
+    fn remedies(&self) -> Vec<Remedy<'static>> {
         let of_cause = |cause: &Cause| match cause {
-            Cause::Removal => vec![Advice::MoveReplicas],
-            Cause::OutOfSync => vec![Advice::SyncReplicas],
-            Cause::SeveralDown => vec![Advice::StopFewerBrokers],
-            Cause::TooFewReplicas => vec![Advice::AddReplicas, Advice::OrLowerMinIsr],
+            Cause::Removal => vec![Remedy::MoveReplicas],
+            Cause::OutOfSync => vec![Remedy::SyncReplicas],
+            Cause::SeveralDown => vec![Remedy::StopFewerBrokers],
+            Cause::TooFewReplicas => vec![Remedy::AddReplicas, Remedy::OrLowerMinIsr],
         };
         self.causes.iter().flat_map(of_cause).collect()
     }

@@ -5,9 +5,8 @@ use orrery_model::base::messages::Message;
 
 use super::leadership::Action;
 use super::steps::Step;
-use crate::answer::{Harm, HarmKind, Tone};
+use crate::answer::{Harm, HarmKind, Remedy, Tone};
 use crate::keys;
-use crate::plan::answer::Advice;
 use crate::tables::controllers::Controllers;
 
 /// The first stop of a node after which no majority of the controllers is caught up.
@@ -95,11 +94,11 @@ impl QuorumLoss {
         Harm::of(HarmKind::Quorum, tone, [self.fact()])
     }
 
-    pub const fn remedy(&self) -> Option<Advice<'static>> {
+    pub const fn remedy(&self) -> Option<Remedy<'static>> {
         match self.cause {
             Cause::AnyRestart => None,
-            Cause::Behind => Some(Advice::SyncControllers),
-            Cause::Stopped => Some(Advice::KeepMajority),
+            Cause::Behind => Some(Remedy::SyncControllers),
+            Cause::Stopped => Some(Remedy::KeepMajority),
         }
     }
 }

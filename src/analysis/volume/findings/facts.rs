@@ -4,7 +4,7 @@
 //! that only the message shows needs no field: see [`Finding::with`].
 //!
 //! To add a fact, give [`Facts`] a field and [`Finding`] a setter. The compiler then asks how to
-//! redact the field and how the advice names it. `remedy.rs` describes how a step uses it.
+//! redact the field and how the advice names it.
 //! Redaction hides a text argument that is no known name, unless `redact/text.rs` lists it as safe.
 
 use std::collections::BTreeSet;

@@ -2,7 +2,7 @@
 //! location, message and advice.
 //!
 //! A check creates a [`Finding`] and states its facts (`facts.rs`). The facts select its steps
-//! (`remedy.rs`), which become sentences and commands last (`steps.rs`, `command.rs`).
+//! (`remedy.rs`) and fill in their commands (`command.rs`).
 
 mod activity;
 mod assignment;
@@ -19,7 +19,6 @@ mod offsets;
 mod preconditions;
 mod remedy;
 mod scanner;
-mod steps;
 mod subjects;
 mod transactions;
 mod unicode;

@@ -1,143 +1,174 @@
 //! Selects the steps for a finding, in the order in which to do them.
 //!
-//! To use a fact in a step, give its [`RemedyStep`] a field, fill the field here, and pass it to the
-//! sentence in `steps.rs`. In both catalogues, the message of a kind's advice must refer to the
-//! sentences of its steps, which a test checks.
+//! In both catalogues, the message of a kind's advice must refer to the sentences of its steps, which a test checks.
+
+use orrery_model::base::messages::Key;
 
 use super::catalog::Id;
 use super::command::Action;
-use super::facts::Facts;
-use super::steps::{RemedyStep, worded};
+use super::facts::{Facts, sentence};
 use super::{Finding, Kind, Precondition};
-use crate::answer::Step;
+use crate::answer::{Command, Remedy, Step, System};
+use crate::keys::*;
 
-fn remedy<'f>(
+/// `command` fills in the names that are known. In the template of a kind, the facts are empty.
+fn steps(
     kind: &Kind,
-    facts: &'f Facts,
-    preconditions: &'f [Precondition],
-) -> Vec<RemedyStep<'f>> {
-    use RemedyStep::*;
-    let (broker, marker) = (facts.broker.as_deref(), facts.marker);
-    let repairs = RepairFiles { preconditions };
+    facts: &Facts,
+    preconditions: &[Precondition],
+    command: impl Fn(Action) -> Option<Command>,
+) -> Vec<Step> {
+    let say = |key: Key| Step::new(key);
+    let or = |key: Key| Step::alternative(key);
+    let with = |key: Key, action| Step::new(key).running(command(action));
+    let run = |key| with(key, kind.action);
+    let named = |key| sentence(key, &[("broker", facts.broker.as_deref())]);
+    let on_broker = |key, action| Step::new(named(key)).running(command(action));
+    let repairs = Vec::from_iter(preconditions.iter().map(Precondition::step));
+    // The files that a moved group or a started broker reads are repaired between the two lists.
+    let repairing = |before: &[Step], after: &[Step]| [before, &repairs, after].concat();
+    let (save, check) = (|| Remedy::SaveOffsets.step(), || Remedy::CheckResult.step());
+    let recompute = || with(STEP_RECOMPUTE, Action::Recompute);
+    let reload = |repair| {
+        let restart = with(STEP_RESTART_COORDINATOR, Action::Restart);
+        repairing(
+            &[
+                say(STEP_STOP_CONSUMERS),
+                run(STEP_SAVE_FILE),
+                repair,
+                save(),
+            ],
+            &[restart, Remedy::StartConsumers.step(), check()],
+        )
+    };
+    let replace_pod = |first| {
+        vec![
+            run(first),
+            save(),
+            with(STEP_DELETE_POD, Action::DeletePod),
+            check(),
+        ]
+    };
+    let raise_block = |first: &[Step]| {
+        let raise = on_broker(STEP_NEXT_BLOCK, Action::NextBlock);
+        [
+            first,
+            &[
+                raise,
+                on_broker(STEP_RESTART_BROKER, Action::Restart),
+                check(),
+            ],
+        ]
+        .concat()
+    };
+    let switch_id = |key| vec![run(STEP_FIND_MEMBERS), say(key), say(STEP_SWITCH_ID)];
     match kind.id {
-        Id::ASSIGNMENT_IGNORED => vec![
-            ConfirmFence,
-            SaveOffsets,
-            repairs,
-            RestartController { broker },
-            CheckResult,
+        Id::ASSIGNMENT_IGNORED => repairing(
+            &[say(STEP_CONFIRM_FENCE), save()],
+            &[
+                on_broker(STEP_RESTART_CONTROLLER, Action::DeletePod),
+                check(),
+            ],
+        ),
+        Id::ASSIGNMENT_MISSING => vec![run(STEP_FIND_ASSIGNMENT), save(), recompute(), check()],
+        Id::ASSIGNMENT_REFUSED => vec![say(STEP_CONFIRM_REFUSED), save(), recompute(), check()],
+        Id::BROKER_NOT_READY => replace_pod(STEP_CHECK_NOT_READY),
+        Id::BROKER_ROW_TWICE => repairing(
+            &[say(STEP_WAIT_FOR_REHASH), save()],
+            &[recompute(), check()],
+        ),
+        Id::BROKER_STOPPED_COMMITTING => replace_pod(STEP_CHECK_FROZEN),
+        Id::DIRECTORY_NAMED_LIKE_GROUP => vec![
+            run(STEP_CONFIRM_DIRECTORY),
+            say(STEP_RENAME_DIRECTORY),
+            check(),
         ],
-        Id::ASSIGNMENT_MISSING => vec![FindAssignment, SaveOffsets, Recompute, CheckResult],
-        Id::ASSIGNMENT_REFUSED => vec![ConfirmRefused, SaveOffsets, Recompute, CheckResult],
-        Id::BROKER_NOT_READY => vec![CheckNotReady, SaveOffsets, DeletePod, CheckResult],
-        Id::BROKER_ROW_TWICE => vec![WaitForRehash, SaveOffsets, repairs, Recompute, CheckResult],
-        Id::BROKER_STOPPED_COMMITTING => {
-            vec![CheckFrozen, SaveOffsets, DeletePod, CheckResult]
+        Id::ENTRY_FOR_EMPTY_GROUP_ID => switch_id(STEP_ID_NOT_EMPTY),
+        Id::ENTRY_NAMES_DEAD_BROKER => {
+            let leave =
+                Step::alternative(named(STEP_OR_RECOMPUTE)).running(command(Action::Recompute));
+            repairing(
+                &[save()],
+                &[on_broker(STEP_START_BROKER, Action::Pod), leave, check()],
+            )
         }
-        Id::DIRECTORY_NAMED_LIKE_GROUP => {
-            vec![ConfirmDirectory, RenameDirectory, CheckResult]
-        }
-        Id::ENTRY_FOR_EMPTY_GROUP_ID => vec![FindMembers, ChooseNonEmptyId, SwitchId],
-        Id::ENTRY_NAMES_DEAD_BROKER => vec![
-            SaveOffsets,
-            repairs,
-            StartBroker { broker },
-            OrRecompute { broker },
-            CheckResult,
+        Id::ENTRY_NAMES_DRAINING_BROKER => repairing(
+            &[save().unless(named(STEP_UNLESS_RESTARTING))],
+            &[recompute(), check()],
+        ),
+        Id::ENTRY_NAMES_UNKNOWN_BROKER => repairing(&[save()], &[recompute(), check()]),
+        Id::FENCE_NEWER_THAN_ASSIGNMENT => vec![
+            say(STEP_CONFIRM_FENCE),
+            run(STEP_SAVE_FILE),
+            say(STEP_REMOVE_FENCE),
+            check(),
         ],
-        Id::ENTRY_NAMES_DRAINING_BROKER => {
-            vec![
-                UnlessRestarting { broker },
-                SaveOffsets,
-                repairs,
-                Recompute,
-                CheckResult,
-            ]
-        }
-        Id::ENTRY_NAMES_UNKNOWN_BROKER => vec![SaveOffsets, repairs, Recompute, CheckResult],
-        Id::FENCE_NEWER_THAN_ASSIGNMENT => vec![ConfirmFence, SaveFile, RemoveFence, CheckResult],
-        Id::FENCES_REFUSED => vec![SaveFile, CorrectFences, CheckResult],
-        Id::GROUP_HAS_TWO_ENTRIES => vec![
-            WaitForRebalance,
-            SaveOffsets,
-            repairs,
-            Recompute,
-            CheckResult,
+        Id::FENCES_REFUSED => vec![run(STEP_SAVE_FILE), say(STEP_CORRECT_FENCES), check()],
+        Id::GROUP_HAS_TWO_ENTRIES => repairing(
+            &[say(STEP_WAIT_FOR_REBALANCE), save()],
+            &[recompute(), check()],
+        ),
+        Id::GROUP_ID_IS_A_PATH => switch_id(STEP_ID_WITHOUT_SLASH),
+        Id::GROUP_ID_TOO_LONG => switch_id(STEP_ID_SHORTER),
+        Id::GROUP_IN_SUBDIRECTORY => vec![
+            say(STEP_KEEP_DIRECTORY),
+            or(STEP_OR_OTHER_ID).running(command(kind.action)),
         ],
-        Id::GROUP_ID_IS_A_PATH => vec![FindMembers, ChooseIdWithoutSlash, SwitchId],
-        Id::GROUP_ID_TOO_LONG => vec![FindMembers, ChooseShorterId, SwitchId],
-        Id::GROUP_IN_SUBDIRECTORY => vec![KeepDirectory, OrUseOtherId],
-        id if id == Id::TRANSACTION_OWES_MARKERS || facts.is_resent => {
-            vec![AwaitRetry, ReadMarkerLog]
-        }
-        Id::MARKER_EMPTY => vec![ConfirmEmpty, CheckStuck],
+        id if id == Id::TRANSACTION_OWES_MARKERS || facts.is_resent => vec![
+            say(STEP_AWAIT_RETRY).running(Command::Copy(System::Kaas)),
+            with(STEP_READ_MARKER_LOG, Action::Log),
+        ],
+        Id::MARKER_EMPTY => vec![run(STEP_CONFIRM_EMPTY), say(STEP_CHECK_STUCK)],
         Id::MARKER_FOR_DOWN_BROKER | Id::MARKER_FOR_UNKNOWN_BROKER => {
-            vec![SaveMarker, CheckStuck, WriteMarker { marker }]
-        }
-        Id::MARKER_REFUSED => vec![KeepMarker, CheckStuck],
-        Id::OFFSETS_FILE_REFUSED => vec![
-            StopConsumers,
-            SaveFile,
-            if facts.fix.is_some() {
-                RemoveByteOrderMark
-            } else {
-                RepairOffsets
-            },
-            SaveOffsets,
-            repairs,
-            RestartCoordinator,
-            StartConsumers,
-            CheckResult,
-        ],
-        Id::OFFSETS_IN_OLD_SHAPE => vec![
-            StopConsumers,
-            SaveFile,
-            WrapOffsets,
-            SaveOffsets,
-            repairs,
-            RestartCoordinator,
-            StartConsumers,
-            CheckResult,
-        ],
-        Id::PRODUCER_ID_BEYOND_BLOCK => {
+            let write = sentence(
+                STEP_WRITE_MARKER,
+                &[("which", facts.marker.map(<&str>::from))],
+            );
             vec![
-                SaveOffsets,
-                SetNextBlock { broker },
-                RestartBroker { broker },
-                CheckResult,
+                run(STEP_SAVE_MARKER),
+                say(STEP_CHECK_STUCK),
+                Step::new(write),
             ]
         }
-        Id::PRODUCER_IDS_MISSING => vec![
-            CreateBlock,
-            SaveOffsets,
-            SetNextBlock { broker },
-            RestartBroker { broker },
-            CheckResult,
-        ],
-        Id::PRODUCER_IDS_REFUSED => vec![
-            SaveFile,
-            SaveOffsets,
-            SetNextBlock { broker },
-            RestartBroker { broker },
-            CheckResult,
-        ],
-        Id::PRODUCER_IDS_UNEVEN => vec![
-            UnlessRaised,
-            SaveOffsets,
-            SetNextBlock { broker },
-            RestartBroker { broker },
-            CheckResult,
-        ],
-        Id::SLOT_NEVER_READ | Id::TRANSACTION_IN_WRONG_SLOT => {
-            vec![PrintSlots, AnalyzeSlots, StopOldProducer]
+        Id::MARKER_REFUSED => vec![run(STEP_KEEP_MARKER), say(STEP_CHECK_STUCK)],
+        Id::OFFSETS_FILE_REFUSED if facts.fix.is_some() => {
+            reload(with(STEP_REMOVE_BYTE_ORDER_MARK, Action::Repair))
         }
-        Id::SLOT_REFUSED => vec![SaveFile, CorrectSlot, CheckResult],
-        Id::OFFSETS_BELOW_MIN_ISR => vec![SyncBrokers, OrLowerMinIsr],
-        Id::OFFSETS_TOO_FEW_REPLICAS => vec![AddOffsetsReplicas, OrLowerMinIsr],
-        Id::LAG_SKEWED => vec![CompareLag, IfOffsetStands, IfOffsetAdvances],
-        Id::OFFSET_BEYOND_END => vec![ConfirmBeyondEnd, ResetBeyondEnd],
-        Id::IDLE_MEMBERS => vec![CheckAssignor, RunFewerConsumers, OrAddPartitions],
-        _ => vec![repairs, FollowAdvice { facts }],
+        Id::OFFSETS_FILE_REFUSED => reload(say(STEP_REPAIR_OFFSETS)),
+        Id::OFFSETS_IN_OLD_SHAPE => reload(with(STEP_WRAP_OFFSETS, Action::Repair)),
+        Id::PRODUCER_ID_BEYOND_BLOCK => raise_block(&[save()]),
+        Id::PRODUCER_IDS_MISSING => raise_block(&[run(STEP_CREATE_BLOCK), save()]),
+        Id::PRODUCER_IDS_REFUSED => raise_block(&[run(STEP_SAVE_FILE), save()]),
+        Id::PRODUCER_IDS_UNEVEN => raise_block(&[save().unless(STEP_UNLESS_RAISED)]),
+        Id::SLOT_NEVER_READ | Id::TRANSACTION_IN_WRONG_SLOT => vec![
+            run(STEP_PRINT_SLOTS),
+            say(STEP_ANALYZE_SLOTS),
+            say(STEP_OLD_PRODUCER),
+        ],
+        Id::SLOT_REFUSED => vec![run(STEP_SAVE_FILE), say(STEP_CORRECT_SLOT), check()],
+        Id::OFFSETS_BELOW_MIN_ISR => vec![run(STEP_SYNC_BROKERS), or(STEP_OR_LOWER_MIN_ISR)],
+        Id::OFFSETS_TOO_FEW_REPLICAS => {
+            vec![run(STEP_ADD_OFFSETS_REPLICAS), or(STEP_OR_LOWER_MIN_ISR)]
+        }
+        Id::LAG_SKEWED => vec![
+            run(STEP_COMPARE_LAG),
+            say(STEP_OFFSET_STANDS),
+            say(STEP_OFFSET_ADVANCES),
+        ],
+        Id::OFFSET_BEYOND_END => vec![
+            run(STEP_CONFIRM_BEYOND_END),
+            with(STEP_RESET_BEYOND_END, Action::Reset),
+        ],
+        Id::IDLE_MEMBERS => vec![
+            run(STEP_CHECK_ASSIGNOR),
+            say(STEP_FEWER_CONSUMERS),
+            or(STEP_OR_ADD_PARTITIONS),
+        ],
+        // The advice of any other kind is its only step.
+        _ => repairing(
+            &[],
+            &[Step::new(facts.advice(kind)).running(command(kind.action))],
+        ),
     }
 }
 
@@ -146,9 +177,9 @@ impl Finding {
     #[must_use]
     #[doc(hidden)]
     pub fn steps(&self) -> Vec<Step> {
-        let facts = self.facts();
-        let remedy = remedy(self.kind, &facts, self.preconditions());
-        worded(&remedy, self.kind, |action| self.command_for(action))
+        steps(self.kind, &self.facts(), self.preconditions(), |action| {
+            self.command_for(action)
+        })
     }
 }
 
@@ -157,11 +188,7 @@ impl Kind {
     #[must_use]
     #[doc(hidden)]
     pub fn step_templates(&self) -> Vec<Step> {
-        worded(
-            &remedy(self, &Facts::default(), &[]),
-            self,
-            Action::template,
-        )
+        steps(self, &Facts::default(), &[], Action::template)
     }
 }
 

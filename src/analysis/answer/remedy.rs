@@ -1,0 +1,227 @@
+//! What an answer can advise for a cluster. Findings, comparisons and plans take their remedies from here.
+//!
+//! A sentence that only one kind of finding needs stands with that kind, in `volume/findings/remedy.rs`.
+
+use orrery_input::copy::Rollout;
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::first_few;
+
+use super::{Command, Fix, Step, System, then};
+use crate::keys;
+use crate::wording::listed;
+
+const NAMES_SHOWN: usize = 12;
+/// More edits than these are too long to paste.
+const EDITS_MAX: usize = 100;
+
+/// A group, and the edit that its offsets file needs if that is known.
+pub type OffsetsRepair = (String, Option<Fix>);
+
+#[derive(Clone)]
+pub enum Remedy<'a> {
+    // Evidence
+    Copy(System),
+    CopyKafka,
+    SwapCopies,
+    CompareAgain(System),
+    /// Compares the copies, with `--ignore` entries for the nodes that a plan takes out of service.
+    Compare(System, Vec<String>),
+    EnterInterval,
+    CompleteInput,
+    /// The last step of a repair. Only a later commit shows which assignment the brokers use.
+    CheckResult,
+
+    // Brokers
+    CheckPods,
+    CheckBroker(&'a str),
+    CheckBrokers(&'a [String]),
+    CheckInactiveBroker,
+    CheckAllBrokers,
+    /// The list is empty if the brokers are not known.
+    StartBrokers(Vec<u32>),
+    SyncControllers,
+    Restart {
+        system: System,
+        brokers: Vec<&'a String>,
+        has_controller: bool,
+        batch: usize,
+        command: Command,
+    },
+    MakeChanges {
+        count: usize,
+    },
+    AvoidOutage,
+
+    // Rollouts
+    AwaitRollout,
+    AwaitRolloutAndPlan,
+    PauseRollout(&'a Rollout),
+    /// Resumes the rollout with the `partition` that the `StatefulSet` had before the pause.
+    ResumeRollout(u32),
+
+    // Replicas
+    SyncReplicas,
+    AwaitReassignment,
+    AddReplicas,
+    AddReplicasOrAccept,
+    RestoreReplicas,
+    OrLowerMinIsr,
+    MoveReplicas,
+    ElectLeaders,
+
+    // Files of kaas
+    /// Comes before anything that can move a group in kaas.
+    SaveOffsets,
+    RepairOffsets(&'a [&'a OffsetsRepair]),
+    RepairProducerIds(&'a [&'a String]),
+
+    // Clients
+    StopConsumers(&'a [String]),
+    /// What a consumer with `assign()` needs after a restart of kaas.
+    LoadOffsets,
+    StartConsumers,
+    CheckConsumers,
+    DiagnoseStall,
+    RestartProducers,
+
+    // The plan itself
+    KeepBrokerRunning,
+    KeepMajority,
+    StopFewerBrokers,
+    ResolveErrors(u32),
+    ResolveHold,
+    PlanAgain,
+}
+
+impl Remedy<'_> {
+    #[must_use]
+    pub fn step(&self) -> Step {
+        let run = |key, command| Step::new(Message::new(key)).running(command);
+        match self {
+            Self::Copy(system) => run(keys::PLAN_DO_COPY, Command::Copy(*system)),
+            Self::CopyKafka => run(keys::WORSE_DO_COPY, Command::Copy(System::Kafka)),
+            Self::SwapCopies => Step::new(keys::DIFF_DO_SWAP),
+            Self::CompareAgain(system) => {
+                run(keys::WORSE_DO_COMPARE, Command::CompareAgain(*system))
+            }
+            Self::Compare(system, absent) => run(
+                keys::PLAN_DO_CHECK,
+                Command::Compare(*system, absent.clone()),
+            ),
+            Self::EnterInterval => Step::new(keys::WORSE_DO_INTERVAL),
+            Self::CompleteInput => Step::new(keys::PLAN_DO_WHOLE_INPUT),
+            Self::CheckResult => run(keys::STEP_CHECK_RESULT, Command::Check),
+
+            Self::CheckPods => run(keys::WORSE_DO_POD, Command::ListPods),
+            Self::CheckBroker(id) => {
+                Step::new(Message::new(keys::WORSE_DO_CHECK).with("broker", *id))
+                    .running(Command::DescribePod(Some((*id).to_owned())))
+            }
+            Self::CheckBrokers(ids) => {
+                Step::new(Message::new(keys::GATE_FROZEN_BROKERS).with("items", ids.join(", ")))
+            }
+            Self::CheckInactiveBroker => run(keys::PLAN_DO_FIND_BROKER, Command::Analyze),
+            Self::CheckAllBrokers => Step::new(keys::PLAN_DO_CHECK_BROKERS),
+            Self::StartBrokers(ids) => {
+                let text = Message::new(keys::WORSE_DO_START)
+                    .with("count", u32_of(ids.len()))
+                    .with("items", listed(ids));
+                Step::new(text).running(Command::UNDER_REPLICATED)
+            }
+            Self::SyncControllers => run(keys::TABLES_PLAN_DO_CONTROLLERS, Command::DescribeQuorum),
+            Self::Restart {
+                system,
+                brokers,
+                has_controller,
+                batch,
+                command,
+            } => {
+                let key = match has_controller {
+                    true => keys::PLAN_DO_RESTART_NODES,
+                    false => keys::PLAN_DO_RESTART,
+                };
+                let text = Message::new(key)
+                    .with("count", u32_of(brokers.len()))
+                    .with("batch", u32_of(*batch))
+                    .with("brokers", first_few(brokers, NAMES_SHOWN));
+                let guard = match system {
+                    System::Kaas => keys::PLAN_DO_GUARD,
+                    System::Kafka => keys::TABLES_PLAN_DO_GUARD,
+                };
+                Step::new(then(text, guard.into())).running(command.clone())
+            }
+            Self::MakeChanges { count } => {
+                Step::new(Message::new(keys::PLAN_DO_CHANGES).with("count", u32_of(*count)))
+            }
+            Self::AvoidOutage => run(keys::WORSE_DO_AVOID_OUTAGE, Command::UNDER_REPLICATED),
+
+            Self::AwaitRollout => run(keys::WORSE_DO_AWAIT_ROLLOUT, Command::AwaitRollout),
+            Self::AwaitRolloutAndPlan => run(keys::PLAN_DO_AWAIT_ROLLOUT, Command::AwaitRollout),
+            Self::PauseRollout(rollout) => {
+                let ordinal = rollout.partition.unwrap_or_default();
+                Step::new(Message::new(keys::WORSE_DO_PAUSE).with("ordinal", ordinal))
+                    .running(Command::HoldPodsBelow(rollout.desired_replicas))
+                    .under(keys::WORSE_HEADING_PAUSE)
+            }
+            Self::ResumeRollout(partition) => {
+                run(keys::GUARD_DO_RESUME, Command::ResumeRollout(*partition))
+                    .under(keys::GUARD_HEADING_FINISH)
+            }
+
+            Self::SyncReplicas => run(keys::TABLES_PLAN_DO_SYNC, Command::UNDER_REPLICATED),
+            Self::AwaitReassignment => run(keys::TABLES_PLAN_DO_AWAIT, Command::ListReassignments),
+            Self::AddReplicas => reassign(keys::TABLES_PLAN_DO_REPLICAS.into()),
+            Self::AddReplicasOrAccept => reassign(keys::TABLES_PLAN_DO_UNLESS.into()),
+            Self::RestoreReplicas => run(keys::WORSE_DO_ADD_REPLICAS, Command::Reassign)
+                .unless(keys::WORSE_UNLESS_REDUCED),
+            Self::OrLowerMinIsr => Step::alternative(keys::TABLES_PLAN_DO_LOWER),
+            Self::MoveReplicas => reassign(keys::TABLES_PLAN_DO_MOVE.into()),
+            Self::ElectLeaders => run(keys::WORSE_DO_ELECT, Command::ElectLeaders),
+
+            Self::SaveOffsets => run(keys::STEP_SAVE_OFFSETS, Command::Copy(System::Kaas)),
+            Self::RepairOffsets(repairs) => repair_offsets(repairs),
+            Self::RepairProducerIds(brokers) => {
+                let files = brokers.iter().map(|id| format!("producer_ids/{id}.json"));
+                let files = Vec::from_iter(files).join(", ");
+                Step::new(Message::new(keys::PLAN_DO_REPAIR_PRODUCER_IDS).with("items", files))
+            }
+
+            Self::StopConsumers(ids) => Step::for_groups(keys::PLAN_DO_STOP_CONSUMERS, *ids),
+            Self::LoadOffsets => run(keys::STEP_LOAD_OFFSETS, Command::LoadOffsets),
+            Self::StartConsumers => Step::new(keys::PLAN_DO_START_CONSUMERS),
+            Self::CheckConsumers => run(keys::WORSE_DO_CONSUMERS, Command::Diagnose),
+            Self::DiagnoseStall => run(keys::DIFF_DO_DIAGNOSE, Command::Diagnose),
+            Self::RestartProducers => Step::new(keys::WORSE_DO_PRODUCERS),
+
+            Self::KeepBrokerRunning => Step::new(keys::PLAN_DO_KEEP_RUNNING),
+            Self::KeepMajority => Step::new(keys::TABLES_PLAN_DO_MAJORITY),
+            Self::StopFewerBrokers => Step::new(keys::TABLES_PLAN_DO_FEWER),
+            Self::ResolveErrors(count) => {
+                Step::new(Message::new(keys::PLAN_DO_RESOLVE).with("count", *count))
+                    .running(Command::Analyze)
+            }
+            Self::ResolveHold => run(keys::PLAN_DO_RESOLVE_HOLD, Command::Analyze),
+            Self::PlanAgain => run(keys::PLAN_DO_AGAIN, Command::Copy(System::Kaas)),
+        }
+    }
+}
+
+fn reassign(text: Message) -> Step {
+    Step::new(then(text, keys::TABLES_PLAN_COPYING.into())).running(Command::Reassign)
+}
+
+fn repair_offsets(repairs: &[&OffsetsRepair]) -> Step {
+    let ids = repairs.iter().map(|(id, _)| id);
+    let mut step = Step::for_groups(keys::PLAN_DO_REPAIR_OFFSETS, ids);
+    let edits = repairs.iter().filter_map(|(id, fix)| {
+        let path = format!("__consumer_offsets/{id}.json");
+        Some(Command::RepairFile(Some(path), (*fix)?))
+    });
+    let edits = Vec::from_iter(edits.take(EDITS_MAX));
+    if (1..repairs.len()).contains(&edits.len()) {
+        let some = Message::new(keys::PLAN_DO_REPAIR_SOME).with("count", u32_of(edits.len()));
+        step.text = then(step.text, some);
+    }
+    step.running((!edits.is_empty()).then_some(Command::All(edits)))
+}
