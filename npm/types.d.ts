@@ -48,8 +48,10 @@ export interface Answer {
   urgency?: string;
   /** The command's first line, without the urgency and the name of its input. */
   conclusion: string;
+  /** The command's second line, if the steps begin with a repair. */
+  firstAction?: string;
   reason: string | null;
-  /** Every kind of harm in a real cluster or a plan, worst first. It is empty for a simulation, whose harms are its `costs`. */
+  /** Every kind of harm in a real cluster or a plan, by urgency and then in the order of repair. It is empty for a simulation, whose harms are its `costs`. */
   harms?: Harm[];
   /**
    * The side of a comparison on which consumers fare worse; null if the result is no comparison.
@@ -89,8 +91,12 @@ export interface Harm {
   /** The kinds of its findings, the codes of its problems, or its cause in a log. Later versions add names. */
   kinds: string[];
   tone: Answer["tone"];
+  /** In words such as "Act now". A repair that a restore must wait for is as urgent as the restore. */
+  urgency?: string;
   /** A few words, such as "Offset lost". */
   label: string;
+  /** What its steps achieve, such as "Bring the brokers back". */
+  repair?: string;
   /** What is affected, by name or with a count. */
   facts: string[];
   /** Whether the conclusion and the reason already say all of this. The command omits a list that has no other harm. */
@@ -107,6 +113,8 @@ export interface AnswerStep {
   isAlternative: boolean;
   /** Whether a program that shows less may leave it out, because the steps before it are safe without it. */
   isFurther?: boolean;
+  /** Whether the command prints it only with `--all`. */
+  isDetail?: boolean;
   /** A sentence on each shell variable in `command`. */
   variables?: string[];
   /** What it achieves together with its neighbours, such as the repair of one harm. */

@@ -6,9 +6,7 @@ import { count } from "./words.js";
 export type { Tone };
 
 export type Block =
-  /** `verdict` is what a long answer repeats at its end. */
-  | { kind: "title"; text: string; tone?: Tone; verdict?: string }
-  | { kind: "heading" | "line" | "prose"; text: string; tone?: Tone }
+  | { kind: "title" | "heading" | "line" | "prose"; text: string; tone?: Tone }
   | { kind: "items"; texts: Iterable<string>; numbered: boolean }
   | { kind: "step"; number: number | null; text: string; groups: string[]; command: string | null; marksCode: boolean }
   /** Each label stands beside its texts. */

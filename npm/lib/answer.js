@@ -38,3 +38,5 @@ export function withLazyAnswer(result, compute) {
   };
   return Object.assign(lazy, result);
 }
+
+/** @typedef {"lag" | "brokers" | "groups" | "transactions"} Table A table of an analysis. */

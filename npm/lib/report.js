@@ -8,7 +8,7 @@ import { withHandle } from "./failure.js";
 import { LazyList } from "./lazy-list.js";
 
 /** @import { LoadedVolume } from "./core-glue.js" */
-/** @import { ShownFinding } from "./answer.js" */
+/** @import { ShownFinding, Table } from "./answer.js" */
 /** @import { AnalysisOptions, Explanation, Finding, GateOptions, KaasDiff, KaasGroupReport, KaasReport, List } from "./types.js" */
 
 /** @typedef {Omit<KaasReport, "groups" | "findings"> & { groups: LazyList<KaasGroupReport>, findings: LazyList<Finding> }} LazyReport */
@@ -40,8 +40,8 @@ export function judgedFiles(value, name) {
 /**
  * @param {LoadedVolume} volume
  * @param {AnalysisOptions & GateOptions & { redact?: boolean }} options
- * @returns {{ report: LazyReport, kinds: FindingKind[], described: string | null, free: () => void }} `kinds` has the findings again, by kind.
- *   `described` is the kind of the finding that the answer is about.
+ * @returns {{ report: LazyReport, kinds: FindingKind[], described: string | null, relevant: Table[], free: () => void }} `kinds` has the findings again, by kind.
+ *   `described` is the kind of the finding that the answer is about, and `relevant` has the tables that bear on it.
  */
 export function openReport(volume, options) {
   return inParts(
@@ -57,7 +57,7 @@ export function openReport(volume, options) {
  * @param {import("./core-glue.js").VolumeReport | import("./core-glue.js").TablesReport} handle
  */
 export function inParts(handle) {
-  const { answer, described } = JSON.parse(handle.answer());
+  const { answer, described, tables: relevant } = JSON.parse(handle.answer());
   const report = { answer, ...JSON.parse(handle.json()) };
   const { groups, errors, warnings, infos } = report.totals;
   report.groups = new LazyList(groups, handle.groups.bind(handle));
@@ -66,7 +66,7 @@ export function inParts(handle) {
   const kinds = Array.from(JSON.parse(handle.kinds()), ({ name, severity, isOverview, count }, index) => {
     return { name, severity, isOverview, findings: new LazyList(count, handle.findingsOfKind.bind(handle, index)) };
   });
-  return { report, kinds, described, free: () => handle.free() };
+  return { report, kinds, described, relevant, free: () => handle.free() };
 }
 
 /**

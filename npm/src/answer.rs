@@ -4,6 +4,7 @@ use orrery::analysis::answer::{
     Answer, Cost, Harm, Step, Target, each_variable, sections, variables,
 };
 use orrery::analysis::ignore::Subject;
+use orrery::analysis::verdict::Table;
 use orrery::base::messages::{Locale, Message};
 use orrery::volume::Finding;
 use orrery::volume::report::ReportAnswer;
@@ -62,8 +63,11 @@ impl AnswerJson {
             "notes": Vec::from_iter(answer.notes.iter().map(text)),
             "marksCode": answer.marks_code,
         });
-        if let Some((fields, urgency)) = whole.as_object_mut().zip(answer.urgency) {
-            fields.insert("urgency".into(), text(&urgency.describe().1).into());
+        let urgency = answer.urgency.map(|urgency| urgency.describe().1);
+        for (name, message) in [("urgency", urgency), ("firstAction", answer.first_action())] {
+            if let Some((fields, message)) = whole.as_object_mut().zip(message) {
+                fields.insert(name.into(), text(&message).into());
+            }
         }
         Self(whole)
     }
@@ -80,7 +84,9 @@ fn harm(harm: &Harm, locale: Locale) -> Value {
     json!({
         "kinds": harm.kinds,
         "tone": harm.tone,
+        "urgency": harm.urgency.describe().1.text_in(locale),
         "label": harm.label.text_in(locale),
+        "repair": harm.repair.text_in(locale),
         "facts": Vec::from_iter(harm.facts.iter().map(|fact| fact.text_in(locale))),
         "isDescribed": harm.is_described,
     })
@@ -109,6 +115,8 @@ fn cost(row: &Cost, is_shown: bool, locale: Locale) -> Value {
 pub struct AnalysisJson {
     answer: AnswerJson,
     described: Option<&'static str>,
+    /// The tables that bear on the answer.
+    tables: Vec<Table>,
 }
 
 impl AnalysisJson {
@@ -119,12 +127,14 @@ impl AnalysisJson {
         language: &str,
         culprits: impl FnOnce() -> Vec<Subject>,
     ) -> Self {
+        let tables = found.tables();
         let mut answer = found.answer.at(target.clone());
         if !given.is_redacted {
             answer = answer.accepting(&culprits());
         }
         Self {
             answer: AnswerJson::new(&given.ignore.noted(answer), language),
+            tables,
             described: found.finding.map(|finding| finding.kind.name()),
         }
     }
@@ -150,6 +160,7 @@ impl Remedy {
                     "command": step.command.as_ref().map(|command| command.localized(target, locale)),
                     "isAlternative": step.is_alternative,
                     "isFurther": step.is_further,
+                    "isDetail": step.is_detail,
                     "variables": Vec::from_iter(used.iter().map(|one| one.text_in(locale))),
                     "heading": heading,
                     "caveat": step.caveat.as_ref().map(|caveat| caveat.text_in(locale)),

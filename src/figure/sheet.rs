@@ -71,7 +71,11 @@ impl Sheet {
         for line in urgency.iter().chain(answer.unlisted_reason()) {
             sheet.note(&text(line));
         }
-        for harm in answer.listed_harms() {
+        for harm in answer
+            .listed_harms()
+            .into_iter()
+            .flat_map(|(_, harms)| harms)
+        {
             let facts = Vec::from_iter(harm.facts.iter().map(text)).join(" ");
             sheet.warning(&format!("{}: {facts}", text(&harm.label)));
         }

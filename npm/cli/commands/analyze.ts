@@ -1,7 +1,7 @@
 import { basename, dirname } from "node:path";
 import { Command, Option } from "commander";
 
-import type { ShownFinding } from "../../lib/answer.js";
+import type { ShownFinding, Table } from "../../lib/answer.js";
 import { core } from "../../lib/core.js";
 import { openTablesReport } from "../../lib/kafka-tables.js";
 import { language, sentence } from "../../lib/messages.js";
@@ -15,7 +15,7 @@ import {
   rejectKaasOptions,
   slotsOption,
 } from "../analysis-options.ts";
-import { apart, type Block, type List, line, section, withheld } from "../document.ts";
+import { apart, type Block, type List, line, withheld } from "../document.ts";
 import { sections } from "../findings.js";
 import { type IgnoreFlags, ignoreFileOption, ignoreOption, readIgnored } from "../ignore-options.ts";
 import { openCluster } from "../input.ts";
@@ -27,7 +27,7 @@ import { volumeTableBlocks } from "../views/analyze.ts";
 import { answerBlocks } from "../views/answer.ts";
 import { briefly, findingSections } from "../views/findings.ts";
 import { kafkaTableBlocks } from "../views/kafka-tables.ts";
-import { count, safe } from "../words.js";
+import { safe } from "../words.js";
 
 interface Options extends OutputOptions, AnalysisFlags, IgnoreFlags {
   failOn?: string[];
@@ -42,10 +42,12 @@ type Kind = Omit<FindingKind, "findings"> & { findings: List<ShownFinding> };
 interface Result {
   /** The kind of the finding that the answer is about. */
   described: string | null;
-  report: { answer: Answer; gate: Gate; verdict: Report["verdict"]; totals: Record<"errors" | "warnings", number> };
+  report: { answer: Answer; gate: Gate; verdict: Report["verdict"] };
   kinds: Kind[];
   label: string;
-  tables: (all: boolean) => Iterable<Block>;
+  tables: (all: boolean) => [Table, Block[]][];
+  /** The tables that bear on the answer. */
+  relevant: Table[];
   /** The message that says what --redact has replaced. */
   pseudonyms: string;
 }
@@ -110,9 +112,9 @@ async function analyze(paths: string[], options: Options): Promise<void> {
 }
 
 function ofVolume({ volume }: OpenedVolume, options: Parameters<typeof openReport>[1], label: string): Result {
-  const { report, kinds, described } = openReport(volume, options);
+  const { report, kinds, described, relevant } = openReport(volume, options);
   const tables = (all: boolean) => volumeTableBlocks(report, all);
-  return { described, report, kinds, label, tables, pseudonyms: "analyze-redacted" };
+  return { described, report, kinds, label, tables, relevant, pseudonyms: "analyze-redacted" };
 }
 
 function ofTables(inputs: TableInput[], conditions: GateOptions, options: Options): Result {
@@ -121,41 +123,35 @@ function ofTables(inputs: TableInput[], conditions: GateOptions, options: Option
   const copies = inputs.flatMap(({ path, input }) =>
     input.isArchive() ? path : core().isManifest(path) ? dirname(path) : [],
   );
-  const { report, kinds, described } = openTablesReport(readInputs(inputs), conditions);
+  const { report, kinds, described, relevant } = openTablesReport(readInputs(inputs), conditions);
   const names = copies.length > 0 && !options.redact ? copies : report.files.map((file: string) => basename(file));
   const label = names.join(", ");
   const tables = (all: boolean) => kafkaTableBlocks(report, all);
-  return { described, report, kinds, label, tables, pseudonyms: "kafka-redacted" };
+  return { described, report, kinds, label, tables, relevant, pseudonyms: "kafka-redacted" };
 }
 
-/** The answer, the other findings, and the tables. Text without `all` has a line for each other kind of finding. */
+/** The answer, and the tables that bear on it. `all` and Markdown add each finding with its place and steps. */
 function* document(result: Result, all: boolean, { format, redact }: Options): Generator<Block> {
   const { described, kinds, report } = result;
   const { answer } = report;
+  const isWhole = all || format === "md";
   yield* answerBlocks(answer, all, result.label);
-  const { errors, warnings } = report.totals;
-  const counts = sentence("verdict-problems", { errors: count(errors), warnings: count(warnings) });
   yield* apart([
-    // With `all`, the answer's notes have the finding's kind and place, and the same counts.
+    // With `all`, the answer's notes have the finding's kind and place.
     ...(!all && described !== null ? [line(answer.notes[0], "dim")] : []),
-    ...(!all && errors + warnings > 0 ? [line(sentence("analyze-totals", { counts }), "dim")] : []),
     ...(redact ? [line(sentence(result.pseudonyms))] : []),
   ]);
   const others = kinds.filter(({ name, findings }) => name !== described || findings.length > 1);
   const lists = (own: Kind[]) => own.map(({ findings }) => findings);
   const problems = others.filter(({ severity }) => severity !== "info");
-  if (all || format === "md") yield* findingSections(lists(all ? others : problems), all, answer);
-  else yield* briefly(sentence("analyze-others"), lists(problems.filter(({ name }) => name !== described)));
-  if (!all && format !== "md" && problems.length > 1) yield withheld(sentence("analyze-other-steps"));
-  yield* result.tables(all);
-  const failsOnNotes = report.gate.severity === "info";
-  const notes = others.filter(({ severity }) => severity === "info");
-  if (!all && (failsOnNotes || format === "md")) {
-    yield* briefly(sentence("analyze-notes"), lists(notes.filter(({ isOverview }) => failsOnNotes || !isOverview)));
-  } else if (!all && notes.length > 0) {
-    yield* section(sentence("analyze-notes"), [line(notes.map(({ name }) => name).join(", "), "dim")]);
-    yield withheld(sentence("analyze-notes-detail"));
+  if (isWhole) yield* findingSections(lists(all ? others : problems), all, answer);
+  else if (problems.length > 0) yield withheld(sentence("analyze-other-steps"));
+  for (const [name, blocks] of result.tables(all)) {
+    if (isWhole || result.relevant.includes(name)) yield* blocks;
+    else if (blocks.length > 0) yield withheld(sentence("analyze-other-tables"));
   }
+  const notes = others.filter(({ severity }) => severity === "info");
+  if (!all) yield* briefly(sentence("analyze-notes"), lists(notes));
 }
 
 const isLimit = (condition: string) => condition.includes(">");

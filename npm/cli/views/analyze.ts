@@ -1,14 +1,17 @@
+import type { Table } from "../../lib/answer.js";
 import { sentence } from "../../lib/messages.js";
 import type { LazyReport } from "../../lib/report.js";
 import type { BrokerReport, GroupReport, KaasGroupReport, TransactionReport } from "../../types.d.ts";
 import { type Block, columns, section, table } from "../document.ts";
 import { count, named } from "../words.js";
 
-export function* volumeTableBlocks(report: LazyReport, all: boolean): Generator<Block> {
-  yield* section(sentence("analyze-brokers"), brokerTable(report, all));
-  yield* section(sentence("analyze-groups"), groupTable(report, all));
+export function volumeTableBlocks(report: LazyReport, all: boolean): [Table, Block[]][] {
   const slots = report.transactionSlots ?? "unknown";
-  yield* section(sentence("analyze-transactions", { slots }), transactionTable(report, all));
+  return [
+    ["brokers", section(sentence("analyze-brokers"), brokerTable(report, all))],
+    ["groups", section(sentence("analyze-groups"), groupTable(report, all))],
+    ["transactions", section(sentence("analyze-transactions", { slots }), transactionTable(report, all))],
+  ];
 }
 
 function brokerTable({ brokers }: LazyReport, all: boolean): Block[] {

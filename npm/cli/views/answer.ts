@@ -1,8 +1,8 @@
 // Lays out an answer of the core.
 import type { Remedy } from "../../lib/answer.js";
 import { sentence } from "../../lib/messages.js";
-import type { Answer, AnswerStep, Cost } from "../../types.d.ts";
-import { apart, type Block, heading, line, omitted, prose, section, table } from "../document.ts";
+import type { Answer, AnswerStep, Cost, Harm } from "../../types.d.ts";
+import { apart, type Block, GAP, heading, line, omitted, prose, section, table, title, withheld } from "../document.ts";
 import { named } from "../words.js";
 
 /** Without `all`, a step lists this many groups. */
@@ -10,7 +10,8 @@ const GROUPS_MAX = 50;
 
 /** `source` names the input. The notes are shown only with `all`. */
 export function answerBlocks(answer: Answer, all: boolean, source?: string): Block[] {
-  const { steps, variables, limits, notes, marksCode } = answer;
+  const { variables, limits, notes, marksCode } = answer;
+  const steps = answer.steps.filter(({ isDetail }) => all || !isDetail);
   const paragraph = marksCode ? prose : line;
   const { isAvoidable } = answer.costs;
   const facts = [...harmBlocks(answer), ...(isAvoidable ? [] : costBlocks(answer))];
@@ -29,6 +30,7 @@ export function answerBlocks(answer: Answer, all: boolean, source?: string): Blo
     ...(steps.length > 0 ? section(sentence("answer-limits"), limitLines) : []),
     ...(steps.length > 0 ? [] : facts.length > 0 ? apart(limitLines) : limitLines),
     ...apart(noteLines),
+    ...(steps.length < answer.steps.length ? [withheld(sentence("answer-acceptance"))] : []),
   ];
 }
 
@@ -43,26 +45,35 @@ export function listedHarms({ harms = [] }: Answer) {
 }
 
 function opening(answer: Answer, source?: string): Block[] {
-  const { urgency, reason, marksCode } = answer;
+  const { urgency, firstAction, reason, marksCode } = answer;
   const verdict = urgency ? sentence("summary-urgent", { urgency, conclusion: answer.conclusion }) : answer.conclusion;
   const harms = listedHarms(answer);
-  const title: Block = {
-    kind: "title",
-    text: source ? sentence("analyze-title", { verdict, path: source }) : verdict,
-    tone: answer.tone === "neutral" ? undefined : answer.tone,
-    verdict: harms.length > 1 ? sentence("answer-harms", { verdict, count: harms.length }) : verdict,
-  };
   const isListed = harms.some(({ facts }) => reason !== null && facts.includes(reason));
-  return reason === null || isListed ? [title] : [title, (marksCode ? prose : line)(reason)];
+  const unlisted = harms.length > 0 ? [] : (answer.harms ?? []).flatMap(({ kinds }) => kinds);
+  const rest = [isListed ? null : reason, codes(unlisted)].filter(Boolean).join(" ");
+  return [
+    title(source ? sentence("analyze-title", { verdict, path: source }) : verdict, toneOf(answer)),
+    ...(firstAction ? [line(firstAction, "strong")] : []),
+    ...(rest ? [(marksCode ? prose : line)(rest)] : []),
+  ];
 }
 
+const codes = (kinds: string[]) => (kinds.length > 0 ? `[${kinds.join(", ")}]` : "");
+const toneOf = ({ tone }: Pick<Answer, "tone">) => (tone === "neutral" ? undefined : tone);
+
+/** The harms of each urgency have a heading if there are several urgencies. */
 function harmBlocks(answer: Answer): Block[] {
-  const rows = listedHarms(answer).map(({ label, facts, tone }) => ({
-    label,
-    texts: facts,
-    tone: tone === "neutral" ? undefined : tone,
-  }));
-  return apart(rows.length > 0 ? [{ kind: "facts", rows }] : []);
+  const harms = listedHarms(answer);
+  const urgencies = [...new Set(harms.map(({ urgency = "" }) => urgency))];
+  const row = (harm: Harm) => ({
+    label: harm.label,
+    texts: [...harm.facts.slice(0, -1), [...harm.facts.slice(-1), codes(harm.kinds)].join(" ")],
+    tone: toneOf(harm),
+  });
+  return urgencies.flatMap((name): Block[] => [
+    urgencies.length > 1 ? heading(name) : GAP,
+    { kind: "facts", rows: harms.filter(({ urgency }) => urgency === name).map(row) },
+  ]);
 }
 
 function costBlocks({ costs }: Answer): Block[] {

@@ -46,7 +46,7 @@ function described(diagnosis: AnsweredCause, all: boolean): Block[] {
     return lines.length === 0 ? [] : [line(label, "dim"), ...items(quotes, true)];
   };
   return [
-    ...answerBlocks(answer, all, cause),
+    ...answerBlocks(answer, all, answer.harms?.length ? undefined : cause),
     ...apart([
       ...field("diagnose-member", member && named(member, true)),
       ...field("diagnose-coordinator", coordinator),

@@ -46,9 +46,10 @@ export function diffDocument(diff: LazyDiff | LazyKafkaDiff, paths: string[], op
 
 /** The problems that stop the gate and that neither the answer nor a table of offsets has, and the old ones. */
 function problemTexts(problems: StepProblem[], answer: Answer): string[][] {
-  const said = new Set([answer.reason, ...listedHarms(answer).flatMap(({ facts }) => facts)]);
+  const said = [answer.reason ?? [], listedHarms(answer).flatMap(({ facts }) => facts)].flat();
   const unsaid = problems.filter(
-    ({ code, text }) => !said.has(text) && code !== "offset-lost" && code !== "offset-reset",
+    ({ code, text }) =>
+      !said.some((sentence) => text.startsWith(sentence)) && code !== "offset-lost" && code !== "offset-reset",
   );
   const texts = (isKnown: boolean) =>
     unsaid.filter(({ status }) => (status === "known") === isKnown).map(({ text }) => text);

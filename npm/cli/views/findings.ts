@@ -12,7 +12,7 @@ const AFFECTED_GROUPS_MAX = 20;
 export function* findingSections(kinds: List<ShownFinding>[], all: boolean, said?: Remedy): Generator<Block> {
   const legends = new Set([null, said?.variables]);
   const remedyBlocks = (remedy: Remedy) => {
-    if (isSame(remedy, said)) return [];
+    if (isPartOf(remedy, said)) return [];
     const isNew = !legends.has(remedy.variables);
     legends.add(remedy.variables);
     return [...stepBlocks(remedy, all), ...(isNew ? [line(String(remedy.variables), "dim")] : [])];
@@ -53,9 +53,10 @@ export function byKind(findings: ShownFinding[]): ShownFinding[][] {
   return Array.from(new Set(findings.map(kindOf)), (kind) => findings.filter((finding) => kindOf(finding) === kind));
 }
 
-/** An answer puts the steps of a finding under a heading. */
-const withoutHeadings = (remedy?: Remedy) => JSON.stringify(remedy?.steps.map(({ heading, ...step }) => step));
-const isSame = (one: Remedy, other?: Remedy) => withoutHeadings(one) === withoutHeadings(other);
+/** An answer numbers the steps of a finding anew, and puts them under a heading. */
+const contents = ({ steps }: Remedy) => JSON.stringify(steps.map(({ text, command }) => [text, command])).slice(1, -1);
+const isSame = (one: Remedy, other: Remedy) => contents(one) === contents(other);
+const isPartOf = (one: Remedy, whole?: Remedy) => whole !== undefined && contents(whole).includes(contents(one));
 
 function affectedGroups(findings: ShownFinding[], hasMore: boolean, all: boolean): Block[] {
   const names = [...new Set(findings.flatMap((finding) => finding.groups))].map((id) => named(id, all));

@@ -1,5 +1,5 @@
 // Results for Apache Kafka's admin tables.
-import type { ShownFinding } from "../../lib/answer.js";
+import type { ShownFinding, Table } from "../../lib/answer.js";
 import { sentence } from "../../lib/messages.js";
 import type { KafkaExplanation, KafkaGroupReport, KafkaReport, Lag } from "../../types.d.ts";
 import {
@@ -21,10 +21,9 @@ import { byKind, findingSections } from "./findings.ts";
 export function kafkaTableBlocks(
   report: Omit<KafkaReport, "groups"> & { groups: List<KafkaGroupReport> },
   all: boolean,
-): Block[] {
+): [Table, Block[]][] {
   const brokers = table(
     columns("broker", ">groups", ">leaders", ">home", ">replicas", ">in-sync"),
-    // The columns count only groups and offsets partitions.
     report.brokers.filter(({ groups, replicas, leaders }) =>
       [groups, replicas, leaders].some((count) => count !== null),
     ),
@@ -34,11 +33,11 @@ export function kafkaTableBlocks(
     ],
     all,
   );
+  const legend = line(sentence("kafka-legend"), "dim");
   return [
-    ...lagBlocks(report.lag, all),
-    ...section(sentence("analyze-brokers"), brokers),
-    ...section(sentence("analyze-groups"), groupTable(report.groups, all)),
-    line(sentence("kafka-legend"), "dim"),
+    ["lag", lagBlocks(report.lag, all)],
+    ["brokers", section(sentence("kafka-brokers"), brokers)],
+    ["groups", [...section(sentence("analyze-groups"), groupTable(report.groups, all)), legend]],
   ];
 }
 

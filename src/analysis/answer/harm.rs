@@ -1,23 +1,28 @@
-//! The kinds of harm that an answer lists.
+//! One harm in an answer, with what it affects and how to repair it.
 
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 
-use super::{Answer, HarmKind, Tone};
+use super::{HarmKind, Stage, Step, Tone, Urgency};
 use crate::keys;
 
-/// One kind of harm, with what it affects.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Harm {
     /// The names of its findings, problems or causes, for scripts.
     pub kinds: Vec<&'static str>,
     pub tone: Tone,
+    pub urgency: Urgency,
+    pub stage: Stage,
     /// A few words, such as "Offsets lost".
     pub label: Message,
     /// What is affected, by name or with a count.
     pub facts: Vec<Message>,
     /// Whether the conclusion and its reason already say all of this.
     pub is_described: bool,
+    /// What its steps achieve.
+    pub repair: Message,
+    /// [`Answer::with_harms`](super::Answer::with_harms) moves them to the steps of the answer.
+    pub steps: Vec<Step>,
 }
 
 impl Harm {
@@ -27,15 +32,20 @@ impl Harm {
     /// A harm of the table.
     #[must_use]
     pub fn of(kind: HarmKind, tone: Tone, facts: impl IntoIterator<Item = Message>) -> Self {
-        Self::new(kind.code(), tone, kind.label(), facts)
+        let words = [kind.label(), kind.repair()];
+        Self {
+            stage: kind.stage(),
+            ..Self::of_log(kind.code(), words, kind.urgency(), tone, facts)
+        }
     }
 
-    /// Keeps the first few facts, and counts the others.
+    /// A cause in a log, whose label and repair are in the catalogue of causes. Its urgency depends on how the log ends.
     #[must_use]
-    pub fn new(
-        kind: &'static str,
+    pub fn of_log(
+        code: &'static str,
+        [label, repair]: [Message; 2],
+        urgency: Urgency,
         tone: Tone,
-        label: Message,
         facts: impl IntoIterator<Item = Message>,
     ) -> Self {
         let mut all = facts.into_iter();
@@ -43,11 +53,15 @@ impl Harm {
         let more = u32_of(all.count());
         facts.extend((more > 0).then(|| Message::new(keys::HARM_MORE).with("count", more)));
         Self {
-            kinds: vec![kind],
+            kinds: vec![code],
             tone,
+            urgency,
+            stage: Stage::Rest,
             label,
             facts,
             is_described: false,
+            repair,
+            steps: Vec::new(),
         }
     }
 
@@ -59,32 +73,29 @@ impl Harm {
             ..self
         }
     }
-}
 
-impl Answer {
-    /// Marks the harms that say no more than the reason. Call it before more is added to the reason.
-    pub(crate) fn mark_repeated_harms(&mut self) {
-        for harm in &mut self.harms {
-            harm.is_described |= harm.facts == self.reason.as_slice();
+    /// Sets the steps. Those without a heading get that of the repair.
+    #[must_use]
+    pub fn repaired_by(self, mut steps: Vec<Step>) -> Self {
+        for step in &mut steps {
+            step.heading.get_or_insert_with(|| self.repair.clone());
+        }
+        Self { steps, ..self }
+    }
+
+    /// Makes it a harm that a plan would cause. Nothing is to be repaired yet, so such harms keep their order.
+    #[must_use]
+    pub fn foreseen(self) -> Self {
+        Self {
+            urgency: Urgency::Foreseen,
+            stage: Stage::Rest,
+            ..self
         }
     }
 
-    /// The harms to show: all of them, unless they would only repeat the conclusion.
+    /// Its codes in brackets.
     #[must_use]
-    pub fn listed_harms(&self) -> &[Harm] {
-        match self.harms.iter().all(|harm| harm.is_described) {
-            true => &[],
-            false => &self.harms,
-        }
-    }
-
-    /// The reason, unless a listed harm has the same sentence.
-    #[must_use]
-    pub fn unlisted_reason(&self) -> Option<&Message> {
-        let is_listed = |reason| {
-            let mut harms = self.listed_harms().iter();
-            harms.any(|harm| harm.facts.contains(reason))
-        };
-        self.reason.as_ref().filter(|reason| !is_listed(reason))
+    pub fn codes(&self) -> String {
+        format!("[{}]", self.kinds.join(", "))
     }
 }

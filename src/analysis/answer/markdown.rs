@@ -17,12 +17,19 @@ impl Answer {
             self.urgency
                 .map(|urgency| format!("**{}**", text(&urgency.describe().1))),
         );
-        blocks.extend(self.unlisted_reason().map(text));
-        let harms = self.listed_harms().iter().map(|harm| {
-            let facts = Vec::from_iter(harm.facts.iter().map(text)).join(" ");
-            format!("- **{}**: {facts}", text(&harm.label))
-        });
-        blocks.extend(harms.reduce(|list, harm| list + "\n" + &harm));
+        blocks.extend(self.first_action().iter().map(text));
+        let codes = self.unlisted_codes().map(|codes| escape_markup(&codes));
+        let reason = self.unlisted_reason().map(text).into_iter().chain(codes);
+        blocks.extend(reason.reduce(|reason, codes| reason + " " + &codes));
+        for (heading, harms) in self.listed_harms() {
+            blocks.extend(heading.iter().map(text));
+            let harms = harms.iter().map(|harm| {
+                let facts = Vec::from_iter(harm.facts.iter().map(text)).join(" ");
+                let codes = escape_markup(&harm.codes());
+                format!("- **{}**: {facts} {codes}", text(&harm.label))
+            });
+            blocks.extend(harms.reduce(|list, harm| list + "\n" + &harm));
+        }
         let mut costs = Vec::from_iter(
             self.costs
                 .caption()

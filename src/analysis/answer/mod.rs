@@ -3,6 +3,7 @@
 //! A fact stands in one part only. What must be done before a remedy is a step of its own.
 
 mod command;
+mod compose;
 mod costs;
 mod exec;
 mod fields;
@@ -20,6 +21,7 @@ use orrery_model::base::messages::Message;
 use serde::Serialize;
 
 pub use self::command::{Command, Fix, ResetTo, System};
+pub use self::compose::in_order_of_repair;
 pub use self::costs::{Amount, Cost, Costs, value};
 pub use self::exec::{BESIDE_BROKER, SECRET_LINES, exec_function};
 pub use self::fields::{Entered, Fields, Filled};
@@ -44,7 +46,7 @@ pub struct Answer {
     pub conclusion: Message,
     /// One sentence on why.
     pub reason: Option<Message>,
-    /// Every kind of harm in a real cluster or a plan, worst first. A simulation has only costs.
+    /// Every kind of harm in a real cluster or a plan, in the order of repair. A simulation has only costs.
     pub harms: Vec<Harm>,
     /// The result of a comparison, for scripts.
     pub worse: Option<Worse>,

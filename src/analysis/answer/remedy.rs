@@ -23,6 +23,9 @@ pub enum Remedy<'a> {
     // Evidence
     Copy(System),
     CopyKafka,
+    WholeCopy,
+    /// Takes the copy that a comparison needs to tell a pause from a stall.
+    CopyLater(System),
     SwapCopies,
     CompareAgain(System),
     /// Compares the copies, with `--ignore` entries for the nodes that a plan takes out of service.
@@ -40,7 +43,6 @@ pub enum Remedy<'a> {
     CheckAllBrokers,
     /// The list is empty if the brokers are not known.
     StartBrokers(Vec<u32>),
-    SyncControllers,
     Restart {
         system: System,
         brokers: Vec<&'a String>,
@@ -61,8 +63,6 @@ pub enum Remedy<'a> {
     ResumeRollout(u32),
 
     // Replicas
-    SyncReplicas,
-    AwaitReassignment,
     AddReplicas,
     AddReplicasOrAccept,
     RestoreReplicas,
@@ -82,7 +82,6 @@ pub enum Remedy<'a> {
     LoadOffsets,
     StartConsumers,
     CheckConsumers,
-    DiagnoseStall,
     RestartProducers,
 
     // The plan itself
@@ -91,7 +90,7 @@ pub enum Remedy<'a> {
     StopFewerBrokers,
     ResolveErrors(u32),
     ResolveHold,
-    PlanAgain,
+    PlanAgain(System),
 }
 
 impl Remedy<'_> {
@@ -101,6 +100,10 @@ impl Remedy<'_> {
         match self {
             Self::Copy(system) => run(keys::PLAN_DO_COPY, Command::Copy(*system)),
             Self::CopyKafka => run(keys::WORSE_DO_COPY, Command::Copy(System::Kafka)),
+            Self::WholeCopy => run(keys::STEP_WHOLE_COPY, Command::Copy(System::Kaas))
+                .under(keys::HEADING_EVIDENCE),
+            Self::CopyLater(system) => run(keys::WORSE_DO_LATER, Command::CompareAgain(*system))
+                .under(keys::HEADING_EVIDENCE),
             Self::SwapCopies => Step::new(keys::DIFF_DO_SWAP),
             Self::CompareAgain(system) => {
                 run(keys::WORSE_DO_COMPARE, Command::CompareAgain(*system))
@@ -129,7 +132,6 @@ impl Remedy<'_> {
                     .with("items", listed(ids));
                 Step::new(text).running(Command::UNDER_REPLICATED)
             }
-            Self::SyncControllers => run(keys::TABLES_PLAN_DO_CONTROLLERS, Command::DescribeQuorum),
             Self::Restart {
                 system,
                 brokers,
@@ -169,8 +171,6 @@ impl Remedy<'_> {
                     .under(keys::GUARD_HEADING_FINISH)
             }
 
-            Self::SyncReplicas => run(keys::TABLES_PLAN_DO_SYNC, Command::UNDER_REPLICATED),
-            Self::AwaitReassignment => run(keys::TABLES_PLAN_DO_AWAIT, Command::ListReassignments),
             Self::AddReplicas => reassign(keys::TABLES_PLAN_DO_REPLICAS.into()),
             Self::AddReplicasOrAccept => reassign(keys::TABLES_PLAN_DO_UNLESS.into()),
             Self::RestoreReplicas => run(keys::WORSE_DO_ADD_REPLICAS, Command::Reassign)
@@ -191,7 +191,6 @@ impl Remedy<'_> {
             Self::LoadOffsets => run(keys::STEP_LOAD_OFFSETS, Command::LoadOffsets),
             Self::StartConsumers => Step::new(keys::PLAN_DO_START_CONSUMERS),
             Self::CheckConsumers => run(keys::WORSE_DO_CONSUMERS, Command::Diagnose),
-            Self::DiagnoseStall => run(keys::DIFF_DO_DIAGNOSE, Command::Diagnose),
             Self::RestartProducers => Step::new(keys::WORSE_DO_PRODUCERS),
 
             Self::KeepBrokerRunning => Step::new(keys::PLAN_DO_KEEP_RUNNING),
@@ -202,7 +201,7 @@ impl Remedy<'_> {
                     .running(Command::Analyze)
             }
             Self::ResolveHold => run(keys::PLAN_DO_RESOLVE_HOLD, Command::Analyze),
-            Self::PlanAgain => run(keys::PLAN_DO_AGAIN, Command::Copy(System::Kaas)),
+            Self::PlanAgain(system) => run(keys::PLAN_DO_AGAIN, Command::Copy(*system)),
         }
     }
 }

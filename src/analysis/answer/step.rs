@@ -22,6 +22,10 @@ pub struct Step {
     pub is_alternative: bool,
     /// Whether the preceding steps are safe without this step.
     pub is_further: bool,
+    /// Whether it repairs nothing, as when it carries out a plan or accepts a problem.
+    pub is_routine: bool,
+    /// Whether it is shown only on request.
+    pub is_detail: bool,
     /// What it achieves together with its neighbours, such as the repair of one harm. See [`sections`].
     pub heading: Option<Message>,
     /// When to skip this step and the later ones under its heading.
@@ -41,6 +45,8 @@ impl Step {
             command: None,
             is_alternative: false,
             is_further: false,
+            is_routine: false,
+            is_detail: false,
             heading: None,
             caveat: None,
             groups: Vec::new(),
@@ -89,6 +95,15 @@ impl Step {
             is_alternative: true,
             is_further: true,
             ..Self::new(text)
+        }
+    }
+
+    /// Sets [`Self::is_routine`].
+    #[must_use]
+    pub fn routine(self) -> Self {
+        Self {
+            is_routine: true,
+            ..self
         }
     }
 

@@ -8,6 +8,8 @@ use crate::keys;
 /// The urgencies of harms come first, with the highest at the top. Those of plans and rollouts follow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Urgency {
+    /// A plan would cause the harm.
+    Foreseen,
     /// Consumers are harmed until someone acts.
     ActNow,
     /// Consumers work now, but a later event will harm them.
@@ -35,6 +37,7 @@ impl Urgency {
     #[must_use]
     pub fn describe(self) -> (Tone, Message) {
         let (tone, key) = match self {
+            Self::Foreseen => (Tone::Warning, keys::URGENCY_FORESEEN),
             Self::ActNow => (Tone::Error, keys::URGENCY_ACT_NOW),
             Self::ActSoon => (Tone::Warning, keys::URGENCY_ACT_SOON),
             Self::Wait => (Tone::Warning, keys::URGENCY_WAIT),

@@ -332,7 +332,7 @@ fn acceptance(subjects: &[Subject], is_alternative: bool) -> Option<Step> {
     let step = Step {
         is_alternative,
         is_further: is_alternative,
-        ..Step::new(text).under(keys::IGNORE_ACCEPT_HEADING)
+        ..Step::new(text).under(keys::IGNORE_ACCEPT_HEADING).routine()
     };
     (!all.is_empty()).then(|| step.running(Command::Options(options.join(" "))))
 }
@@ -343,6 +343,18 @@ impl Answer {
     pub fn accepting(mut self, subjects: &[Subject]) -> Self {
         self.steps
             .extend(acceptance(subjects, !self.steps.is_empty()));
+        self
+    }
+
+    /// Like [`Self::accepting`], for a gate that cannot tell. The options would hide a harm that more evidence can show,
+    /// so they are given only on request.
+    #[must_use]
+    pub fn accepting_on_request(mut self, subjects: &[Subject]) -> Self {
+        let step = acceptance(subjects, !self.steps.is_empty());
+        self.steps.extend(step.map(|step| Step {
+            is_detail: true,
+            ..step
+        }));
         self
     }
 }

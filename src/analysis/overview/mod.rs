@@ -13,7 +13,7 @@ use orrery_model::kaas::assignment::Health;
 
 pub use self::blockage::Blockage;
 pub use self::effect::Effect;
-use crate::answer::Tone;
+use crate::answer::{HarmKind, Tone, Urgency};
 use crate::ignore::Subject;
 use crate::keys;
 use crate::tables::{Analysis, LAG_MIN};
@@ -180,7 +180,9 @@ impl Overview {
         findings: impl Iterator<Item = (usize, &'a Finding)>,
         lagging: Vec<(Effect, &'a str)>,
     ) -> Self {
-        let findings = Vec::from_iter(findings);
+        let mut findings = Vec::from_iter(findings);
+        // The figure is about the harm that the answer begins with.
+        findings.sort_by_key(|(_, one)| one.harm().map_or(Urgency::Nothing, HarmKind::urgency));
         let ranked = || findings.iter().map(|(_, finding)| *finding);
         let first = ranked().next();
         let alike =

@@ -93,10 +93,16 @@ pub fn lacks_replicas(tables: &Tables, extras: &Extras) -> bool {
         || !controllers::findings(extras, &Ignore::default()).is_empty()
 }
 
+/// The findings about missing replicas, without those that are exempt.
+pub fn lacking(tables: &Tables, replicas: &Replicas, ignore: &Ignore) -> Vec<Finding> {
+    let mut findings = [of_offsets(tables), of_topics(tables, replicas, ignore)].concat();
+    findings.retain(|one| one.kind.lacks_replicas() && !ignore.exempts_all(&one.subjects()));
+    findings
+}
+
 /// The missing replicas that would have to be exempt for a restart to begin.
 pub fn holds(tables: &Tables, replicas: &Replicas, ignore: &Ignore) -> Vec<Subject> {
-    let mut findings = [of_offsets(tables), of_topics(tables, replicas, ignore)].concat();
-    findings.retain(|one| one.kind.lacks_replicas());
+    let findings = lacking(tables, replicas, ignore);
     let subjects = findings.iter().flat_map(Finding::subjects);
     subjects.filter(|one| !ignore.exempts(one)).collect()
 }

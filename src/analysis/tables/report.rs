@@ -15,7 +15,7 @@ use super::verdict::assess;
 use super::{controllers, replication, unseen};
 use crate::ignore::Ignore;
 use crate::released::verdict::Verdict;
-use crate::verdict::{Assessment, Draft, SAMPLE_MAX, Sample};
+use crate::verdict::{Assessment, Draft, Sample};
 use crate::volume::{Finding, Severity};
 
 /// The result of [`analyze`].
@@ -182,24 +182,12 @@ impl<'t> Analysis<'t> {
     /// Drafts the answer. To hide its names, analyze [redacted](Tables::redacted) tables.
     #[must_use]
     pub fn draft(&self) -> Draft<'_> {
-        let worst = self.report.findings.first();
-        let worst = worst.filter(|finding| finding.kind.severity != Severity::Info);
-        let worst = worst.filter(|_| self.assessment.headline.stalled_group().is_none());
-        let kinds = self
-            .report
-            .findings
-            .chunk_by(|one, next| one.kind == next.kind);
-        let samples = Vec::from_iter(kinds.filter_map(|findings| {
-            Some(Sample {
-                kind: findings.first()?.kind,
-                count: u32_of(findings.len()),
-                findings: findings.iter().take(SAMPLE_MAX).cloned().collect(),
-            })
-        }));
-        let described = worst.and(samples.first());
-        let findings = described.map(|sample| sample.findings.clone());
-        Draft::new(&self.assessment, findings.unwrap_or_default(), None)
-            .with_all_harms(samples, None)
+        Draft::new(
+            &self.assessment,
+            Sample::of(&self.report.findings),
+            None,
+            |_, _| {},
+        )
     }
 }
 

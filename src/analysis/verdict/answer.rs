@@ -1,13 +1,18 @@
-//! The answer to an analysis of a volume or of admin tables: every harm, and the remedy for the worst.
+//! The answer to an analysis of a volume or of admin tables: every harm, and the repairs of the first few.
 
 use orrery_input::volume::Volume;
 use orrery_model::base::messages::{Key, Message};
 
 use super::{Assessment, Headline, Line, SAMPLE_MAX, Sample, Status, Unchecked, harms, problem};
-use crate::answer::{Answer, Command, Step, System, Tone, Urgency, sentence, then, under, value};
+use crate::answer::{
+    Answer, Harm, HarmKind, Remedy, Step, Tone, Urgency, in_order_of_repair, sentence, then, value,
+};
 use crate::keys;
 use crate::overview::Effect;
-use crate::volume::{Finding, FindingKind, Severity};
+use crate::volume::{Finding, Severity, catalog};
+
+/// An analysis gives the steps for this many harms, and for the one in its conclusion.
+const REPAIRS_MAX: usize = 3;
 
 /// An answer, and the finding that it describes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,20 +59,66 @@ enum Part {
     Reason,
     /// The line says what was read. It is the reason if there is no other, and otherwise a note.
     Overview,
-    Step {
-        command: Option<Command>,
-    },
+    Step,
     Limit,
     Note,
-    /// The finding's steps already include the line.
+    /// The steps of a harm already include the line.
     Omitted,
 }
 
 impl<'a> Draft<'a> {
-    /// `findings` are the first of those that decide the verdict, not yet redacted.
+    /// `samples` are not yet redacted. `complete` adds to the steps of a harm what only the whole input shows.
     pub(crate) fn new(
         assessment: &'a Assessment,
-        mut findings: Vec<Finding>,
+        mut samples: Vec<Sample>,
+        redaction: Option<&dyn Redact>,
+        complete: impl Fn(&Finding, &mut [Step]),
+    ) -> Self {
+        if let Some(redaction) = redaction {
+            let findings = samples.iter_mut().flat_map(|sample| &mut sample.findings);
+            findings.for_each(|finding| redaction.hide_in_finding(finding));
+        }
+        let is_described = |finding: &&Finding| match assessment.headline.harm() {
+            None if assessment.headline == Headline::InactiveBroker => {
+                finding.kind == catalog::BROKER_WITHOUT_RECENT_COMMITS
+            }
+            harm => harm.is_some() && finding.harm() == harm,
+        };
+        let findings = samples.iter().flat_map(|sample| &sample.findings);
+        let described = Vec::from_iter(findings.filter(is_described));
+        let mut draft = Self::of_conclusion(assessment, &described, redaction);
+
+        let mut all = harms::without_findings(assessment, redaction);
+        for found in harms::found(&samples) {
+            let mut harm = found.harm();
+            harm.is_described = assessment.headline.harm() == Some(found.kind);
+            if harm.is_described && found.findings.len() == 1 {
+                harm.facts = Vec::from_iter(draft.answer.reason.clone());
+            }
+            found
+                .findings
+                .first()
+                .inspect(|first| complete(first, &mut harm.steps));
+            all.push(harm);
+        }
+        draft.note_hold(&samples);
+        draft.answer = draft.answer.with_harms(with_first_repairs(all, assessment));
+        let is_of_copy = |check: &Unchecked| {
+            matches!(
+                check,
+                Unchecked::Gap(_) | Unchecked::FileTimes | Unchecked::AllTimes
+            )
+        };
+        if assessment.status == Status::Incomplete && assessment.unchecked.iter().any(is_of_copy) {
+            draft.answer.steps.insert(0, Remedy::WholeCopy.step());
+        }
+        draft
+    }
+
+    /// The parts that follow from the headline. `findings` are those that it describes.
+    fn of_conclusion(
+        assessment: &'a Assessment,
+        findings: &[&Finding],
         redaction: Option<&dyn Redact>,
     ) -> Self {
         let redacted = |mut message| {
@@ -82,29 +133,19 @@ impl<'a> Draft<'a> {
             _ => Tone::Warning,
         };
         let (mut overview, mut minor_gaps) = (Vec::new(), Vec::new());
-        findings.sort_by_key(|finding| finding.urgency() == Urgency::Wait);
-        let shown = shown(&findings, redaction);
         let named = match assessment.headline {
-            Headline::Problem(worst) => worst.naming(&problem::groups(&shown)),
+            Headline::Problem(worst) => worst.naming(&problem::groups(findings)),
             _ => None,
         };
-        let (mut reasons, steps) = problem::explain(&shown, named.is_some());
+        let (mut reasons, steps) = problem::explain(findings, named.is_some());
         let mut answer = Answer::new(tone, named.unwrap_or_else(|| assessment.headline_message()));
-        answer.steps = repairs(&findings, steps);
-        answer.urgency = Some(urgency(assessment, &findings));
-        let is_of_copy = |check: &Unchecked| {
-            matches!(
-                check,
-                Unchecked::Gap(_) | Unchecked::FileTimes | Unchecked::AllTimes
-            )
-        };
-        if assessment.status == Status::Incomplete && assessment.unchecked.iter().any(is_of_copy) {
-            let copy = Step::new(keys::STEP_WHOLE_COPY).running(Command::Copy(System::Kaas));
-            answer.steps.push(copy);
+        answer.urgency = Some(urgency(assessment, findings));
+        // The steps of a harm stand with that harm. These are for a note.
+        if assessment.headline.harm().is_none() {
+            answer.steps = steps;
         }
         if assessment.headline == Headline::RollingOut {
-            let wait = Step::new(keys::WORSE_DO_AWAIT_ROLLOUT).running(Command::AwaitRollout);
-            answer.steps.push(wait);
+            answer.steps.push(Remedy::AwaitRollout.step());
         }
         let has_problem = assessment.status.has_problem();
         if has_problem {
@@ -124,10 +165,10 @@ impl<'a> Draft<'a> {
             if line.is_fragment() {
                 text = sentence(text);
             }
-            match part_of(line, assessment, findings.first()) {
+            match part_of(line, assessment, findings.first().copied()) {
                 Part::Reason => reasons.push(text),
                 Part::Overview => overview.push(text),
-                Part::Step { command } => answer.steps.push(Step::new(text).running(command)),
+                Part::Step => answer.steps.push(Step::new(text)),
                 Part::Limit => answer.limits.push(text),
                 Part::Note => answer.notes.push(text),
                 Part::Omitted => {}
@@ -144,51 +185,20 @@ impl<'a> Draft<'a> {
             answer,
             minor_gaps,
             has_passed_gate: false,
-            finding: shown.into_iter().next(),
+            finding: findings.first().copied().cloned(),
         }
     }
 
-    /// Adds the harms of all kinds of findings. A finding other than the one in the conclusion can also block a
-    /// rollout, or raise the urgency.
-    pub(crate) fn with_all_harms(
-        mut self,
-        samples: Vec<Sample>,
-        redaction: Option<&dyn Redact>,
-    ) -> Self {
-        let own = self.finding.as_ref().map(|finding| finding.kind);
-        let mut others = Vec::from_iter(samples.iter().map(|sample| sample.kind));
-        self.act_on_urgent(&samples, redaction);
-        self.answer.harms = harms::all(self.assessment, samples, redaction);
-        others.retain(|kind| Some(kind.rank().0) != own.map(|own| own.rank().0));
-        let is_harmful = |kind: &&FindingKind| {
-            !matches!(kind.effect, Effect::Uneven | Effect::Latent | Effect::Note)
-        };
-        if self.answer.urgency == Some(Urgency::Wait) && others.iter().any(is_harmful) {
-            self.answer.urgency = Some(Urgency::Check);
-        }
-        // An error is reason enough to hold a rollout.
-        if self.assessment.status != Status::Errors && !own.is_some_and(FindingKind::holds_restart)
-        {
-            let hold = others.iter().find(|kind| kind.holds_restart());
-            self.answer.limits.extend(
-                hold.map(|kind| Message::new(keys::VERDICT_HOLD).with("code", kind.name())),
-            );
-        }
-        self
-    }
-
-    /// The conclusion is about the most severe finding, but another can be more urgent. Its steps then come first.
-    fn act_on_urgent(&mut self, samples: &[Sample], redaction: Option<&dyn Redact>) {
-        let is_urgent = |finding: &Finding| finding.urgency() == Urgency::ActNow;
-        let mut kinds = samples.iter().map(|sample| &sample.findings);
-        let urgent = kinds.find(|findings| findings.first().is_some_and(is_urgent));
-        let Some(urgent) = urgent.filter(|_| self.answer.urgency != Some(Urgency::ActNow)) else {
+    /// A harm other than the one in the conclusion can also hold a rollout. An error is reason enough for that.
+    fn note_hold(&mut self, samples: &[Sample]) {
+        let own = self.assessment.headline.harm();
+        if self.assessment.status == Status::Errors || own.is_some_and(HarmKind::holds_restart) {
             return;
-        };
-        let shown = shown(urgent, redaction);
-        let (_, steps) = problem::explain(&shown, false);
-        self.answer.steps.splice(..0, repairs(&shown, steps));
-        self.answer.urgency = Some(Urgency::ActNow);
+        }
+        let hold = samples.iter().find(|sample| sample.kind.holds_restart());
+        let limit =
+            |sample: &Sample| Message::new(keys::VERDICT_HOLD).with("code", sample.kind.name());
+        self.answer.limits.extend(hold.map(limit));
     }
 
     /// Completes the answer.
@@ -214,28 +224,27 @@ impl<'a> Draft<'a> {
     }
 }
 
-/// The findings as the answer shows them.
-fn shown(findings: &[Finding], redaction: Option<&dyn Redact>) -> Vec<Finding> {
-    let mut shown = findings.to_vec();
-    if let Some(redaction) = redaction {
-        shown
-            .iter_mut()
-            .for_each(|one| redaction.hide_in_finding(one));
+/// Keeps the steps of the first few harms. In a damaged copy, a harm may be due to the damage, so only urgent ones keep theirs.
+fn with_first_repairs(harms: Vec<Harm>, assessment: &Assessment) -> Vec<Harm> {
+    let lowest = match assessment.headline {
+        Headline::VolumeDamaged => Urgency::ActNow,
+        _ => Urgency::Wait,
+    };
+    let mut harms = in_order_of_repair(harms);
+    for (index, harm) in harms.iter_mut().enumerate() {
+        if !harm.is_described && (index >= REPAIRS_MAX || harm.urgency > lowest) {
+            harm.steps.clear();
+        }
     }
-    shown
+    harms
 }
 
-/// Puts the steps under the heading of the first finding's problem.
-fn repairs(findings: &[Finding], steps: Vec<Step>) -> Vec<Step> {
-    match findings.first().and_then(Finding::harm) {
-        Some(harm) => under(&harm.repair(), steps),
-        None => steps,
-    }
-}
-
-fn urgency(assessment: &Assessment, findings: &[Finding]) -> Urgency {
+fn urgency(assessment: &Assessment, findings: &[&Finding]) -> Urgency {
     let is_open = |line: &Line| matches!(line, Line::CheckPods | Line::UnreadArchive(_));
-    match (findings.first().map(Finding::urgency), &assessment.headline) {
+    match (
+        findings.first().map(|first| first.urgency()),
+        &assessment.headline,
+    ) {
         // The unread part of the input may hold a problem that waiting does not resolve.
         (Some(Urgency::Wait), Headline::Provisional(_)) => Urgency::Check,
         (Some(Urgency::Wait), _) if findings.len() >= SAMPLE_MAX => Urgency::Check,
@@ -259,10 +268,8 @@ fn part_of(line: &Line, assessment: &Assessment, finding: Option<&Finding>) -> P
         }
         (Line::Cluster { .. } | Line::Groups(_), None) => Part::Overview,
         (Line::OffsetsTopic { .. } | Line::ListedBrokers(_), None) => Part::Overview,
-        (Line::CheckPods, _) if status == Status::Degraded => Part::Step {
-            command: Some(Command::ListPods),
-        },
-        (Line::NoTrend | Line::CheckConsumers, None) => Part::Step { command: None },
+        (Line::CheckPods | Line::CheckConsumers, _) => Part::Omitted,
+        (Line::NoTrend, None) => Part::Step,
         (Line::NowTooEarly | Line::UnreadArchive(_), _) => Part::Limit,
         (Line::SnapshotTime(_) | Line::Repaired(_) | Line::Skipped { .. }, _)
             if !status.has_problem() =>

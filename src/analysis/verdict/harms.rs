@@ -1,18 +1,18 @@
-//! Lists every kind of harm in an analysis, with the names of what it affects.
+//! Turns the findings of an analysis into harms, each with the names of what it affects and with its repair.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::grouped;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::{first_few, shown};
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
-use super::{Assessment, Headline, Line, NAMES_MAX, Outage, Redact};
-use crate::answer::{Harm, HarmKind, Tone};
+use super::{Assessment, Headline, Line, NAMES_MAX, Outage, Redact, SAMPLE_MAX, problem};
+use crate::answer::{Harm, HarmKind, Remedy, Tone, then};
 use crate::ignore::Field;
 use crate::keys;
-use crate::overview::Effect;
 use crate::volume::{Finding, FindingKind, Severity, catalog};
 
 /// The log that the controllers of Kafka replicate.
@@ -23,6 +23,33 @@ pub(crate) struct Sample {
     pub kind: &'static FindingKind,
     pub count: u32,
     pub findings: Vec<Finding>,
+}
+
+impl Sample {
+    /// One for each kind among these findings.
+    pub fn of(findings: &[Finding]) -> Vec<Self> {
+        let kinds = grouped(
+            findings
+                .iter()
+                .map(|finding| (finding.kind.name(), finding)),
+        );
+        let sample = |(_, all): (_, Vec<&Finding>)| {
+            Some(Self {
+                kind: all.first()?.kind,
+                count: u32_of(all.len()),
+                findings: all.into_iter().take(SAMPLE_MAX).cloned().collect(),
+            })
+        };
+        kinds.into_iter().filter_map(sample).collect()
+    }
+}
+
+/// The findings of one harm.
+pub(crate) struct Found<'s> {
+    pub kind: HarmKind,
+    pub findings: Vec<&'s Finding>,
+    /// The number of findings, which is higher than that of `findings` if they were sampled.
+    count: u32,
 }
 
 /// The kinds of things that a harm can affect, in the order in which it names them.
@@ -38,33 +65,64 @@ enum Noun {
     File,
 }
 
-/// `samples` has the worst kind first, and is not yet redacted.
-pub(super) fn all(
-    assessment: &Assessment,
-    mut samples: Vec<Sample>,
-    redaction: Option<&dyn Redact>,
-) -> Vec<Harm> {
-    samples.retain(|sample| !matches!(sample.kind.effect, Effect::Latent | Effect::Note));
-    if let Some(redaction) = redaction {
-        let findings = samples.iter_mut().flat_map(|sample| &mut sample.findings);
-        findings.for_each(|finding| redaction.hide_in_finding(finding));
+/// Sorts the findings that are no notes by their harm.
+pub(crate) fn found(samples: &[Sample]) -> Vec<Found<'_>> {
+    let mut all = BTreeMap::new();
+    for sample in samples {
+        // The findings that were left out count with the last one.
+        let mut counts = vec![1; sample.findings.len().saturating_sub(1)];
+        counts.push(sample.count.saturating_sub(u32_of(counts.len())));
+        for (finding, count) in sample.findings.iter().zip(counts) {
+            let Some(kind) = finding.harm() else { continue };
+            let own = all.entry(kind).or_insert(Found {
+                kind,
+                findings: Vec::new(),
+                count: 0,
+            });
+            own.findings.push(finding);
+            own.count += count;
+        }
     }
-    let problems = samples.chunk_by(|one, next| one.kind.harm == next.kind.harm);
-    let harms = problems.filter_map(|samples| of_findings(samples, &assessment.headline));
-    let (errors, warnings): (Vec<_>, Vec<_>) = harms.partition(|harm| harm.tone == Tone::Error);
-    let others = [stalled(assessment), down(assessment, redaction)];
-    let others = others.into_iter().flatten();
-    errors.into_iter().chain(others).chain(warnings).collect()
+    all.into_values().collect()
 }
 
-/// Builds one harm from `samples`, whose kinds of findings must all describe the same problem.
-fn of_findings(samples: &[Sample], headline: &Headline) -> Option<Harm> {
-    let kind = samples.first()?.kind;
-    let findings = samples.iter().flat_map(|sample| &sample.findings);
-    let count: u32 = samples.iter().map(|sample| sample.count).sum();
-    let is_whole = u32_of(findings.clone().count()) == count;
+impl Found<'_> {
+    /// The harm, with the sentence of its only finding or else with the names in all of them.
+    pub fn harm(&self) -> Harm {
+        let (reasons, steps) = problem::explain(&self.findings, false);
+        let fact = match self.count {
+            1 => reasons.into_iter().reduce(then),
+            _ => names(&self.findings, self.count),
+        };
+        let is_error = |one: &&Finding| one.kind.severity == Severity::Error;
+        let tone = match self.findings.iter().any(is_error) {
+            true => Tone::Error,
+            false => Tone::Warning,
+        };
+        let kinds = grouped(self.findings.iter().map(|one| (one.kind.name(), ())));
+        Harm {
+            kinds: kinds.into_iter().map(|(name, _)| name).collect(),
+            ..Harm::of(self.kind, tone, fact).repaired_by(steps)
+        }
+    }
+}
+
+/// The harms that an assessment shows without a finding.
+pub(super) fn without_findings(
+    assessment: &Assessment,
+    redaction: Option<&dyn Redact>,
+) -> Vec<Harm> {
+    [stalled(assessment), down(assessment, redaction)]
+        .into_iter()
+        .flatten()
+        .collect()
+}
+
+/// Names what the first of `count` findings affect.
+fn names(findings: &[&Finding], count: u32) -> Option<Message> {
+    let is_whole = u32_of(findings.len()) == count;
     let mut names = BTreeMap::<Noun, BTreeSet<String>>::new();
-    for (noun, name) in findings.flat_map(affected) {
+    for (noun, name) in findings.iter().copied().flat_map(affected) {
         names.entry(noun).or_default().insert(name);
     }
     let phrases = (names.iter()).map(|(noun, names)| phrase(*noun, names, is_whole));
@@ -77,17 +135,7 @@ fn of_findings(samples: &[Sample], headline: &Headline) -> Option<Harm> {
         let sampled = Message::new(keys::HARM_SAMPLED).with("count", count);
         fact = sampled.with("rest", vec![fact]);
     }
-    let tone = match kind.severity {
-        Severity::Error => Tone::Error,
-        _ => Tone::Warning,
-    };
-    Some(Harm {
-        kinds: samples.iter().map(|sample| sample.kind.name()).collect(),
-        tone,
-        label: kind.harm?.label(),
-        facts: vec![fact],
-        is_described: matches!(headline, Headline::Problem(worst) if kind.harm == Some(worst.harm)),
-    })
+    Some(fact)
 }
 
 /// The names of what the finding affects. The file name is used only if there is no other name.
@@ -152,6 +200,7 @@ fn stalled(assessment: &Assessment) -> Option<Harm> {
     })?;
     let fact = phrase(Noun::Group, &[quoted(group)].into(), true);
     let harm = Harm::of(HarmKind::Stalled, Tone::Error, [fact]);
+    let harm = harm.repaired_by(vec![Remedy::CheckConsumers.step()]);
     Some(harm.described_if(assessment.headline.stalled_group().is_some()))
 }
 
@@ -168,5 +217,6 @@ fn down(assessment: &Assessment, redaction: Option<&dyn Redact>) -> Option<Harm>
     let names = BTreeSet::from_iter(ids.iter().map(|id| shown(id)));
     let fact = phrase(Noun::Broker, &names, true);
     let harm = Harm::of(HarmKind::BrokerNotBack, Tone::Warning, [fact]);
+    let harm = harm.repaired_by(vec![Remedy::CheckPods.step()]);
     (!ids.is_empty()).then(|| harm.described_if(assessment.headline == Headline::Degraded))
 }

@@ -3,6 +3,7 @@
 use orrery_model::base::messages::{Key, Message};
 
 use super::{Assessment, GroupNames};
+use crate::answer::HarmKind;
 use crate::keys;
 use crate::volume::WorstProblem;
 use crate::wording::age;
@@ -56,6 +57,15 @@ impl Headline {
             Self::Stalled { group, .. } | Self::Lagging { group, .. } => Some(group),
             Self::LagUnknown(groups) => Some(&groups.first),
             Self::Provisional(found) => found.group(),
+            _ => None,
+        }
+    }
+
+    /// The harm that it describes, if findings show that.
+    pub fn harm(&self) -> Option<HarmKind> {
+        match self {
+            Self::Problem(worst) => Some(worst.harm),
+            Self::Provisional(found) => found.harm(),
             _ => None,
         }
     }

@@ -8,16 +8,18 @@ mod harms;
 mod headline;
 mod problem;
 mod summary;
+mod tables;
 mod unchecked;
 
 use orrery_model::base::messages::Message;
 use serde::Serialize;
 
 pub use self::answer::{Draft, Redact, ReportAnswer};
-pub(crate) use self::harms::Sample;
+pub(crate) use self::harms::{Sample, found};
 pub(crate) use self::headline::Headline;
 pub(crate) use self::problem::{NAMES_MAX, SAMPLE_MAX, listing};
 pub(crate) use self::summary::{Line, Outage};
+pub use self::tables::Table;
 pub use self::unchecked::{GroupData, GroupNames, Unchecked};
 use crate::coverage::Coverage;
 use crate::keys;

@@ -15,7 +15,7 @@ use crate::volume::{Finding, catalog::Id};
 pub(crate) const SAMPLE_MAX: usize = 50;
 pub(crate) const NAMES_MAX: usize = 3;
 
-pub(super) fn groups(findings: &[Finding]) -> Vec<&str> {
+pub(super) fn groups<'f>(findings: &[&'f Finding]) -> Vec<&'f str> {
     let ids = findings
         .iter()
         .flat_map(|finding| finding.groups.iter().take(SAMPLE_MAX));
@@ -23,7 +23,7 @@ pub(super) fn groups(findings: &[Finding]) -> Vec<&str> {
 }
 
 /// Returns the reasons and the steps for the findings. `is_named` is true if the conclusion already names the groups.
-pub(super) fn explain(findings: &[Finding], is_named: bool) -> (Vec<Message>, Vec<Step>) {
+pub(super) fn explain(findings: &[&Finding], is_named: bool) -> (Vec<Message>, Vec<Step>) {
     let (mut reasons, steps) = match findings {
         [] => return Default::default(),
         [first, .., last]

@@ -9,7 +9,7 @@ mod steps;
 mod values;
 mod volume;
 
-use orrery_analysis::answer::{Answer, Harm, Step, Tone, Urgency, sentence, then};
+use orrery_analysis::answer::{Answer, Harm, Step, Tone, Urgency, sentence, then, under};
 use orrery_model::base::collect::grouped;
 use orrery_model::base::duration::approximate;
 use orrery_model::base::messages::Message;
@@ -38,13 +38,13 @@ impl Investigation {
                 }
                 Answer {
                     marks_code: !steps.is_empty(),
-                    steps,
+                    steps: under(&keys::HEADING_CANDIDATES.into(), steps),
                     ..Answer::new(Tone::Warning, self.headline())
                 }
             }
         };
-        answer.harms = self.harms();
-        answer.harms.extend(self.unexplained_harm());
+        let mut harms = self.harms();
+        harms.extend(self.unexplained_harm());
         if let (
             None,
             Headline::Tables {
@@ -58,7 +58,8 @@ impl Investigation {
             answer.steps.clone_from(&analysis.steps);
             answer.target = self.target.clone();
         }
-        volume::add(self, &mut answer);
+        volume::add(self, &mut answer, &mut harms);
+        answer = answer.with_harms(harms);
         limits::add(self, &mut answer);
         let is_open = matches!(self.headline, Headline::Harmless | Headline::ValidSettings);
         answer.urgency.get_or_insert(match self.status {
@@ -88,7 +89,8 @@ impl Investigation {
             .into_iter()
             .enumerate()
             .filter_map(|(rank, (id, all))| {
-                let title = all.first()?.diagnosis.cause.title();
+                let cause = all.first()?.diagnosis.cause;
+                let urgency = all.iter().map(|found| found.urgency()).min()?;
                 let is_sure = |found: &&DiagnosedCause| found.effect().0 == Tone::Error;
                 let tone = if all.iter().any(is_sure) {
                     Tone::Error
@@ -96,7 +98,10 @@ impl Investigation {
                     Tone::Warning
                 };
                 let facts = all.iter().map(|found| sentence(found.effect().1));
-                Some(Harm::new(id, tone, title, facts).described_if(rank == 0 && all.len() == 1))
+                Some(
+                    Harm::of_log(id, [cause.title(), cause.repair()], urgency, tone, facts)
+                        .described_if(rank == 0 && all.len() == 1),
+                )
             });
         harms.collect()
     }
@@ -110,8 +115,9 @@ impl Investigation {
             None => remark.text.clone(),
         };
         let facts = Vec::from_iter(self.remarks_in(Role::Unexplained).map(symptom));
-        let label = Message::new(keys::HARM_UNEXPLAINED);
-        (!facts.is_empty()).then(|| Harm::new("unexplained", Tone::Warning, label, facts))
+        let words = [keys::HARM_UNEXPLAINED, keys::HEADING_CANDIDATES].map(Message::new);
+        (!facts.is_empty())
+            .then(|| Harm::of_log("unexplained", words, Urgency::Check, Tone::Warning, facts))
     }
 }
 
@@ -169,7 +175,7 @@ impl DiagnosedCause {
         }))
     }
 
-    fn urgency(&self) -> Urgency {
+    pub(crate) fn urgency(&self) -> Urgency {
         let (found, cause) = (&self.diagnosis, self.diagnosis.cause);
         let recurrence = self.timer.and_then(|timer| timer.recurrence);
         match self.case.map_or(cause.severity(), |case| case.severity) {

@@ -45,6 +45,9 @@ pub(super) fn of(found: &DiagnosedCause, values: Vec<Step>) -> (Vec<Step>, Vec<M
         );
         has_enough |= !action.is_precaution();
     }
+    for step in &mut steps {
+        (step.heading).get_or_insert_with(|| found.diagnosis.cause.repair());
+    }
     steps.extend(
         candidates::besides(found)
             .into_iter()
@@ -58,7 +61,7 @@ fn confirmation(found: &DiagnosedCause) -> Option<Step> {
     let text = Message::new(keys::STEP_CONFIRM)
         .with("cause", vec![found.diagnosis.cause.title()])
         .with("how", vec![found.diagnosis.fetch.clone()?]);
-    Some(Step::new(text))
+    Some(Step::new(text).under(keys::HEADING_CONFIRM))
 }
 
 /// Checks another cause that fits the evidence.
@@ -73,6 +76,7 @@ fn check_instead(found: &DiagnosedCause, cause: Cause) -> Step {
     Step {
         is_alternative: true,
         ..candidates::step(keys::STEP_OTHER_CANDIDATE, cause, &facts, &found.target)
+            .under(keys::HEADING_OTHER_CAUSES)
     }
 }
 

@@ -52,10 +52,8 @@ impl VolumeAnswers {
     }
 }
 
-pub(super) fn add(investigation: &Investigation, answer: &mut Answer) {
-    answer
-        .harms
-        .extend_from_slice(&investigation.volumes.unnamed);
+pub(super) fn add(investigation: &Investigation, answer: &mut Answer, harms: &mut Vec<Harm>) {
+    harms.extend_from_slice(&investigation.volumes.unnamed);
     let mut volumes = investigation.volumes.answers.clone();
     if !volumes.is_empty() {
         answer.target = investigation.target.clone();
@@ -66,7 +64,7 @@ pub(super) fn add(investigation: &Investigation, answer: &mut Answer) {
             false => answer.steps.clear(),
         }
         (answer.tone, answer.urgency, answer.reason) = (volume.tone, volume.urgency, volume.reason);
-        answer.harms.splice(..0, volume.harms);
+        harms.splice(..0, volume.harms);
         answer.steps.splice(..0, volume.steps);
         answer.limits.extend(volume.limits);
     }
@@ -77,7 +75,7 @@ pub(super) fn add(investigation: &Investigation, answer: &mut Answer) {
             answer.reason = answer.reason.take().into_iter().chain([why]).reduce(then);
             answer.urgency = volume.urgency;
         }
-        answer.harms.extend(
+        harms.extend(
             volume
                 .harms
                 .into_iter()

@@ -80,6 +80,11 @@ pub enum Cause {
 }
 
 impl Cause {
+    /// What its remedies achieve.
+    pub(crate) fn repair(self) -> Message {
+        entry(self).repair.into()
+    }
+
     /// Every cause, in order.
     pub const ALL: &[Self] = Self::VARIANTS;
 

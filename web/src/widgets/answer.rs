@@ -66,22 +66,31 @@ pub fn answer(
         controls,
     }: Additions<'_>,
 ) -> Html {
+    let reason = answer.unlisted_reason().map(|reason| text(answer, reason));
+    let codes = answer.unlisted_codes();
+    let steps = Vec::from_iter(answer.steps.iter().filter(|step| !step.is_detail).cloned());
     html! {
         <div class="answer">
             if let Some((tone, text)) = answer.urgency.map(Urgency::describe) {
                 <p class={classes!("answer-urgency", look(tone).1)}>{ tone_icon(tone) }{ tell(&text) }</p>
             }
             { conclusion(answer, heading) }
-            if let Some(reason) = answer.unlisted_reason() {
-                <p><span class="answer-reason">{ text(answer, reason) }</span>if answer.can_erase_offsets { { " " }{ link.clone() } }</p>
+            if let Some(first) = answer.first_action() {
+                <p class="answer-first">{ tell(&first) }</p>
             }
-            if answer.listed_harms().len() > FEW_HARMS && !answer.steps.is_empty() {
+            if reason.is_some() || codes.is_some() {
+                <p>
+                    <span class="answer-reason">{ reason }if let Some(codes) = codes { { " " }<span class="answer-codes">{ codes }</span> }</span>
+                    if answer.can_erase_offsets { { " " }{ link.clone() } }
+                </p>
+            }
+            if answer.harms.len() > FEW_HARMS && !answer.steps.is_empty() {
                 <button type="button" class="btn answer-skip" onclick={|_| dom::focus(".answer-remedy")}>{ t(keys::COMMON_TO_STEPS) }</button>
             }
             { harms(answer) }
             if !answer.costs.is_avoidable { { costs(&answer.costs) } }
             <div class="stack answer-figure" aria-live="off">{ figure }</div>
-            { steps_under_headings(&answer.steps, &answer.target, answer.marks_code, controls.unwrap_or(&|_| None)) }
+            { steps_under_headings(&steps, &answer.target, answer.marks_code, controls.unwrap_or(&|_| None)) }
             if answer.costs.is_avoidable { { costs(&answer.costs) } }
             if !answer.limits.is_empty() {
                 <p class="answer-limits">for limit in &answer.limits { <span>{ text(answer, limit) }</span>{ " " } }if !answer.can_erase_offsets { { link } }</p>
@@ -127,16 +136,17 @@ pub fn conclusion(answer: &Answer, heading: &'static str) -> Html {
     html! { <@{heading} class="answer-conclusion">{ icon }{ text(answer, &answer.conclusion) }if heading == "h1" { { exported(answer) } }</@> }
 }
 
-/// Each kind of harm with its facts.
+/// Each kind of harm with its facts and codes, by urgency.
 fn harms(answer: &Answer) -> Html {
     html! {
-        if !answer.listed_harms().is_empty() {
+        for (heading, harms) in answer.listed_harms() {
+            if let Some(heading) = heading { <p class="answer-group">{ tell(&heading) }</p> }
             <ul class="answer-harms">
-                for harm in answer.listed_harms() {
+                for harm in harms {
                     <li>
                         { tone_icon(harm.tone) }
                         <b>{ tell(&harm.label) }</b>
-                        <span>for fact in &harm.facts { { " " }<span>{ text(answer, fact) }</span> }</span>
+                        <span>for fact in &harm.facts { { " " }<span>{ text(answer, fact) }</span> }{ " " }<span class="answer-codes">{ harm.codes() }</span></span>
                     </li>
                 }
             </ul>

@@ -6,7 +6,9 @@ use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Message;
 
-use crate::answer::{Command, Harm, HarmKind, Remedy, Step, System, Tone, then, under};
+use crate::answer::{
+    Command, Harm, HarmKind, Remedy, Step, System, Tone, in_order_of_repair, then,
+};
 use crate::difference::Restore;
 use crate::difference::changes::offsets::{OffsetChange, OffsetDiff};
 use crate::difference::meaning::worse::Regressions;
@@ -29,29 +31,40 @@ pub struct Incident<'a> {
     pub restore_steps: Vec<Step>,
 }
 
-/// The order of the repairs. A restore needs the topics and the coordinators, and no group may move after it.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Stage {
-    Pause,
-    Topics,
-    Brokers,
-    Errors,
-    Records,
-    Offsets,
-    Rest,
-    Resume,
-}
-
 impl Incident<'_> {
-    /// Returns one harm for each kind of problem that has got worse.
+    /// One harm for each kind of problem that has got worse, with its repair.
     pub fn harms(&self) -> Vec<Harm> {
-        let kinds = by_kind(self.worse.with(Status::Worse)).into_iter();
-        let harms = kinds.filter_map(|(kind, problems)| match (kind, self.offsets) {
-            (HarmKind::OffsetLost, Some(offsets)) => Some(self.of_offsets(kind, &offsets.lost)),
-            (HarmKind::OffsetReset, Some(offsets)) => Some(self.of_offsets(kind, &offsets.reset)),
-            _ => of_problems(self.worse, kind, &problems),
+        let worse = || self.worse.with(Status::Worse);
+        let can_show = |one: &Problem| self.worse.redaction.is_none() || !has_named_steps(one);
+        // One restore repairs both kinds of harm to offsets.
+        let mut restore = self.restore_steps();
+        let harms = by_kind(worse()).into_iter().map(|(kind, mut problems)| {
+            let changes = self.offsets.and_then(|offsets| match kind {
+                HarmKind::OffsetLost => Some(&offsets.lost),
+                HarmKind::OffsetReset => Some(&offsets.reset),
+                _ => None,
+            });
+            if let Some(changes) = changes {
+                return self
+                    .of_offsets(kind, changes)
+                    .repaired_by(std::mem::take(&mut restore));
+            }
+            let harm = of_problems(self.worse, kind, &problems);
+            problems.retain(|one| can_show(one) && !self.is_reset(one));
+            harm.repaired_by(repair(&problems, worse()))
         });
         harms.collect()
+    }
+
+    /// While kaas can still move groups, it can erase more offsets than the copies show.
+    fn restore_steps(&self) -> Vec<Step> {
+        let is_early = !self.restore_steps.is_empty() && self.worse.open().any(can_move_groups);
+        let again = Remedy::CompareAgain(System::Kaas).step();
+        let again = is_early.then(|| again.under(HarmKind::BrokerNotBack.repair()));
+        again
+            .into_iter()
+            .chain(self.restore_steps.clone())
+            .collect()
     }
 
     /// Whether one of the groups that have lost offsets had no members before the step.
@@ -98,41 +111,56 @@ impl Incident<'_> {
             && problem.subjects.iter().all(is_left_out)
     }
 
-    /// The repairs of all harms, each under its heading.
-    pub fn steps(&self) -> Vec<Step> {
-        let can_show = |one: &&Problem| self.worse.redaction.is_none() || !has_named_steps(one);
-        let open = (self.worse.with(Status::Worse)).filter(|one| !self.is_reset(one));
-        let mut repairs = repairs(open.filter(can_show));
-        let can_move_groups =
-            |one: &Problem| matches!(one.fault, Fault::KaasBroker { .. } | Fault::Rollout(_));
-        if !self.restore_steps.is_empty() && self.worse.open().any(can_move_groups) {
-            let again = Remedy::CompareAgain(System::Kaas).step();
-            repairs.push((
-                Stage::Brokers,
-                again.under(HarmKind::BrokerNotBack.repair()),
-            ));
-        }
+    /// Pauses a rollout that is still running before these steps, and resumes it after them.
+    pub fn pause_during(&self, steps: &mut Vec<Step>) {
         // Kubernetes itself waits for a broker that is not back.
         let has_other_harm = !self.worse.with(Status::Worse).all(can_move_groups);
         if let Some(rollout) = self.worse.unfinished_rollout()
             && rollout.is_rolling()
             && has_other_harm
         {
-            repairs.push((Stage::Pause, Remedy::PauseRollout(rollout).step()));
-            let resume = rollout.partition.map(Remedy::ResumeRollout);
-            repairs.extend(resume.map(|remedy| (Stage::Resume, remedy.step())));
+            steps.insert(0, Remedy::PauseRollout(rollout).step());
+            steps.extend(
+                rollout
+                    .partition
+                    .map(|own| Remedy::ResumeRollout(own).step()),
+            );
         }
-        let restore = self.restore_steps.iter();
-        repairs.extend(restore.map(|step| (Stage::Offsets, step.clone())));
-        in_order(repairs)
     }
 }
 
-/// The harms and steps of all problems, whatever their status.
-pub fn of_all(worse: &Regressions) -> (Vec<Harm>, Vec<Step>) {
-    let kinds = by_kind(worse.problems.iter()).into_iter();
-    let harms = kinds.filter_map(|(kind, problems)| of_problems(worse, kind, &problems));
-    (harms.collect(), in_order(repairs(worse.problems.iter())))
+const fn can_move_groups(problem: &Problem) -> bool {
+    matches!(problem.fault, Fault::KaasBroker { .. } | Fault::Rollout(_))
+}
+
+/// The harms of all problems, whatever their status.
+pub fn of_all(worse: &Regressions) -> Vec<Harm> {
+    let harm = |(kind, problems): (_, Vec<_>)| {
+        of_problems(worse, kind, &problems).repaired_by(repair(&problems, worse.problems.iter()))
+    };
+    by_kind(worse.problems.iter())
+        .into_iter()
+        .map(harm)
+        .collect()
+}
+
+/// The problem that a conclusion states: the first of those that have got worse and are most urgent.
+pub fn most_urgent(worse: &Regressions) -> Option<&Problem> {
+    let kinds = by_kind(worse.with(Status::Worse));
+    let harms = kinds
+        .iter()
+        .map(|(kind, _)| Harm::of(*kind, Tone::Error, []));
+    let harms = in_order_of_repair(harms.collect());
+    let is_most_urgent = |kind: HarmKind| {
+        let first = harms
+            .iter()
+            .take_while(|harm| Some(harm.urgency) == harms.first().map(|top| top.urgency));
+        first
+            .map(|harm| &harm.kinds)
+            .any(|codes| codes.contains(&kind.code()))
+    };
+    let mut problems = worse.with(Status::Worse);
+    problems.find(|problem| problem.fault.harm().is_none_or(is_most_urgent))
 }
 
 /// Whether the steps for this problem contain the real name of a group, a broker or a file.
@@ -153,67 +181,35 @@ fn by_kind<'w>(problems: impl Iterator<Item = &'w Problem>) -> Vec<(HarmKind, Ve
     grouped(problems.filter_map(|problem| Some((problem.fault.harm()?, problem))))
 }
 
-fn of_problems(worse: &Regressions, kind: HarmKind, problems: &[&Problem]) -> Option<Harm> {
-    let first = &problems.first()?.fault;
-    let tone = match first {
-        Fault::Finding(finding) if finding.kind.severity != Severity::Error => Tone::Warning,
+fn of_problems(worse: &Regressions, kind: HarmKind, problems: &[&Problem]) -> Harm {
+    let tone = match problems.first().map(|first| &first.fault) {
+        Some(Fault::Finding(finding)) if finding.kind.severity != Severity::Error => Tone::Warning,
         _ => Tone::Error,
     };
     let facts = problems
         .iter()
-        .map(|one| worse.redacted(one.fault.message()));
+        .map(|one| worse.redacted(one.fault.summary()));
     let names = grouped(problems.iter().map(|one| (one.fault.name(), ())));
-    Some(Harm {
+    Harm {
         kinds: names.into_iter().map(|(name, _)| name).collect(),
         ..Harm::of(kind, tone, facts)
-    })
+    }
 }
 
-/// The steps for each kind of problem. Those for missing brokers and replicas share a heading.
-fn repairs<'w>(problems: impl Iterator<Item = &'w Problem>) -> Vec<(Stage, Step)> {
-    let kinds = by_kind(problems);
-    let problems = kinds.iter().flat_map(|(_, problems)| problems);
-    let unsynced = BTreeSet::from_iter(problems.filter_map(|one| unsynced_broker(one)));
-    let of_outage = |problem: &&Problem| match unsynced_broker(problem) {
-        Some(_) => vec![Remedy::StartBrokers(Vec::from_iter(unsynced.clone())).step()],
-        None => steps(problem),
-    };
-    let mut all: Vec<(Stage, Step)> = Vec::new();
-    for (kind, problems) in &kinds {
-        let Some(first) = problems.first() else {
-            continue;
-        };
-        let (stage, heading) = match &first.fault {
-            Fault::Topics { .. } => (Stage::Topics, *kind),
-            Fault::Finding(one) if one.kind.is_outage() && !one.kind.lacks_replicas() => {
-                (Stage::Brokers, *kind)
-            }
-            fault if fault.is_outage() => (Stage::Brokers, HarmKind::BrokerNotBack),
-            Fault::Log { .. } => (Stage::Records, *kind),
-            Fault::ProducerIds { .. } => (Stage::Errors, *kind),
-            Fault::Finding(one) if one.kind.severity == Severity::Error => (Stage::Errors, *kind),
-            _ => (Stage::Rest, *kind),
-        };
-        let own = match stage {
-            Stage::Brokers => problems.iter().flat_map(of_outage).collect(),
-            _ => steps_for_kind(problems),
-        };
-        for step in under(&heading.repair(), own) {
-            // One check of the replicas serves all brokers.
-            if stage != Stage::Brokers || !all.iter().any(|(_, known)| repeats(&step, known)) {
-                all.push((stage, step));
-            }
-        }
+/// The steps for the first of the `problems` of one kind. One step names every broker that is out of sync in `all`.
+fn repair<'w>(problems: &[&Problem], all: impl Iterator<Item = &'w Problem>) -> Vec<Step> {
+    let unsynced = Vec::from_iter(BTreeSet::from_iter(all.filter_map(unsynced_broker)));
+    let mut each = problems
+        .iter()
+        .map(|problem| match unsynced_broker(problem) {
+            Some(_) => vec![Remedy::StartBrokers(unsynced.clone()).step()],
+            None => steps(problem),
+        });
+    let mut first = each.next().unwrap_or_default();
+    if each.any(|other| other != first) {
+        first.push(Step::new(keys::WORSE_DO_OTHERS));
     }
-    all
-}
-
-/// Whether a step has the same command as another or, without one, the same text.
-pub fn repeats(step: &Step, other: &Step) -> bool {
-    match step.command {
-        Some(_) => other.command == step.command,
-        None => other == step,
-    }
+    first
 }
 
 const fn unsynced_broker(problem: &Problem) -> Option<u32> {
@@ -226,21 +222,6 @@ const fn unsynced_broker(problem: &Problem) -> Option<u32> {
         | Fault::Replicas { broker: id, .. } => Some(id),
         _ => None,
     }
-}
-
-/// The steps for the first of the problems of one kind.
-fn steps_for_kind(problems: &[&Problem]) -> Vec<Step> {
-    let mut each = problems.iter().map(|problem| steps(problem));
-    let mut all = each.next().unwrap_or_default();
-    if each.any(|other| other != all) {
-        all.push(Step::new(keys::WORSE_DO_OTHERS));
-    }
-    all
-}
-
-fn in_order(mut repairs: Vec<(Stage, Step)>) -> Vec<Step> {
-    repairs.sort_by_key(|(stage, _)| *stage);
-    repairs.into_iter().map(|(_, step)| step).collect()
 }
 
 /// The steps for one problem. Those for offsets are in `restore.rs`.
@@ -279,6 +260,8 @@ pub(super) fn steps(problem: &Problem) -> Vec<Step> {
         Fault::Lagging(lag) if lag.asks_for_times && problem.fault.needs_interval() => {
             Remedy::EnterInterval
         }
+        // Only tables show a lag.
+        Fault::Lagging(_) if !problem.fault.needs_interval() => Remedy::CopyLater(System::Kafka),
         Fault::SilentBroker { is_ready: true, .. } => Remedy::CheckConsumers,
         Fault::SilentBroker { id, .. } => Remedy::CheckBroker(id),
         Fault::StreamsStopped(_) => Remedy::CheckConsumers,

@@ -15,7 +15,7 @@ use super::meaning::checks::Checked;
 use super::meaning::judgement::Judgement;
 use super::meaning::worse::Status;
 use super::meaning::worse::problem::{Fault, Problem};
-use crate::answer::{Answer, Side, Tone, Urgency, Worse};
+use crate::answer::{Answer, GateStatus, Side, Tone, Urgency, Worse};
 use crate::coverage::Conclusion;
 use crate::ignore::Ignore;
 use crate::keys;
@@ -38,14 +38,14 @@ pub fn answer(
     let Some(judgement) = judgement else {
         return ignore.noted(without_gate(incident, || describe(None)));
     };
-    let (answer, states_first) = match (&judgement.worse, &judgement.overriding) {
+    let (answer, is_stated) = match (&judgement.worse, &judgement.overriding) {
         (Some(worse), None) => {
             let answer = worse::answer(worse, ignore, || describe(None));
             (answer.gated(judgement.gate.status, None), true)
         }
         (_, checked) => (describe(checked.as_ref()), false),
     };
-    let mut answer = with_harms(answer, incident, states_first);
+    let mut answer = with_harms(answer, incident, is_stated);
     if let Some(worse) = &judgement.worse {
         let has = |status| worse.with(status).next().is_some();
         answer.worse = Some(match worse.coverage.conclude(has(Status::Worse)) {
@@ -54,13 +54,18 @@ pub fn answer(
             _ => Worse::Unknown,
         });
     }
-    ignore.noted(answer.accepting(&judgement.culprits))
+    ignore.noted(match judgement.gate.status {
+        GateStatus::Unknown if !answer.steps.is_empty() => {
+            answer.accepting_on_request(&judgement.culprits)
+        }
+        _ => answer.accepting(&judgement.culprits),
+    })
 }
 
 /// Builds the answer without `--fail-on`. It describes what has changed, unless that would omit the worst new problem.
 fn without_gate(incident: &Incident<'_>, describe: impl FnOnce() -> Answer) -> Answer {
-    let first = incident.worse.with(Status::Worse).next();
-    let (mut answer, states_first) = match first {
+    let first = harms::most_urgent(incident.worse);
+    let (mut answer, is_stated) = match first {
         Some(problem) if !is_described_by_changes(problem, incident) => {
             let mut answer = worse::of_harm(incident.worse, problem, describe);
             answer.limits.clone_from(&incident.worse.coverage.missing);
@@ -73,7 +78,7 @@ fn without_gate(incident: &Incident<'_>, describe: impl FnOnce() -> Answer) -> A
     // These harms also fail `worse`. Any other urgency needs that condition.
     let has_harm = answer.worse == Some(Worse::Side(Side::After));
     answer.urgency = has_harm.then_some(Urgency::StopRollout);
-    with_harms(answer, incident, states_first)
+    with_harms(answer, incident, is_stated)
 }
 
 /// Whether a description of offsets, lag and moves already states the effect of this problem on the groups.
@@ -87,25 +92,20 @@ fn is_described_by_changes(problem: &Problem, incident: &Incident<'_>) -> bool {
     }
 }
 
-/// Adds all harms and their steps. `states_first` is true if the conclusion already describes the first harm.
-fn with_harms(mut answer: Answer, incident: &Incident<'_>, states_first: bool) -> Answer {
-    answer.harms = incident.harms();
-    let Some(first) = answer.harms.first_mut() else {
-        return answer;
-    };
-    first.is_described = states_first && first.facts.len() == 1 && !incident.has_idle_group();
+/// Adds all harms and their steps. `is_stated` is true if the conclusion already describes the most urgent problem.
+fn with_harms(answer: Answer, incident: &Incident<'_>, is_stated: bool) -> Answer {
+    let mut harms = incident.harms();
+    match harms.as_mut_slice() {
+        [] => return answer,
+        [only] => {
+            only.is_described = is_stated && only.facts.len() == 1 && !incident.has_idle_group()
+        }
+        _ => {}
+    }
+    let mut answer = answer.with_harms(harms);
+    incident.pause_during(&mut answer.steps);
     if matches!(answer.tone, Tone::Ok | Tone::Neutral) {
         answer.tone = Tone::Warning;
-    }
-    let own = std::mem::replace(&mut answer.steps, incident.steps());
-    for step in own {
-        if !answer
-            .steps
-            .iter()
-            .any(|other| harms::repeats(&step, other))
-        {
-            answer.steps.push(step);
-        }
     }
     // The files of a restore have the real names.
     if incident.worse.redaction.is_none() {

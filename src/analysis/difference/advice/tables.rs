@@ -4,7 +4,7 @@ use orrery_model::base::messages::Message;
 
 use super::trend::{self, Note};
 use super::{gated, offsets};
-use crate::answer::{Answer, Remedy, Step, Tone};
+use crate::answer::{Answer, HarmKind, Remedy, Step, Tone};
 use crate::difference::changes::offsets::OffsetDiff;
 use crate::difference::changes::tables::TableChanges;
 use crate::difference::meaning::checks::{Checked, Doubt};
@@ -62,7 +62,11 @@ fn of_trends(groups: &[GroupLag], reversed: bool) -> Answer {
         answer.reason = Some(named(worst));
     }
     if worst.trend() == Trend::Stalled {
-        answer.steps.push(Remedy::DiagnoseStall.step());
+        answer.steps.push(
+            Remedy::CheckConsumers
+                .step()
+                .under(HarmKind::Stalled.repair()),
+        );
     }
     answer
 }

@@ -24,7 +24,7 @@ const NAMES_SHOWN: usize = 3;
 pub fn answer(worse: &Regressions, ignore: &Ignore, describe: impl FnOnce() -> Answer) -> Answer {
     let mut gaps = worse.coverage.missing.iter().cloned();
     let mut answer = Answer::new(Tone::Warning, keys::WORSE_UNKNOWN);
-    if let Some(problem) = worse.with(Status::Worse).next() {
+    if let Some(problem) = harms::most_urgent(worse) {
         answer = of_harm(worse, problem, describe);
     } else if let Some(gap) = gaps.next() {
         answer.reason = Some(gap);
@@ -91,8 +91,7 @@ pub fn known(worse: &Regressions) -> Option<Message> {
 /// Why a guard has not run its command. `worse` has only the problems that block a restart.
 pub fn not_ready(worse: &Regressions) -> Answer {
     let mut answer = Answer::new(Tone::Error, keys::GUARD_NOT_READY);
-    let (harms, steps) = harms::of_all(worse);
-    let problems = worse.problems.iter().map(|problem| problem.fault.message());
+    let problems = worse.problems.iter().map(|problem| problem.fault.summary());
     let mut reasons = worse.coverage.missing.iter().cloned().chain(problems);
     answer.reason = reasons.next();
     let doubts = worse.problems.iter().filter(|one| !harms::is_harm(one));
@@ -101,11 +100,11 @@ pub fn not_ready(worse: &Regressions) -> Answer {
     // The reason is not printed twice.
     let others = others.filter(|text| Some(text) != answer.reason.as_ref());
     answer.limits = others.take(NAMES_SHOWN).collect();
-    answer.harms = harms;
+    answer = answer.with_harms(harms::of_all(worse));
     if worse.lacks_input() {
+        answer.steps.clear();
         return answer.gated(GateStatus::Unknown, None);
     }
-    answer.steps = steps;
     let subjects = worse
         .problems
         .iter()
@@ -168,7 +167,7 @@ fn of_problem(worse: &Regressions, problem: &Problem) -> Answer {
         _ => None,
     };
     let mut answer = Answer::new(Tone::Error, effect.unwrap_or(keys::WORSE_UNKNOWN.into()));
-    answer.reason = Some(worse.redacted(fault.message()));
+    answer.reason = Some(worse.redacted(fault.summary()));
     if let Fault::Finding(finding) = fault
         && finding.kind.lacks_replicas()
     {

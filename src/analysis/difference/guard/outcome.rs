@@ -154,7 +154,9 @@ impl Guard {
             && !self.evidence.restarted.is_empty()
             && !is_in_restore
         {
-            answer.steps.push(load.under(keys::GUARD_HEADING_FINISH));
+            answer
+                .steps
+                .push(load.under(keys::GUARD_HEADING_FINISH).routine());
         }
         if outcome.exit_code == 0 {
             answer.reason = answer
@@ -167,7 +169,9 @@ impl Guard {
             answer.steps.push(resume);
         } else if exit == Exit::Succeeded {
             let next = Step::new(keys::GUARD_DO_CONTINUE);
-            answer.steps.push(next.under(keys::GUARD_HEADING_FINISH));
+            answer
+                .steps
+                .push(next.under(keys::GUARD_HEADING_FINISH).routine());
         }
     }
 

@@ -13,6 +13,7 @@ use orrery_model::kaas::movement::Move;
 
 pub use self::pair::{Copies, Pair};
 pub use self::panels::{Cell, Measure, Panel, Row, State};
+use super::advice::harms::most_urgent;
 use super::meaning::conditions::TrendConditions;
 use super::meaning::worse::problem::Fault;
 use super::meaning::worse::{Regressions, Status};
@@ -174,16 +175,16 @@ impl Overview {
 }
 
 fn named_group(worse: &Regressions, answer: &Answer) -> Option<NamedGroup> {
-    let problem = worse.open().next()?;
+    let problem = most_urgent(worse).or_else(|| worse.open().next())?;
     let id = problem
         .subjects
         .iter()
         .find_map(|subject| subject.get(Field::Group).map(str::to_owned))?;
     Some(NamedGroup {
         id,
-        harm: answer
-            .harms
-            .first()
+        harm: (answer.harms.iter())
+            .find(|harm| harm.kinds.contains(&problem.fault.name()))
+            .or(answer.harms.first())
             .map(|harm| (harm.tone, harm.label.clone())),
     })
 }
@@ -208,7 +209,7 @@ fn statements(worse: &Regressions, offsets: &OffsetDiff, harms: &[Harm]) -> Vec<
         let untold = faults
             .skip(is_told.into())
             .filter(|fault| !matches!(fault, Fault::Offsets { .. }));
-        let items = untold.map(Fault::message);
+        let items = untold.map(Fault::summary);
         // No sentence is shown twice.
         let is_listed = |text: &Message| harms.iter().any(|harm| harm.facts.contains(text));
         let items = Vec::from_iter(items.filter(|text| !is_listed(text)));

@@ -7,6 +7,7 @@ answer-gate = { $status ->
 }: { $rest }
 answer-sentence = { $rest }.
 answer-then = { $first } { $rest }
+answer-first = First: { $rest }.
 harm-label = { $variant ->
     [no-broker] No broker alive
     [no-assignment] assignment.json missing
@@ -171,6 +172,7 @@ harm-counted = { $count } { $noun }: { $items }
 harm-and = { $first }; { $rest }
 harm-sampled = { $count } findings, which include { $rest }
 steps-heading = What to do
+heading-evidence = Get the missing evidence
 step-groups = { $named ->
     [1] { $items }
    *[0] these { $count } groups
@@ -263,6 +265,7 @@ field-restart = Your command that restarts broker $1, or a batch "$@". For examp
 field-exec = For example: kubectl exec -i kafka-0 --
 urgency-act-now = Act now
 urgency-act-soon = Act soon
+urgency-foreseen = If the plan is carried out
 urgency-wait = Wait, and check again
 urgency-check = Check further
 urgency-review = Not urgent
@@ -1090,11 +1093,7 @@ plan-harm-outage = { $count } of { $groups ->
 } cannot commit after the step “{ $action }”.
 plan-harm-damaged = A new coordinator cannot load the files of { verdict-groups }: { $items }.
 plan-harm-producer-ids = { $items } can assign producer ids that are in use.
-plan-harm-existing = Before the first step
-plan-harm-errors = The cluster already has { $count ->
-    [one] an error:
-   *[other] { $count } errors, which include
-} “{ $problem }”.
+plan-harm-existing = The cluster has this before the first step.
 plan-harm-exposed = { verdict-groups } can lose offsets in a move unless the consumers are stopped: { $items }.
 plan-heading-change = Change the plan
 plan-heading-repair = Repair the damaged files first
@@ -1130,7 +1129,7 @@ plan-do-changes = { $count ->
    *[other] Make the changes in the plan's order.
 }
 plan-do-whole-input = Add what the input lacks, and plan again.
-plan-do-again = Copy the volume, and plan again to check the repairs.
+plan-do-again = After the repairs, take a new copy, and plan again from that.
 plan-do-copy = Before each change, take a copy, which also saves the offsets.
 plan-do-check = Wait 90 s after each change, and compare the cluster with that copy.
 plan-gate-passed = the plan is within its limits

@@ -74,7 +74,6 @@ finding-reassignment-running = A reassignment is running for { $items }.{ $count
    *[other] {" "}It copies records to brokers { $brokers }.
 }
 finding-reassignment-running-advice = Wait until no reassignment is listed before you stop a broker. A new replica cannot take over until it is in sync.
-tables-plan-do-await = Wait until this lists no reassignment. Then plan again from a new copy, because the replicas will have changed.
 finding-controller-behind = { $count ->
     [one] Controller { $items } is
    *[other] Controllers { $items } are
@@ -424,7 +423,6 @@ diff-do-restore = Restore all offsets of { $count ->
 } to their older values, also those that look intact. Such an offset may have been lost too, and committed again after a skip. The script waits until the group is Empty.
 diff-do-edit = If a topic was created again, first set its offsets in the CSV files to 0.
 diff-do-check = Check the offsets files in a new copy. kaas can confirm a commit without storing it.
-diff-do-diagnose = Check that the group's consumers are running, and look for the cause in their logs.
 diff-gate-passed = --fail-on { $conditions } found nothing
 diff-gate-unknown = the input does not show all that --fail-on { $conditions } needs
 diff-gate-failed = { $trend ->
@@ -515,7 +513,6 @@ tables-plan-scope = Moves and times assume that the controllers keep their quoru
 tables-plan-cost-unconsumed = Partition-seconds without a consumer (fetches can still stall)
 tables-plan-reason-outage = The step “{ $action }” leaves their offsets partitions offline or below min.insync.replicas.
 tables-plan-reason-unwritable = The groups on those partitions cannot commit or finish a rebalance.
-tables-plan-do-sync = Start any broker that is down. If a running broker stays out of sync, look for a replication throttle, and for fetch errors in its log. When this prints no partition, plan again from a new copy.
 tables-plan-do-replicas = Reassign the failing partitions to more replicas than min.insync.replicas.
 tables-plan-do-unless = If clients cannot tolerate the downtime, reassign these topics to more replicas than min.insync.replicas.
 tables-plan-do-move = Reassign all replicas to brokers that stay, while the others still run.
@@ -557,21 +554,8 @@ tables-plan-quorum-condition-reason = It takes three controllers to keep a major
 tables-plan-quorum = After “{ $action }”, the quorum has { $working } of { $total } controllers left, and needs { $needed }. Kafka then cannot replace the leader of a partition.
 tables-plan-quorum-kept = The controllers keep their quorum.
 tables-plan-do-majority = Keep a majority of the controllers running. Let each one catch up before you stop the next.
-tables-plan-do-controllers = Start each controller that is down. When this shows a Lag near 0 for every Follower, plan again from a new copy.
 tables-plan-dedicated = The plan does not restart the dedicated controllers ({ $items }). To restart them, give their ids to kaas-orrery plan --restart.
-tables-plan-harm-offline = { $count ->
-    [one] { $items } is already offline.
-   *[other] { $count } partitions are already offline: { $items }.
-}
-tables-plan-harm-reassigned = { $count ->
-    [one] { $items } is being reassigned.
-   *[other] { $count } partitions are being reassigned: { $items }.
-}
 tables-plan-reassignment = A reassignment is running, and its new replicas cannot take over until they are in sync.
-tables-plan-harm-unsynced = { $count ->
-    [one] Broker { $items } already has
-   *[other] Brokers { $items } already have
-} replicas that are out of sync.
 tables-plan-do-lower = Or, where a partition has several replicas, set its topic's min.insync.replicas below the replication factor. One more failure can then lose acknowledged writes.
 tables-plan-cause = { $cause ->
     [removal] The removed brokers still hold replicas.
@@ -637,7 +621,7 @@ worse-kafka-broker = Broker { $broker } { $state ->
     [follower] leads no partition of __consumer_offsets, although it is the preferred leader of { $count }
    *[unsynced] is no longer in sync for any partition
 }.
-worse-do-pod = Check the broker's pod. If it does not become ready, kubectl describe pod shows why. Then compare a new copy.
+worse-do-pod = Unless a restart or a scale-down explains this, check the broker's pod. If it does not become Ready, kubectl describe pod shows why. Then check the cluster again.
 worse-rollout = the StatefulSet has not finished its rollout
 worse-rollout-new = The StatefulSet has a change that Kubernetes has not begun yet.
 worse-rollout-updating = The StatefulSet has updated { $updated } of { $total } pods.
@@ -781,6 +765,7 @@ worse-not-compared = "{ $group }" may have lost offsets: a copy has none or only
 worse-needs-topic = Only kafka-topics --describe --topic __consumer_offsets shows whether its brokers are back. A copy lacks that output.
 worse-do-copy = Take a complete copy. It shows the brokers now, and can be compared with the next one.
 worse-do-compare = Once all brokers are back, compare a new copy and follow its steps too. Until then, more offsets can be lost.
+worse-do-later = Wait 90 s. Then take a new copy, and compare it with the first one.
 worse-do-interval = Enter how far apart the copies were taken.
 worse-idle = Not checked: whether brokers are frozen. No group is committing, and without the times that kaas-orrery copy records, an idle cluster looks the same.
 worse-no-now = Not checked without { $asks ->

@@ -7,6 +7,7 @@ answer-gate = { $status ->
 }：{ $rest }
 answer-sentence = { $rest }。
 answer-then = { $first }{ $rest }
+answer-first = 首先：{ $rest }。
 harm-label = { $variant ->
     [no-broker] 没有存活的 broker
     [no-assignment] 缺少 assignment.json
@@ -150,6 +151,7 @@ harm-counted = { $noun }（{ $count } 个）：{ $items }
 harm-and = { $first }；{ $rest }
 harm-sampled = { $count } 项检查结果，例如 { $rest }
 steps-heading = 处理步骤
+heading-evidence = 补充缺少的证据
 step-groups = { $named ->
     [1] { $items }
    *[0] 以下 { $count } 个消费者组
@@ -239,6 +241,7 @@ field-restart = 重启 broker $1（整批为 "$@"）的命令。例如：ssh kaf
 field-exec = 例如：kubectl exec -i kafka-0 --
 urgency-act-now = 立即处理
 urgency-act-soon = 尽快处理
+urgency-foreseen = 如果执行此计划
 urgency-wait = 等待后再检查
 urgency-check = 需要进一步确认
 urgency-review = 不紧急
@@ -858,8 +861,7 @@ plan-unstored = { verdict-groups }的提交可能未被保存，即使停止消�
 plan-harm-outage = 在“{ $action }”这一步之后，{ $groups } 个消费者组中有 { $count } 个无法提交。
 plan-harm-damaged = 新的协调器无法加载 { verdict-groups }的文件：{ $items }。
 plan-harm-producer-ids = { $items } 可能分配已在使用的生产者 id。
-plan-harm-existing = 第一步之前
-plan-harm-errors = 集群已有 { $count } 个错误，其中包括“{ $problem }”。
+plan-harm-existing = 集群在第一步之前就有此问题。
 plan-harm-exposed = 除非停止消费者，否则 { verdict-groups }可能在迁移中丢失 Offset：{ $items }。
 plan-heading-change = 修改计划
 plan-heading-repair = 先修复损坏的文件
@@ -892,7 +894,7 @@ plan-do-changes = { $count ->
    *[other] 按计划的顺序执行变更。
 }
 plan-do-whole-input = 补全输入中缺少的内容，再重新制定计划。
-plan-do-again = 重新复制该卷并再次制定计划，以检查修复结果。
+plan-do-again = 修复之后，请创建新快照，并据此重新制定计划。
 plan-do-copy = 每次变更之前创建一份快照，它同时保存了 Offset。
 plan-do-check = 每次变更后等待 90 秒，再把集群与该快照比较。
 plan-gate-passed = 计划未超过上限

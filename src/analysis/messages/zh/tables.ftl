@@ -45,7 +45,6 @@ finding-reassignment-running = { $items } 正在重分配。{ $count ->
    *[other] 记录正被复制到 broker { $brokers }。
 }
 finding-reassignment-running-advice = 等到不再列出任何重分配，再停止 broker。新副本在同步之前无法接管。
-tables-plan-do-await = 等到此命令不再列出重分配。届时副本已经变化，请用新的快照重新生成计划。
 finding-controller-behind = { $count } 个控制器已停止或落后：{ $items }。仲裁的 { $total } 个控制器还剩 { $working } 个，至少需要 { $needed } 个。
 finding-controller-behind-advice = 启动所有已停止的控制器，不要停止其他控制器。等到 kafka-metadata-quorum 显示每个 Follower 的 Lag 都接近 0。
 finding-quorum-lost = 没有过半数的控制器响应。在恢复之前，Kafka 无法更换分区的 leader，也无法创建主题。
@@ -298,7 +297,6 @@ diff-do-restore = 把{ $count ->
 }的全部 Offset 恢复为较早的值，包括看似完好的。这些 Offset 也可能曾经丢失，并在跳过记录后被重新提交。脚本会等到该组变为 Empty。
 diff-do-edit = 如果主题被重建过，请先把 CSV 文件中该主题的 Offset 改为 0。
 diff-do-check = 在新快照中检查 Offset 文件。kaas 可能确认了提交却没有存储它。
-diff-do-diagnose = 确认该组的消费者正在运行，并在其日志中查找原因。
 diff-gate-passed = --fail-on { $conditions } 未发现问题
 diff-gate-unknown = 输入缺少 --fail-on { $conditions } 所需的信息
 diff-gate-failed = { $items } 的{ $trend ->
@@ -376,7 +374,6 @@ tables-plan-scope = 迁移和时间假定控制器仲裁保持可用，且未开
 tables-plan-cost-unconsumed = 未被消费的分区·秒（不含拉取暂停）
 tables-plan-reason-outage = “{ $action }”会使它们的 Offset 分区离线或低于 min.insync.replicas。
 tables-plan-reason-unwritable = 这些分区上的消费者组无法提交或完成重平衡。
-tables-plan-do-sync = 启动所有已宕机的 broker。如果运行中的 broker 一直不同步，请检查是否设置了复制限流，以及它的日志中是否有拉取错误。待此命令不再输出分区后，用新的快照重新制定计划。
 tables-plan-do-replicas = 重新分配会失败的分区，使其副本数多于 min.insync.replicas。
 tables-plan-do-unless = 如果客户端不能容忍中断，请重新分配这些主题，使副本数多于 min.insync.replicas。
 tables-plan-do-move = 趁其余 broker 仍在运行，把所有副本重新分配到保留的 broker。
@@ -412,12 +409,8 @@ tables-plan-quorum-condition-reason = 至少要有三个控制器，才能在其
 tables-plan-quorum = “{ $action }”之后，仲裁的 { $total } 个控制器还剩 { $working } 个，而至少需要 { $needed } 个。此时 Kafka 无法更换分区的 leader。
 tables-plan-quorum-kept = 控制器保持仲裁。
 tables-plan-do-majority = 保持过半数的控制器运行。等每个控制器追上之后，再停止下一个。
-tables-plan-do-controllers = 启动所有已停止的控制器。当此命令显示每个 Follower 的 Lag 都接近 0 时，用新的快照重新生成计划。
 tables-plan-dedicated = 本计划不重启专用控制器（{ $items }）。要重启它们，请把它们的 ID 传给 kaas-orrery plan --restart。
-tables-plan-harm-offline = 已有 { $count } 个分区离线：{ $items }。
-tables-plan-harm-reassigned = { $count } 个分区正在重分配：{ $items }。
 tables-plan-reassignment = 重分配正在进行，新副本在同步之前无法接管。
-tables-plan-harm-unsynced = 已有 { $count } 个 broker 的副本不同步：{ $items }。
 tables-plan-do-lower = 或者，对于有多个副本的分区，把其主题的 min.insync.replicas 调到小于副本数。此后再发生一次故障就可能丢失已确认的写入。
 tables-plan-cause = { $cause ->
     [removal] 被移除的 broker 上仍有副本。
@@ -480,7 +473,7 @@ worse-kafka-broker = Broker { $broker } { $state ->
     [follower] 是 __consumer_offsets 中 { $count } 个分区的首选 leader，却不是任何分区的 leader
    *[unsynced] 已不在任何分区的 ISR 中
 }。
-worse-do-pod = 检查该 broker 的 Pod。如果它一直未就绪，kubectl describe pod 会显示原因。然后比较一份新快照。
+worse-do-pod = 除非这是重启或缩容造成的，否则请检查该 broker 的 Pod。如果它一直未就绪，kubectl describe pod 会显示原因。然后再次检查集群。
 worse-rollout = StatefulSet 尚未完成滚动更新
 worse-rollout-new = StatefulSet 有一项变更，Kubernetes 尚未开始执行。
 worse-rollout-updating = StatefulSet 已更新 { $total } 个 Pod 中的 { $updated } 个。
@@ -614,6 +607,7 @@ worse-not-compared = "{ $group }" 可能丢失了 Offset：某份快照中没有
 worse-needs-topic = 只有 kafka-topics --describe --topic __consumer_offsets 能说明其 broker 是否已恢复。有一份快照缺少该输出。
 worse-do-copy = 获取一份完整的快照。它能显示 broker 的现状，也可与下一份快照比较。
 worse-do-compare = 所有 broker 恢复之后，比较一份新快照，并同样执行它给出的步骤。在此之前，可能还有 Offset 丢失。
+worse-do-later = 等待 90 秒，然后创建一份新快照，并与第一份快照比较。
 worse-do-interval = 输入两份快照相隔的时间。
 worse-idle = 没有检查：是否有 broker 已卡死。没有组在提交，而缺少 kaas-orrery copy 记录的时间时，空闲集群看起来完全相同。
 worse-no-now = 未指定{ $asks ->

@@ -1,8 +1,6 @@
 //! Selects the remedies that carry out a plan, and sorts all of a plan's remedies under headings.
 
-use orrery_model::base::messages::Key;
-
-use crate::answer::{Command, Remedy};
+use crate::answer::{Command, Remedy, Step};
 use crate::ignore::{BROKER_NOT_BACK, Field, Subject};
 use crate::keys;
 use crate::plan::facts::{Facts, Warning};
@@ -70,9 +68,9 @@ impl<'a> Remedy<'a> {
         )
     }
 
-    /// What the step is for.
-    pub(in crate::plan) const fn heading(&self) -> Key {
-        match self {
+    /// The step, under the heading that says what it is for in a plan.
+    pub(in crate::plan) fn step_of_plan(&self) -> Step {
+        self.step().under(match self {
             Self::KeepBrokerRunning | Self::KeepMajority | Self::StopFewerBrokers => {
                 keys::PLAN_HEADING_CHANGE
             }
@@ -82,20 +80,17 @@ impl<'a> Remedy<'a> {
             Self::AddReplicas
             | Self::AddReplicasOrAccept
             | Self::OrLowerMinIsr
-            | Self::MoveReplicas
-            | Self::AwaitReassignment
-            | Self::SyncReplicas => keys::PLAN_HEADING_REPLICAS,
+            | Self::MoveReplicas => keys::PLAN_HEADING_REPLICAS,
             Self::CompleteInput
             | Self::CheckBrokers(_)
             | Self::CheckInactiveBroker
             | Self::CheckAllBrokers
             | Self::ResolveErrors(_)
-            | Self::SyncControllers
             | Self::ResolveHold
             | Self::AwaitRolloutAndPlan
-            | Self::PlanAgain => keys::PLAN_HEADING_CHECK,
-            _ => keys::PLAN_HEADING_RUN,
-        }
+            | Self::PlanAgain(_) => keys::PLAN_HEADING_CHECK,
+            _ => return self.step().under(keys::PLAN_HEADING_RUN).routine(),
+        })
     }
 }
 

@@ -8,7 +8,7 @@ use orrery_model::protocol::design::{Design, Proposals};
 use orrery_model::sim::Progress;
 
 use super::risk::Damage;
-use super::{Assessment, Doubt, WorstHarm};
+use super::{Assessment, Doubt, EXISTING_ERRORS, WorstHarm};
 use crate::answer::{Answer, Harm, HarmKind, OffsetsRepair, Remedy, Tone, then};
 use crate::keys;
 use crate::plan::classes::Groups;
@@ -134,17 +134,18 @@ impl<'a> PlanInputs<'a> {
             .filter_map(|(kind, tone, fact)| Some(Harm::of(kind, tone, [fact?])));
         let outage = Outage::of(plan).map(|outage| outage.harm(plan));
         let all = outage.into_iter().chain(others);
-        all.chain(self.existing_errors()).collect()
+        all.map(Harm::foreseen)
+            .chain(self.existing_error())
+            .collect()
     }
 
-    /// The errors that the cluster has before the first step.
-    fn existing_errors(&self) -> Option<Harm> {
-        let health = &self.start.health;
-        let fact = Message::new(keys::PLAN_HARM_ERRORS)
-            .with("count", health.errors)
-            .with("problem", vec![health.other_error?.harm?.label()]);
-        let label = keys::PLAN_HARM_EXISTING.into();
-        Some(Harm::new("existing-errors", Tone::Error, label, [fact]))
+    /// The worst error that the cluster has before the first step. `analyze` has its names and its steps.
+    fn existing_error(&self) -> Option<Harm> {
+        let kind = self.start.health.other_error?;
+        Some(Harm {
+            kinds: vec![kind.name(), EXISTING_ERRORS],
+            ..Harm::of(kind.harm?, Tone::Error, [keys::PLAN_HARM_EXISTING.into()])
+        })
     }
 
     fn condition(&self, plan: &Plan, facts: &Facts) -> Option<(Message, Message)> {

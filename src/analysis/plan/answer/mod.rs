@@ -16,12 +16,15 @@ use super::{Decision, Plan};
 use crate::answer::{Answer, Harm, Remedy, Tone, Urgency};
 use crate::keys;
 
+/// The code that scripts find the harms by which a cluster has before the first step.
+pub(super) const EXISTING_ERRORS: &str = "existing-errors";
+
 /// What a plan means for the operator. Its harm and its doubt disregard the limits.
 pub(super) struct Assessment<'a> {
     pub plan: &'a Plan,
     pub facts: &'a Facts,
     pub harm: Option<WorstHarm<'a>>,
-    /// Every kind of harm, worst first.
+    /// The harms that the plan would cause, worst first, and those that the cluster has already.
     pub harms: Vec<Harm>,
     /// What the changes risk in any order: a conclusion and its reason.
     pub condition: Option<(Message, Message)>,
@@ -55,8 +58,6 @@ impl Assessment<'_> {
         let advice = self.advice();
         let mut answer = Answer::new(tone, conclusion);
         answer.reason = Some(reason);
-        answer.harms.clone_from(&self.harms);
-        answer.mark_repeated_harms();
         answer.costs = self.costs();
         answer.can_erase_offsets =
             self.facts.system == System::Kaas && self.condition.is_some() && self.can_proceed();
@@ -64,9 +65,9 @@ impl Assessment<'_> {
             .can_erase_offsets
             .then(|| keys::PLAN_COST_SCOPE.into());
         answer.costs.is_avoidable = answer.can_erase_offsets;
-        answer.steps = (advice.iter())
-            .map(|advice| advice.step().under(advice.heading()))
-            .collect();
+        answer.steps = (advice.iter()).map(Remedy::step_of_plan).collect();
+        answer = answer.with_harms(self.harms.clone());
+        answer.mark_repeated_harms();
         if !self.facts.conditions.is_empty() {
             return self.gated(answer, &advice);
         }
@@ -128,7 +129,7 @@ impl Assessment<'_> {
             advice.extend_from_slice(&self.procedure);
         } else if self.harm.is_some() && !self.procedure.is_empty() && !self.needs_new_plan() {
             // The step for a doubt that needs a new plan already says to plan again.
-            advice.push(Remedy::PlanAgain);
+            advice.push(Remedy::PlanAgain(self.facts.system));
         }
         advice
     }

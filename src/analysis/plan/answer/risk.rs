@@ -127,10 +127,13 @@ impl Doubt<'_> {
             Self::Broker(_, suspects) => Remedy::CheckBrokers(suspects),
             Self::Errors { unrepaired: 0, .. } => return None,
             Self::Errors { unrepaired, .. } => Remedy::ResolveErrors(unrepaired),
-            Self::Hold(Warning::MissingReplicas(_)) => Remedy::SyncReplicas,
             Self::Hold(Warning::UnfinishedRollout) => Remedy::AwaitRolloutAndPlan,
-            Self::Hold(Warning::MissingControllers(_)) => Remedy::SyncControllers,
-            Self::Hold(Warning::Reassignment) => Remedy::AwaitReassignment,
+            // The harms have the repairs.
+            Self::Hold(
+                Warning::MissingReplicas(_)
+                | Warning::MissingControllers(_)
+                | Warning::Reassignment,
+            ) => Remedy::PlanAgain(System::Kafka),
             Self::Hold(_) => Remedy::ResolveHold,
             Self::NoFileTimes => Remedy::CheckAllBrokers,
         })

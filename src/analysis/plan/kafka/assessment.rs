@@ -1,7 +1,5 @@
 //! Assesses a plan for Apache Kafka.
 
-use std::collections::BTreeSet;
-
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
@@ -9,14 +7,13 @@ use orrery_model::base::names::first_few;
 use super::availability::{Cause, FailureSeverity, Unavailable};
 use super::quorum::QuorumLoss;
 use super::{Action, KafkaPlanner, Prediction};
-use crate::answer::{Answer, Harm, HarmKind, Remedy, Tone, sentence, then};
-use crate::ignore::Field;
+use crate::answer::{Answer, Harm, HarmKind, Remedy, System, Tone, sentence, then};
 use crate::keys;
-use crate::plan::answer::{Assessment, Doubt, WorstHarm};
+use crate::plan::answer::{Assessment, Doubt, EXISTING_ERRORS, WorstHarm};
 use crate::plan::decision::Outage;
 use crate::plan::facts::Facts;
 use crate::tables::replicas::{Partition, State};
-use crate::verdict::listing;
+use crate::verdict::{Sample, found, listing};
 use crate::volume::catalog::QUORUM_LOST;
 use crate::wording::{counted, listed, listed_partitions};
 
@@ -124,8 +121,11 @@ impl KafkaPlanner<'_> {
         // The running reassignment may be the remedy.
         if !self.can_reassign() && all.iter().any(Remedy::changes_replication) {
             all.retain(|one| !one.changes_replication());
-            all.push(Remedy::AwaitReassignment);
+            all.push(Remedy::PlanAgain(System::Kafka));
         }
+        all.dedup_by(|one, other| {
+            matches!((one, other), (Remedy::PlanAgain(_), Remedy::PlanAgain(_)))
+        });
         all
     }
 
@@ -159,46 +159,37 @@ impl KafkaPlanner<'_> {
             .all(|one| one.is_none());
         let stranded = stranded.map(|harm| harm.described_if(is_alone));
         let quorum = self.quorum_loss.as_ref().map(QuorumLoss::harm);
-        let all = [
-            lost,
-            of_offsets,
-            offline,
-            below,
-            quorum,
-            stranded,
-            self.existing(prediction),
-        ];
-        all.into_iter().flatten().collect()
+        let all = [lost, of_offsets, offline, below, quorum, stranded];
+        let foreseen = all.into_iter().flatten().map(Harm::foreseen);
+        foreseen.chain(self.existing(prediction)).collect()
     }
 
-    /// The partitions that are offline or being reassigned, and the brokers and controllers that are out of sync, before the first step.
-    fn existing(&self, prediction: &Prediction) -> Option<Harm> {
-        let naming = |key, places: &[(String, u32)]| {
-            let items = listed_partitions(places.iter().map(|(topic, index)| (&**topic, *index)));
-            Message::new(key)
-                .with("count", u32_of(places.len()))
-                .naming("items", items)
-        };
-        let offline = naming(keys::TABLES_PLAN_HARM_OFFLINE, &prediction.offline);
-        let reassigned = naming(keys::TABLES_PLAN_HARM_REASSIGNED, &prediction.reassigned);
-        let brokers = self.holds.iter().filter_map(|one| one.get(Field::Broker));
-        let brokers = BTreeSet::from_iter(brokers);
-        let unsynced = Message::new(keys::TABLES_PLAN_HARM_UNSYNCED)
-            .with("count", u32_of(brokers.len()))
-            .naming("items", listed(brokers));
-        let controllers = self
-            .controller_findings
-            .iter()
-            .map(|one| one.message.clone());
-        let facts = Vec::from_iter(
-            offline
-                .into_iter()
-                .chain(unsynced)
-                .chain(controllers)
-                .chain(reassigned),
+    /// The harms that hold a restart before the first step, as `analyze` gives them.
+    fn existing(&self, prediction: &Prediction) -> Vec<Harm> {
+        let mut findings = self.replica_findings.clone();
+        findings.extend(
+            self.controller_findings
+                .iter()
+                .chain(&self.reassignment)
+                .cloned(),
         );
-        let label = keys::PLAN_HARM_EXISTING.into();
-        (!facts.is_empty()).then(|| Harm::new("existing-errors", Tone::Warning, label, facts))
+        let samples = Sample::of(&findings);
+        let harms = found(&samples).into_iter().map(|found| {
+            let mut harm = found.harm();
+            harm.kinds.push(EXISTING_ERRORS);
+            if !prediction.is_redacted {
+                return harm;
+            }
+            // The findings have the real names.
+            harm.facts = vec![keys::PLAN_HARM_EXISTING.into()];
+            let first = found.findings.first();
+            harm.repaired_by(
+                first
+                    .map(|one| one.kind.step_templates())
+                    .unwrap_or_default(),
+            )
+        });
+        harms.collect()
     }
 
     /// The warning and the advice for a plan that removes brokers which still hold replicas.
@@ -229,7 +220,7 @@ impl Prediction {
     fn remedies(&self) -> Vec<Remedy<'static>> {
         let of_cause = |cause: &Cause| match cause {
             Cause::Removal => vec![Remedy::MoveReplicas],
-            Cause::OutOfSync => vec![Remedy::SyncReplicas],
+            Cause::OutOfSync => vec![Remedy::PlanAgain(System::Kafka)],
             Cause::SeveralDown => vec![Remedy::StopFewerBrokers],
             Cause::TooFewReplicas => vec![Remedy::AddReplicas, Remedy::OrLowerMinIsr],
         };

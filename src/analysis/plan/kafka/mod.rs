@@ -36,13 +36,12 @@ use super::impact::Impact;
 use super::{Active, AnsweredRollout, Forecast, Load, Plan, PlanOptions, PlanStep, Rollout};
 use crate::answer::Answer;
 use crate::arguments::ArgumentError;
-use crate::ignore::{Field, Ignore, Subject};
+use crate::ignore::{Ignore, Subject};
 use crate::keys;
 use crate::tables::controllers::{self, Controllers};
 use crate::tables::replicas::{Replicas, readers};
 use crate::tables::{replication, tally, unseen};
 use crate::volume::Finding;
-use crate::volume::catalog::PARTITION_OFFLINE;
 
 /// Valid changes of a described Kafka cluster.
 pub struct KafkaPlanner<'t> {
@@ -55,6 +54,8 @@ pub struct KafkaPlanner<'t> {
     stuck: Vec<Vec<u32>>,
     /// The replicas that keep a restart from beginning now.
     holds: Vec<Subject>,
+    /// The findings about those replicas.
+    replica_findings: Vec<Finding>,
     /// The findings about controllers that block a restart.
     controller_findings: Vec<Finding>,
     /// The finding about a running partition reassignment, which also blocks a restart.
@@ -89,9 +90,8 @@ struct Prediction {
     causes: BTreeSet<Cause>,
     /// The groups that read the [`Self::worst`] topics.
     readers: Vec<String>,
-    /// The partitions that are offline before the first step, and those that are being reassigned.
-    offline: Vec<(String, u32)>,
-    reassigned: Vec<(String, u32)>,
+    /// Whether the names in it are pseudonyms.
+    is_redacted: bool,
 }
 
 impl<'t> KafkaPlanner<'t> {
@@ -136,6 +136,7 @@ impl<'t> KafkaPlanner<'t> {
             has_only_restarts: has_only_restarts(&changes),
             stuck: replication::exempt_replicas(&replicas, ignore),
             holds: replication::holds(tables, &replicas, ignore),
+            replica_findings: replication::lacking(tables, &replicas, ignore),
             replicas,
         })
     }
@@ -173,13 +174,7 @@ impl<'t> KafkaPlanner<'t> {
             for one in prediction.unavailable.iter_mut().flatten() {
                 one.topic = pseudonym(&one.topic).into();
             }
-            for (topic, _) in prediction
-                .offline
-                .iter_mut()
-                .chain(&mut prediction.reassigned)
-            {
-                *topic = pseudonym(topic);
-            }
+            prediction.is_redacted = true;
         }
         let mut answer = self.answer(&prediction, &facts);
         if facts.requires_go()
@@ -246,9 +241,6 @@ impl<'t> KafkaPlanner<'t> {
             prediction.unavailable.push(worse);
         }
         prediction.readers = readers(self.tables, &prediction.worst().1);
-        let is_offline = |one: &&Subject| one.get(Field::Code) == Some(PARTITION_OFFLINE.code());
-        prediction.offline = places(self.holds.iter().filter(is_offline));
-        prediction.reassigned = places(self.reassignment.iter().flat_map(|finding| &finding.parts));
         let plan = &mut prediction.plan;
         let touched = plan
             .steps
@@ -312,8 +304,7 @@ impl Prediction {
             unavailable: Vec::new(),
             causes: BTreeSet::new(),
             readers: Vec::new(),
-            offline: Vec::new(),
-            reassigned: Vec::new(),
+            is_redacted: false,
         }
     }
 
@@ -383,13 +374,6 @@ impl Prediction {
             bill,
         });
     }
-}
-
-fn places<'s>(subjects: impl Iterator<Item = &'s Subject>) -> Vec<(String, u32)> {
-    let places = subjects.filter_map(Subject::place);
-    places
-        .map(|(topic, index)| (topic.to_owned(), index))
-        .collect()
 }
 
 /// The changes of leader, by partition.

@@ -5,7 +5,7 @@ use orrery_model::base::messages::Message;
 
 use super::leadership::Action;
 use super::steps::Step;
-use crate::answer::{Harm, HarmKind, Remedy, Tone};
+use crate::answer::{Harm, HarmKind, Remedy, System, Tone};
 use crate::keys;
 use crate::tables::controllers::Controllers;
 
@@ -97,7 +97,7 @@ impl QuorumLoss {
     pub const fn remedy(&self) -> Option<Remedy<'static>> {
         match self.cause {
             Cause::AnyRestart => None,
-            Cause::Behind => Some(Remedy::SyncControllers),
+            Cause::Behind => Some(Remedy::PlanAgain(System::Kafka)),
             Cause::Stopped => Some(Remedy::KeepMajority),
         }
     }

@@ -1,4 +1,4 @@
-//! States the worst problem among findings.
+//! States the most urgent problem among findings.
 
 use std::collections::BTreeSet;
 
@@ -62,13 +62,15 @@ impl WorstProblem {
     }
 }
 
-/// The worst problem and how many groups it affects. `None` without an error or warning.
+/// The most urgent problem and how many groups it affects. `None` without an error or warning.
 ///
 /// `unbuilt` has the number of affected groups for kinds whose findings are not in `built`.
 pub(crate) fn worst_problem(built: &[Finding], unbuilt: &[(&Kind, u32)]) -> Option<WorstProblem> {
     let present = built.iter().map(Finding::harm);
     let present = present.chain(unbuilt.iter().map(|(kind, _)| kind.harm));
-    let harm = present.flatten().min()?;
+    let harm = present
+        .flatten()
+        .min_by_key(|harm| (harm.urgency(), *harm))?;
     let named: BTreeSet<&str> = built
         .iter()
         .filter(|finding| finding.harm() == Some(harm))

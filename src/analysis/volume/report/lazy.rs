@@ -1,5 +1,6 @@
 //! A report whose long lists are built on demand.
 
+use std::cell::LazyCell;
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -10,7 +11,7 @@ use orrery_model::kaas::ownership::View;
 use super::sections::group_report;
 use super::{Analysis, GroupReport, Options, Report};
 use crate::ignore::Ignore;
-use crate::verdict::{Assessment, Draft, Headline, Redact, SAMPLE_MAX, Sample};
+use crate::verdict::{Assessment, Draft, Redact, SAMPLE_MAX, Sample};
 use crate::volume::RecomputeForecast;
 use crate::volume::findings::{FindingList, Source};
 use crate::volume::groups::GroupRef;
@@ -61,27 +62,22 @@ impl LazyReport {
     #[doc(hidden)]
     pub fn draft(&self, volume: &Volume, redaction: Option<&dyn Redact>) -> Draft<'_> {
         let finding = |index| self.findings.get(self.source(volume), index);
-        let is_described = |kind: &FindingKind| match self.assessment.headline {
-            Headline::Problem(worst) => kind.harm == Some(worst.harm),
-            Headline::InactiveBroker => kind == catalog::BROKER_WITHOUT_RECENT_COMMITS,
-            _ => false,
-        };
         let mut kinds = self.findings_by_kind(SAMPLE_MAX);
-        kinds.retain(|summary| summary.kind.harm.is_some() || is_described(summary.kind));
+        // One note can be the conclusion.
+        kinds.retain(|summary| {
+            summary.kind.harm.is_some() || summary.kind == catalog::BROKER_WITHOUT_RECENT_COMMITS
+        });
         let samples = Vec::from_iter(kinds.into_iter().map(|summary| Sample {
             kind: summary.kind,
             count: summary.count,
             findings: summary.indexes.into_iter().filter_map(finding).collect(),
         }));
-        let described = samples.iter().filter(|sample| is_described(sample.kind));
-        let findings = described.flat_map(|sample| sample.findings.clone());
-        let mut draft = Draft::new(&self.assessment, findings.collect(), redaction);
-        if let Some(step) = forecast::step_in(&mut draft.answer.steps) {
-            let effect = samples.first().map(|sample| sample.kind.effect);
-            let forecast = RecomputeForecast::of(volume, self).redacted(redaction);
-            forecast.add_to(step, effect);
-        }
-        draft.with_all_harms(samples, redaction)
+        let forecast = LazyCell::new(|| RecomputeForecast::of(volume, self).redacted(redaction));
+        Draft::new(&self.assessment, samples, redaction, |finding, steps| {
+            if let Some(step) = forecast::step_in(steps) {
+                forecast.add_to(step, Some(finding.kind.effect));
+            }
+        })
     }
 
     /// Builds the findings of some kinds, worst first.

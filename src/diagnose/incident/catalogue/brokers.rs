@@ -6,6 +6,7 @@ const SILENT: Condition = Variant(Detail::Unreachable);
 
 pub(super) const COORDINATOR_MOVED: Entry = Entry {
     title: keys::COORDINATOR_MOVED_TITLE,
+    repair: keys::COORDINATOR_MOVED_REPAIR,
     explanation: keys::COORDINATOR_MOVED_EXPLANATION,
     confirmation: keys::COORDINATOR_MOVED_CONFIRMATION,
     only_in: None,
@@ -64,6 +65,7 @@ pub(super) const COORDINATOR_MOVED: Entry = Entry {
 
 pub(super) const COORDINATOR_UNAVAILABLE: Entry = Entry {
     title: keys::COORDINATOR_UNAVAILABLE_TITLE,
+    repair: keys::COORDINATOR_UNAVAILABLE_REPAIR,
     explanation: keys::COORDINATOR_UNAVAILABLE_EXPLANATION,
     confirmation: keys::COORDINATOR_UNAVAILABLE_CONFIRMATION,
     only_in: None,
@@ -159,6 +161,7 @@ pub(super) const COORDINATOR_UNAVAILABLE: Entry = Entry {
 
 pub(super) const COORDINATOR_LOADING: Entry = Entry {
     title: keys::COORDINATOR_LOADING_TITLE,
+    repair: keys::COORDINATOR_LOADING_REPAIR,
     explanation: keys::COORDINATOR_LOADING_EXPLANATION,
     confirmation: keys::COORDINATOR_LOADING_CONFIRMATION,
     only_in: Some(Flavor::Kafka),
@@ -180,6 +183,7 @@ pub(super) const COORDINATOR_LOADING: Entry = Entry {
 
 pub(super) const BROKER_UNREACHABLE: Entry = Entry {
     title: keys::BROKER_UNREACHABLE_TITLE,
+    repair: keys::BROKER_UNREACHABLE_REPAIR,
     explanation: keys::BROKER_UNREACHABLE_EXPLANATION,
     confirmation: keys::BROKER_UNREACHABLE_CONFIRMATION,
     only_in: None,

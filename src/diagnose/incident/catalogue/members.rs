@@ -4,6 +4,7 @@ use super::*;
 
 pub(super) const POLL_TIMEOUT: Entry = Entry {
     title: keys::POLL_TIMEOUT_TITLE,
+    repair: keys::POLL_TIMEOUT_REPAIR,
     explanation: keys::POLL_TIMEOUT_EXPLANATION,
     confirmation: keys::POLL_TIMEOUT_CONFIRMATION,
     only_in: None,
@@ -57,6 +58,7 @@ pub(super) const POLL_TIMEOUT: Entry = Entry {
 
 pub(super) const SESSION_TIMEOUT: Entry = Entry {
     title: keys::SESSION_TIMEOUT_TITLE,
+    repair: keys::SESSION_TIMEOUT_REPAIR,
     explanation: keys::SESSION_TIMEOUT_EXPLANATION,
     confirmation: keys::SESSION_TIMEOUT_CONFIRMATION,
     only_in: None,
@@ -115,6 +117,7 @@ const STATIC_MEMBERSHIP: Instruction = Alternative.of(
 
 pub(super) const MEMBER_CHURN: Entry = Entry {
     title: keys::MEMBER_CHURN_TITLE,
+    repair: keys::MEMBER_CHURN_REPAIR,
     explanation: keys::MEMBER_CHURN_EXPLANATION,
     confirmation: keys::MEMBER_CHURN_CONFIRMATION,
     only_in: None,
@@ -140,6 +143,7 @@ pub(super) const MEMBER_CHURN: Entry = Entry {
 
 pub(super) const REBALANCE_TIMEOUT: Entry = Entry {
     title: keys::REBALANCE_TIMEOUT_TITLE,
+    repair: keys::REBALANCE_TIMEOUT_REPAIR,
     explanation: keys::REBALANCE_TIMEOUT_EXPLANATION,
     confirmation: keys::REBALANCE_TIMEOUT_CONFIRMATION,
     only_in: None,
@@ -176,6 +180,7 @@ pub(super) const REBALANCE_TIMEOUT: Entry = Entry {
 
 pub(super) const SYNC_TIMEOUT: Entry = Entry {
     title: keys::SYNC_TIMEOUT_TITLE,
+    repair: keys::SYNC_TIMEOUT_REPAIR,
     explanation: keys::SYNC_TIMEOUT_EXPLANATION,
     confirmation: keys::SYNC_TIMEOUT_CONFIRMATION,
     only_in: Some(Flavor::Kafka),
@@ -193,6 +198,7 @@ pub(super) const SYNC_TIMEOUT: Entry = Entry {
 
 pub(super) const DUPLICATE_INSTANCE_ID: Entry = Entry {
     title: keys::DUPLICATE_INSTANCE_ID_TITLE,
+    repair: keys::DUPLICATE_INSTANCE_ID_REPAIR,
     explanation: keys::DUPLICATE_INSTANCE_ID_EXPLANATION,
     confirmation: keys::DUPLICATE_INSTANCE_ID_CONFIRMATION,
     only_in: Some(Flavor::Kafka),
@@ -217,6 +223,7 @@ pub(super) const DUPLICATE_INSTANCE_ID: Entry = Entry {
 
 pub(super) const DUPLICATE_MEMBER_ID: Entry = Entry {
     title: keys::DUPLICATE_MEMBER_ID_TITLE,
+    repair: keys::DUPLICATE_MEMBER_ID_REPAIR,
     explanation: keys::DUPLICATE_MEMBER_ID_EXPLANATION,
     confirmation: keys::DUPLICATE_MEMBER_ID_CONFIRMATION,
     only_in: Some(Flavor::Kaas),
@@ -227,6 +234,7 @@ pub(super) const DUPLICATE_MEMBER_ID: Entry = Entry {
 
 pub(super) const UNCLEAN_SHUTDOWN: Entry = Entry {
     title: keys::UNCLEAN_SHUTDOWN_TITLE,
+    repair: keys::UNCLEAN_SHUTDOWN_REPAIR,
     explanation: keys::UNCLEAN_SHUTDOWN_EXPLANATION,
     confirmation: keys::UNCLEAN_SHUTDOWN_CONFIRMATION,
     only_in: None,
@@ -245,6 +253,7 @@ pub(super) const UNCLEAN_SHUTDOWN: Entry = Entry {
 
 pub(super) const COMMIT_DURING_REBALANCE: Entry = Entry {
     title: keys::COMMIT_DURING_REBALANCE_TITLE,
+    repair: keys::COMMIT_DURING_REBALANCE_REPAIR,
     explanation: keys::COMMIT_DURING_REBALANCE_EXPLANATION,
     confirmation: keys::COMMIT_DURING_REBALANCE_CONFIRMATION,
     only_in: None,
@@ -281,6 +290,7 @@ pub(super) const COMMIT_DURING_REBALANCE: Entry = Entry {
 
 pub(super) const REBALANCE_LOOP: Entry = Entry {
     title: keys::REBALANCE_LOOP_TITLE,
+    repair: keys::REBALANCE_LOOP_REPAIR,
     explanation: keys::REBALANCE_LOOP_EXPLANATION,
     confirmation: keys::REBALANCE_LOOP_CONFIRMATION,
     only_in: None,

@@ -20,6 +20,8 @@ use crate::keys;
 
 pub(super) struct Entry {
     pub title: Key,
+    /// What its remedies achieve.
+    pub repair: Key,
     pub explanation: Key,
     pub confirmation: Key,
     /// The system in which it occurs, unless it occurs in both.

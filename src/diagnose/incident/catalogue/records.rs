@@ -6,6 +6,7 @@ use super::*;
 
 pub(super) const METADATA_CHANGED: Entry = Entry {
     title: keys::METADATA_CHANGED_TITLE,
+    repair: keys::METADATA_CHANGED_REPAIR,
     explanation: keys::METADATA_CHANGED_EXPLANATION,
     confirmation: keys::METADATA_CHANGED_CONFIRMATION,
     only_in: None,
@@ -38,6 +39,7 @@ pub(super) const METADATA_CHANGED: Entry = Entry {
 
 pub(super) const OFFSETS_EXPIRED: Entry = Entry {
     title: keys::OFFSETS_EXPIRED_TITLE,
+    repair: keys::OFFSETS_EXPIRED_REPAIR,
     explanation: keys::OFFSETS_EXPIRED_EXPLANATION,
     confirmation: keys::OFFSETS_EXPIRED_CONFIRMATION,
     only_in: Some(Flavor::Kafka),
@@ -61,6 +63,7 @@ pub(super) const OFFSETS_EXPIRED: Entry = Entry {
 
 pub(super) const OFFSET_OUT_OF_RANGE: Entry = Entry {
     title: keys::OFFSET_OUT_OF_RANGE_TITLE,
+    repair: keys::OFFSET_OUT_OF_RANGE_REPAIR,
     explanation: keys::OFFSET_OUT_OF_RANGE_EXPLANATION,
     confirmation: keys::OFFSET_OUT_OF_RANGE_CONFIRMATION,
     only_in: None,
@@ -130,6 +133,7 @@ pub(super) const OFFSET_OUT_OF_RANGE: Entry = Entry {
 
 pub(super) const OFFSETS_DELETED: Entry = Entry {
     title: keys::OFFSETS_DELETED_TITLE,
+    repair: keys::OFFSETS_DELETED_REPAIR,
     explanation: keys::OFFSETS_DELETED_EXPLANATION,
     confirmation: keys::OFFSETS_DELETED_CONFIRMATION,
     only_in: None,
@@ -165,6 +169,7 @@ pub(super) const OFFSETS_DELETED: Entry = Entry {
 
 pub(super) const UNSTABLE_OFFSETS: Entry = Entry {
     title: keys::UNSTABLE_OFFSETS_TITLE,
+    repair: keys::UNSTABLE_OFFSETS_REPAIR,
     explanation: keys::UNSTABLE_OFFSETS_EXPLANATION,
     confirmation: keys::UNSTABLE_OFFSETS_CONFIRMATION,
     only_in: Some(Flavor::Kafka),
@@ -184,6 +189,7 @@ pub(super) const UNSTABLE_OFFSETS: Entry = Entry {
 
 pub(super) const POISON_RECORD: Entry = Entry {
     title: keys::POISON_RECORD_TITLE,
+    repair: keys::POISON_RECORD_REPAIR,
     explanation: keys::POISON_RECORD_EXPLANATION,
     confirmation: keys::POISON_RECORD_CONFIRMATION,
     only_in: None,
@@ -261,6 +267,7 @@ pub(super) const POISON_RECORD: Entry = Entry {
 
 pub(super) const PROCESSING_STALLED: Entry = Entry {
     title: keys::PROCESSING_STALLED_TITLE,
+    repair: keys::PROCESSING_STALLED_REPAIR,
     explanation: keys::PROCESSING_STALLED_EXPLANATION,
     confirmation: keys::PROCESSING_STALLED_CONFIRMATION,
     only_in: None,
@@ -281,6 +288,7 @@ pub(super) const PROCESSING_STALLED: Entry = Entry {
 
 pub(super) const TOPIC_MISSING: Entry = Entry {
     title: keys::TOPIC_MISSING_TITLE,
+    repair: keys::TOPIC_MISSING_REPAIR,
     explanation: keys::TOPIC_MISSING_EXPLANATION,
     confirmation: keys::TOPIC_MISSING_CONFIRMATION,
     only_in: None,
@@ -305,6 +313,7 @@ pub(super) const TOPIC_MISSING: Entry = Entry {
 
 pub(super) const PRODUCER_FENCED: Entry = Entry {
     title: keys::PRODUCER_FENCED_TITLE,
+    repair: keys::PRODUCER_FENCED_REPAIR,
     explanation: keys::PRODUCER_FENCED_EXPLANATION,
     confirmation: keys::PRODUCER_FENCED_CONFIRMATION,
     only_in: None,

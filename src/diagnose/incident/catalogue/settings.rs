@@ -6,6 +6,7 @@ use super::*;
 
 pub(super) const PROTOCOL_MISMATCH: Entry = Entry {
     title: keys::PROTOCOL_MISMATCH_TITLE,
+    repair: keys::PROTOCOL_MISMATCH_REPAIR,
     explanation: keys::PROTOCOL_MISMATCH_EXPLANATION,
     confirmation: keys::PROTOCOL_MISMATCH_CONFIRMATION,
     only_in: None,
@@ -136,6 +137,7 @@ pub(super) const PROTOCOL_MISMATCH: Entry = Entry {
 
 pub(super) const NOT_AUTHORIZED: Entry = Entry {
     title: keys::NOT_AUTHORIZED_TITLE,
+    repair: keys::NOT_AUTHORIZED_REPAIR,
     explanation: keys::NOT_AUTHORIZED_EXPLANATION,
     confirmation: keys::NOT_AUTHORIZED_CONFIRMATION,
     only_in: Some(Flavor::Kafka),
@@ -174,6 +176,7 @@ pub(super) const NOT_AUTHORIZED: Entry = Entry {
 
 pub(super) const INVALID_SESSION_TIMEOUT: Entry = Entry {
     title: keys::INVALID_SESSION_TIMEOUT_TITLE,
+    repair: keys::INVALID_SESSION_TIMEOUT_REPAIR,
     explanation: keys::INVALID_SESSION_TIMEOUT_EXPLANATION,
     confirmation: keys::INVALID_SESSION_TIMEOUT_CONFIRMATION,
     only_in: Some(Flavor::Kafka),
@@ -192,6 +195,7 @@ pub(super) const INVALID_SESSION_TIMEOUT: Entry = Entry {
 
 pub(super) const CONFLICTING_SETTINGS: Entry = Entry {
     title: keys::CONFLICTING_SETTINGS_TITLE,
+    repair: keys::CONFLICTING_SETTINGS_REPAIR,
     explanation: keys::CONFLICTING_SETTINGS_EXPLANATION,
     confirmation: keys::CONFLICTING_SETTINGS_CONFIRMATION,
     only_in: None,
@@ -230,6 +234,7 @@ pub(super) const CONFLICTING_SETTINGS: Entry = Entry {
 
 pub(super) const GROUP_FULL: Entry = Entry {
     title: keys::GROUP_FULL_TITLE,
+    repair: keys::GROUP_FULL_REPAIR,
     explanation: keys::GROUP_FULL_EXPLANATION,
     confirmation: keys::GROUP_FULL_CONFIRMATION,
     only_in: Some(Flavor::Kafka),
@@ -253,6 +258,7 @@ pub(super) const GROUP_FULL: Entry = Entry {
 
 pub(super) const ASSIGNOR_FAILED: Entry = Entry {
     title: keys::ASSIGNOR_FAILED_TITLE,
+    repair: keys::ASSIGNOR_FAILED_REPAIR,
     explanation: keys::ASSIGNOR_FAILED_EXPLANATION,
     confirmation: keys::ASSIGNOR_FAILED_CONFIRMATION,
     only_in: None,
@@ -278,6 +284,7 @@ pub(super) const ASSIGNOR_FAILED: Entry = Entry {
 
 pub(super) const GROUP_ID_SHARED: Entry = Entry {
     title: keys::GROUP_ID_SHARED_TITLE,
+    repair: keys::GROUP_ID_SHARED_REPAIR,
     explanation: keys::GROUP_ID_SHARED_EXPLANATION,
     confirmation: keys::GROUP_ID_SHARED_CONFIRMATION,
     only_in: None,

@@ -1,6 +1,7 @@
 # The catalogue of causes, the runbook and drills.
 
 poll-timeout-title = A consumer took too long between polls
+poll-timeout-repair = Make each poll come in time
 poll-timeout-explanation = The application did not call `poll()` within `max.poll.interval.ms`, so the consumer gave up its membership. Its partitions go to other members, its next commit fails, and the uncommitted records are processed again.
 poll-timeout-confirmation = The consumer logs { $library ->
     [librdkafka] `MAXPOLL`
@@ -26,6 +27,7 @@ poll-timeout-advice-task = Set these in the connector's configuration, and check
 poll-timeout-advice-no-records = If the group reads no records and only elects a leader, as in Schema Registry, no consumer setting helps. Take a thread dump to find what blocks the member's thread, and check the process for long GC pauses.
 
 session-timeout-title = A consumer stopped sending heartbeats
+session-timeout-repair = Find out why the heartbeats stopped
 session-timeout-explanation = The coordinator received no heartbeat for a whole session timeout and removed the member. The process was killed, frozen or cut off from the network. Its partitions were not consumed until the session expired.
 session-timeout-confirmation = Search the coordinator's log for `heartbeat expiration` or `session expired`{ $system ->
     [kafka] {""}
@@ -46,6 +48,7 @@ session-timeout-advice-consumer = To tolerate pauses, run `{ $bin }kafka-configs
 session-timeout-advice-streams = With `group.protocol=streams`, to tolerate pauses, run `{ $bin }kafka-configs{ $sh } { $connection } --alter --entity-type groups --entity-name { $group } --add-config streams.session.timeout.ms=60000`. For more than 60 s, first raise `group.streams.max.session.timeout.ms` on the brokers. `kafka-streams-groups.sh` describes such a group.
 
 member-churn-title = Consumers keep joining and leaving
+member-churn-repair = Keep the consumers from leaving
 member-churn-explanation = Every join and every leave starts a rebalance. Typical sources are a restart loop, an autoscaler, and a health check or script that uses the same `group.id`. A few rebalances during a deployment are normal.
 member-churn-confirmation = The coordinator's log shows which client id joins repeatedly, and that client's log shows why it closes.{ $system ->
     [kafka] {""}
@@ -67,6 +70,7 @@ member-churn-advice-static = With its own { $library ->
 member-churn-advice-unreleased = Static members do not help against crashes: a restart fails with `UNRELEASED_INSTANCE_ID` until the old session has expired.
 
 coordinator-moved-title = The coordinator moved to another broker
+coordinator-moved-repair = Check why the coordinator moved
 coordinator-moved-explanation = A broker stopped, crashed or returned, and another one now coordinates the group. Commits fail until the consumers find it. Kafka keeps the members and the committed offsets. On kaas all consumers get `UNKNOWN_MEMBER_ID` and rejoin, and a commit that arrives before the first JoinGroup can erase the offsets of the other partitions.
 coordinator-moved-confirmation = The previous coordinator's log shows why it stopped. { $java ->
     [no] { $library ->
@@ -90,6 +94,7 @@ coordinator-moved-advice-stable = Before that restart, also check that the group
 coordinator-moved-advice-check = Afterwards, check that every partition still has its committed offset. One without it skips or repeats records.
 
 coordinator-unavailable-title = The group has no working coordinator
+coordinator-unavailable-repair = Give the group a working coordinator
 coordinator-unavailable-explanation = Consumers can neither join nor commit. In Kafka, the group's partition of `__consumer_offsets` has no leader or too few in-sync replicas. In both systems, the coordinator may also be frozen or unreachable.
 coordinator-unavailable-confirmation = On Kafka, save the output of `{ $bin }kafka-topics{ $sh } { $connection } --describe --topic __consumer_offsets` and diagnose it together with the logs.{ $system ->
     [kafka] {""}
@@ -124,6 +129,7 @@ coordinator-unavailable-advice-lease = Check that `kubectl{ $scope } get lease k
 coordinator-unavailable-advice-analyze = Analyze the copy of the kaas volume if its assignment.json gives the group no live broker. The analysis has the steps that give the group a coordinator.
 
 rebalance-timeout-title = A consumer held up a rebalance
+rebalance-timeout-repair = Make the consumer rejoin in time
 rebalance-timeout-explanation = A member kept its session alive but did not rejoin, or did not revoke its partitions, within the rebalance timeout. The coordinator waited that long and then removed it. With an eager assignor, the other members consumed nothing meanwhile.
 rebalance-timeout-confirmation = The coordinator's log names the removed member. { $library ->
     [Sarama] Time `ConsumeClaim`: once a rebalance begins, it must return within `Consumer.Group.Rebalance.Timeout`, 60 s by default.
@@ -146,6 +152,7 @@ rebalance-timeout-advice-limit = The rebalance timeout is { $poll }. Raising it 
 rebalance-timeout-advice-aiokafka = The rebalance timeout is `rebalance_timeout_ms`, by default equal to { $session }. Raising it keeps the member, but the others wait longer.
 
 coordinator-loading-title = The coordinator is still loading the group
+coordinator-loading-repair = Let the coordinator finish loading
 coordinator-loading-explanation = A new coordinator reads its whole partition of `__consumer_offsets` before it accepts joins and commits. This takes long if the partition is large, usually because log compaction has stopped.
 coordinator-loading-confirmation = The new coordinator's log gives the duration in `Finished loading`. Its `log-cleaner.log` shows whether compaction runs.
 coordinator-loading-advice-wait = If a load is in progress, wait for `Finished loading`. A broker restart begins the load again.
@@ -154,6 +161,7 @@ coordinator-loading-advice-cleaner = If `__consumer_offsets` keeps growing, chec
 coordinator-loading-advice-repair = If some keep growing, repair the log cleaner; `log-cleaner.log` has its errors.
 
 metadata-changed-title = Topics, partitions or subscriptions changed
+metadata-changed-repair = Check the change of topics or subscriptions
 metadata-changed-explanation = The group rebalances when a subscribed topic gains partitions, a topic that matches a pattern appears or disappears, or a member changes its subscription. Under the classic protocol, a static member that restarts with an added topic is an exception: the topic can stay unassigned until the next rebalance.
 metadata-changed-confirmation = { $java ->
     [no] Check whether a subscribed topic was created, deleted or given partitions at that time.
@@ -170,12 +178,14 @@ metadata-changed-advice-sarama = Since Sarama 1.61, with `NewBalanceStrategyCoop
 metadata-changed-advice-kafka-go = Added partitions trigger a rebalance only with `WatchPartitionChanges`.
 
 offsets-expired-title = The committed offsets expired
+offsets-expired-repair = Set the offsets again, and keep them from expiring
 offsets-expired-explanation = The group had no members for longer than `offsets.retention.minutes`, 7 days by default, so Kafka deleted it with its offsets. Its consumers now start at `auto.offset.reset` and skip or repeat records. Offsets also expire that long after their last commit for a topic that a live group has left, and for consumers that use `assign()`. A new group has no offsets either, and since Kafka 4.0 describing any unknown group gives `GROUP_ID_NOT_FOUND`. Older releases could also delete an empty group during its first transactional commit (KAFKA-19163).
 offsets-expired-confirmation = One retention period after the last consumer stopped, the coordinator's log shows `expired offsets` (Kafka 3) or `tombstone records while cleaning up group metadata` (Kafka 4).
 offsets-expired-advice-reset = Reset the group to a UTC time (`YYYY-MM-DDTHH:mm:SS.sss`) before the oldest unprocessed record of any partition. A later time skips records; an earlier one repeats them. `--dry-run` in place of `--execute` previews the offsets.
 offsets-expired-advice-retention = Raise `offsets.retention.minutes` on the brokers above the longest time between runs. It applies to every group.
 
 duplicate-instance-id-title = Two consumers use the same group.instance.id
+duplicate-instance-id-repair = Give each consumer its own group.instance.id
 duplicate-instance-id-explanation = Only one member can hold an instance id. The classic protocol fences the older consumer. The consumer protocol rejects the newer one, also when the older one has crashed and its session has not expired yet. Both errors are fatal.
 duplicate-instance-id-confirmation = Look for the same instance id in the logs of two consumers. `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --members` shows which host holds it.
 duplicate-instance-id-advice-unique = Give each consumer its own instance id. Use the pod name of a StatefulSet, for example, and stop the old process before its replacement starts.
@@ -184,6 +194,7 @@ duplicate-instance-id-advice-crash = After a crash, restart the consumer once th
 duplicate-instance-id-advice-stale = If a failover fenced the only process with the id, keep the id and restart that consumer. It repeats the records since its last commit. Upgrade brokers older than 2.6.1.
 
 protocol-mismatch-title = A consumer's assignor or protocol is not supported
+protocol-mismatch-repair = Use an assignor and a protocol that the group supports
 protocol-mismatch-explanation = The consumer cannot join. It has no assignor in common with the other members, it uses an assignor or protocol version that the broker does not serve, or the broker refuses to convert the group between the classic and consumer protocols.
 protocol-mismatch-confirmation = Compare a refused request version with `{ $bin }kafka-broker-api-versions{ $sh } { $connection }`, and upgrade the client if its version is too low. Compare a refused assignor with `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --state`.
 protocol-mismatch-confirmation-malformed = Run `kafka-broker-api-versions.sh --bootstrap-server "${"{BOOTSTRAP:?}"}"` with the consumer's address, and its security settings in `--command-config`. If that fails too, check the address and those settings before the client.
@@ -212,6 +223,7 @@ protocol-mismatch-advice-try-java = If those are right, try the Java client agai
 protocol-mismatch-advice-malformed-kaas = Use the Java client: librdkafka and kafkajs cannot parse kaas' responses to older request versions.
 
 not-authorized-title = The client is not authorized for the group or a topic
+not-authorized-repair = Correct the client's login or ACLs
 not-authorized-explanation = The consumer's principal lacks the Read permission on the group or on a topic. It needs both.
 not-authorized-confirmation = The broker's authorizer log names the denied principal. To list the group's ACLs, run `{ $bin }kafka-acls{ $sh } { $connection } --list --group { $group } --resource-pattern-type match`.
 not-authorized-confirmation-topic = The broker's authorizer log names the denied principal. To list the topic's ACLs, run `{ $bin }kafka-acls{ $sh } { $connection } --list --topic { $topic } --resource-pattern-type match`.
@@ -225,12 +237,14 @@ not-authorized-advice-task = A sink connector's group is `connect-NAME`. Its cre
 not-authorized-advice-streams = The group id is the `application.id`.
 
 invalid-session-timeout-title = The session timeout is outside the broker's range
+invalid-session-timeout-repair = Bring the session timeout into the broker's range
 invalid-session-timeout-explanation = The broker rejects a consumer whose session timeout is below `group.min.session.timeout.ms` or above `group.max.session.timeout.ms`. The defaults are 6 s and 30 min.
 invalid-session-timeout-confirmation = Compare the consumer's session timeout with these two settings in the broker's `server.properties`, or diagnose both configurations together.
 invalid-session-timeout-advice-range = Set { $session } between the broker's `group.min.session.timeout.ms` and `group.max.session.timeout.ms`.
 invalid-session-timeout-advice-duration = The value is a `time.Duration`: write `30 * time.Second`, because a bare number means nanoseconds.
 
 conflicting-settings-title = The consumer's settings conflict or have no effect
+conflicting-settings-repair = Correct the consumer's settings
 conflicting-settings-explanation = With settings that contradict each other, the client either refuses to start or keeps losing its membership. A key that its framework ignores leaves the default in force.
 conflicting-settings-confirmation = The consumer's effective configuration shows the values; the Java client logs it at startup as `ConsumerConfig values`. Diagnose that log to check them.
 conflicting-settings-advice-heartbeat = Set { $heartbeat } to at most a third of { $session }.
@@ -240,12 +254,14 @@ conflicting-settings-advice-poll = Set { $poll } to at least { $session }; librd
 conflicting-settings-advice-ignored = Move an ignored key to where the framework reads it: `spring.kafka.consumer.properties.` in Spring Boot, `consumer.override.` in a connector, `consumer.` in a Connect worker, and `kafka.` or the channel in Quarkus and Micronaut. Spring Cloud Stream takes the group id from the binding's `group`; a changed group id starts without offsets, so set them first.
 
 sync-timeout-title = A consumer joined but never sent SyncGroup
+sync-timeout-repair = Find the consumer that sends no SyncGroup
 sync-timeout-explanation = A member completed JoinGroup but sent no SyncGroup within the rebalance timeout, and was removed. If it was the group leader, no member received an assignment during that time.
 sync-timeout-confirmation = The coordinator's log names the member in `pending sync request expiration`. That consumer's log and a thread dump show where it stopped.
 sync-timeout-advice-restart = Restart that consumer if it has not rejoined. The others go on without it.
 sync-timeout-advice-leader = If it was the leader, look for a slow custom assignor or a blocked metadata request.
 
 group-full-title = The group has reached its maximum size
+group-full-repair = Make room in the group
 group-full-explanation = The broker limits the number of members and rejects further consumers. A crashed member counts until its session expires.
 group-full-confirmation = Compare the limit in the broker's `server.properties` with #MEMBERS in `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --state`.
 group-full-advice-classic = Run fewer consumers, or raise `group.max.size` on the brokers.
@@ -256,11 +272,13 @@ group-full-advice-streams = Each instance adds `num.stream.threads` members.
 group-full-advice-task = Each task is a member; `tasks.max` limits their number.
 
 duplicate-member-id-title = Two consumers share one member id
+duplicate-member-id-repair = Give each consumer its own member id
 duplicate-member-id-explanation = Each kaas process numbers member ids from 0. After a failover, the new coordinator gave one consumer the id that another still held. It treats both as one member, so they consume the same partitions.
 duplicate-member-id-confirmation = The logs of two consumers have the same `memberId` in their last `Successfully joined group` line.
 duplicate-member-id-advice-restart = Restart one of the two consumers, which gives it a new member id. The group does not recover by itself.
 
 offset-out-of-range-title = A consumer's offset is no longer in the log
+offset-out-of-range-repair = Choose where the consumer goes on
 offset-out-of-range-explanation = The consumer asked for an offset that the partition does not have. Usually retention deleted the records before they were read; otherwise the log was truncated or the topic was recreated, which Java can also log as a truncation. The consumer resets its position, which skips or repeats records, or fails if it has no reset policy.
 offset-out-of-range-confirmation = Compare the offset in the consumer's error with `{ $bin }kafka-get-offsets{ $sh } { $connection } --topic { $topic } --time earliest`, and again with `--time latest`.
 offset-out-of-range-advice-retention = Keep the topic's `retention.ms` and `retention.bytes` above the largest backlog. Deleted records can only be produced again from their source.
@@ -272,6 +290,7 @@ offset-out-of-range-advice-recreated = To read a recreated topic from its start,
 offset-out-of-range-advice-election = To prevent truncation, keep `unclean.leader.election.enable=false` and produce with `acks=all`. A partition without an in-sync replica then stays offline.
 
 offsets-deleted-title = The group or its offsets were deleted
+offsets-deleted-repair = Recover from the deletion
 offsets-deleted-explanation = An admin request deleted the group or its offsets, or a topic was deleted together with the offsets for it. The consumers now start where their reset policy says, and skip or repeat records.
 offsets-deleted-confirmation = On Kafka, the coordinator's log shows `The following groups were deleted` for a deleted group.{ $java ->
     [no] {""}
@@ -282,6 +301,7 @@ offsets-deleted-advice-source = Find the script, operator or person that deleted
 offsets-deleted-advice-permission = On Kafka, restrict the Delete permission on groups and topics.
 
 unstable-offsets-title = An open transaction blocks the committed offsets
+unstable-offsets-repair = End the open transaction
 unstable-offsets-explanation = A producer added offsets of this group to a transaction that has not ended. The partition's next owner cannot fetch its committed offset, and consumes nothing from it, until the transaction commits, aborts or times out.
 unstable-offsets-confirmation = The consumer's log repeats `still have unstable offsets` or `UNSTABLE_OFFSET_COMMIT`. To find the transaction, run `{ $bin }kafka-transactions{ $sh } { $connection } list` and look for `Ongoing`.
 unstable-offsets-advice-wait = The transaction normally ends at its timeout, 60 s by default. To abort it sooner, restart the producer with the same transactional id. A shorter timeout shortens the wait but aborts slow transactions.
@@ -289,6 +309,7 @@ unstable-offsets-advice-hanging = If it outlasts the timeout, run `{ $bin }kafka
 unstable-offsets-advice-abort = Abort only a transaction that `find-hanging` lists; this discards the offsets in it, so records are processed again.
 
 unclean-shutdown-title = A consumer restarted without leaving the group
+unclean-shutdown-repair = Close the consumer when it stops
 unclean-shutdown-explanation = The old process ended without a LeaveGroup request, so its member stays in the group until the session expires. Its partitions are not consumed meanwhile, and under the classic protocol the rebalance that the new process starts waits for it.
 unclean-shutdown-confirmation = The coordinator's log shows a new member joining shortly before the old one's session expires. In the consumer's log, a startup follows no orderly close, and the join takes up to a session timeout.
 unclean-shutdown-advice-close = Close the client on SIGTERM, and allow it time before the kill. Finish the current batch first: with auto-commit, closing can commit unprocessed records, which are then lost. If the process crashed or ran out of memory, fix that first.
@@ -298,6 +319,7 @@ unclean-shutdown-advice-python = Python skips `finally` blocks on SIGTERM unless
 unclean-shutdown-advice-streams = `close()` leaves the group with `group.protocol=streams`, but under the classic protocol only if `CloseOptions` say so. The tasks then move and may have to restore their state.
 
 commit-during-rebalance-title = A commit failed during a rebalance or with a stale epoch
+commit-during-rebalance-repair = Handle commits that fail in a rebalance
 commit-during-rebalance-explanation = The consumer committed while the group was moving to a new generation, and the commit was rejected. The consumer is usually still a member. If its partitions move, the new owners process the records since the last successful commit again.
 commit-during-rebalance-confirmation = The consumer's log shows the failed commit and then a successful join. The coordinator's log gives the reason in `Preparing to rebalance group` and removes no member.
 commit-during-rebalance-confirmation-stale = Run `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group }` twice while records arrive. If no commit succeeds, CURRENT-OFFSET of the member's partitions does not advance, and LAG grows.
@@ -310,6 +332,7 @@ commit-during-rebalance-advice-python = In the listener's `on_partitions_revoked
 commit-during-rebalance-advice-stale = If commits keep failing with `STALE_MEMBER_EPOCH`, the member does not get its current epoch. Look for failed heartbeats in its log, and for its member id in the coordinator's. A restart gives it a new epoch, and the records since the last successful commit are processed again.
 
 rebalance-loop-title = The group rebalances again and again
+rebalance-loop-repair = Find what starts the rebalances
 rebalance-loop-explanation = Each rebalance is followed by another, although no member times out. Usually one member keeps asking for it, because its subscription or its view of the topics differs from the assignment. The group makes little progress.
 rebalance-loop-confirmation = The coordinator's log gives the member and the reason in each `Preparing to rebalance group`.{ $java ->
     [no] {""}
@@ -322,6 +345,7 @@ rebalance-loop-advice-streams = One rebalance per `probing.rebalance.interval.ms
 rebalance-loop-advice-config-topic = If a Connect worker cannot catch up with the config topic, check that all workers of the group have the same `config.storage.topic`, compacted and with one partition. If it was recreated, stop all workers before starting any. Do not delete it: it holds every connector's configuration.
 
 poison-record-title = One record fails again and again
+poison-record-repair = Find out why the record fails, and then get past it
 poison-record-explanation = The application fails on one record and does not commit past it. Every retry, restart or rebalance delivers it again, so the rest of its partition waits.
 poison-record-confirmation = The consumer's log repeats one error for the same partition and offset. On Kafka, `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group }` shows that the partition's CURRENT-OFFSET does not advance.
 poison-record-advice-handler = Fix the handler, or limit its retries and send the record to a dead-letter topic.
@@ -339,6 +363,7 @@ poison-record-advice-kafkajs = A thrown error makes the client fetch the record 
 poison-record-advice-skip = To skip it unprocessed, copy it and reset its partition to the next offset. Uncommitted records before it are skipped too.
 
 processing-stalled-title = The application does not keep up or has stopped processing
+processing-stalled-repair = Get the application processing again
 processing-stalled-explanation = The client has fetched records, but the application does not take, acknowledge or flush them in time. The member can stay in the group while its committed offsets fall behind.
 processing-stalled-confirmation = Run `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group }` twice and compare CURRENT-OFFSET{ $system ->
     [kafka] {""}
@@ -350,6 +375,7 @@ processing-stalled-advice-smallrye = Ack or nack every message on every path; on
 processing-stalled-advice-task = Check the system that the sink writes to. Lower { $batch }, or raise the worker's `offset.flush.timeout.ms`, 5 s by default.
 
 topic-missing-title = A subscribed topic does not exist
+topic-missing-repair = Correct the subscription, or create the topic
 topic-missing-explanation = The brokers report a subscribed topic as unknown. It has not been created, was deleted, is misspelled or is on another cluster. The consumer gets no partitions of it; some clients fail instead.
 topic-missing-confirmation = Run `kafka-topics.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --describe --topic { $topic }` with the consumer's bootstrap address and credentials. A few errors just after a topic is created are normal.
 topic-missing-advice-create = If the topic name and the bootstrap address are right, create the topic explicitly. Automatic creation uses the broker's default partition count.
@@ -359,6 +385,7 @@ topic-missing-advice-kafka-go = Restart the readers afterwards; they can keep an
 topic-missing-advice-smallrye = Without the `topic` attribute, the channel's name is the topic.
 
 broker-unreachable-title = The consumer cannot connect to the brokers
+broker-unreachable-repair = Let the consumer reach the brokers
 broker-unreachable-explanation = The consumer cannot open or authenticate a connection. It first connects to a bootstrap address and then to the address that each broker advertises; either step can fail. Without them it cannot join, fetch or commit.
 broker-unreachable-confirmation = Run `kafka-broker-api-versions.sh --bootstrap-server "${"{BOOTSTRAP:?}"}"` on the consumer's host, with its security settings in `--command-config`. It lists each advertised address and whether it responds.
 broker-unreachable-advice-network = Check that the brokers run. The consumer's host must resolve and reach both the bootstrap address and every advertised address.
@@ -373,6 +400,7 @@ broker-unreachable-advice-renew = If a token or certificate has expired or is ab
 broker-unreachable-advice-task = Sink tasks do not inherit the worker's security settings. Repeat them with the prefix `consumer.` in the worker's configuration.
 
 assignor-failed-title = The group leader's assignor failed
+assignor-failed-repair = Repair the leader's assignor
 assignor-failed-explanation = The assignor failed while it computed the assignment, so no member receives a new one. Under the classic protocol it runs in the group leader, and the next leader usually fails in the same way. Under the consumer protocol it runs in the coordinator.
 assignor-failed-confirmation = The group leader's log has the assignor's exception, just after it joined. With `group.protocol=consumer`, the coordinator's log shows `Failed to compute a new target assignment`.
 assignor-failed-advice-exception = Read the assignor's exception.
@@ -382,6 +410,7 @@ assignor-failed-advice-consumer = Check any custom class in the broker's `group.
 assignor-failed-advice-streams = Joined topics need equal partition counts; use `repartition()` to match them. Adding partitions is irreversible, remaps keys and invalidates existing state.
 
 group-id-shared-title = Different applications use the same group.id
+group-id-shared-repair = Give each application its own group.id
 group-id-shared-explanation = Different applications use one group. While it has members, Kafka refuses the commits of one that uses `assign()` or resets offsets, and kaas lets them overwrite the group's offsets. If all are members, each one's restarts rebalance the others. If they subscribe to the same topic, each receives only some partitions and they share one set of offsets.
 group-id-shared-confirmation = Run `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --members --verbose` and compare the members' client ids, hosts and topics.{ $system ->
     [kafka] {""}
@@ -397,6 +426,7 @@ group-id-shared-advice-spring = Listeners share `spring.kafka.consumer.group-id`
 group-id-shared-advice-smallrye = Set `group.id` for each channel; Quarkus defaults to the application's name.
 
 producer-fenced-title = A transactional producer was fenced
+producer-fenced-repair = Find what fenced the producer
 producer-fenced-explanation = The producer's epoch is no longer current: another producer started with the same transactional id, or its transaction timed out. The open transaction is aborted together with its offsets, and its records are processed again.
 producer-fenced-confirmation = On Kafka, the transaction coordinator's log shows `Completed rollback of ongoing transaction` after a timeout, or `Initialized transactionalId` when another producer took the id.
 producer-fenced-advice-unique = Give each running producer its own transactional id.

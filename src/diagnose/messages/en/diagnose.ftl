@@ -84,6 +84,9 @@ seen-partitions = { $count ->
    *[other] { $count } partitions
 }
 step-confirm = Confirm the suspected cause, "{ $cause }". { $how }
+heading-confirm = Confirm the cause
+heading-other-causes = Or check for another cause
+heading-candidates = Find the cause
 step-candidate = Check for "{ $cause }" ({ $code }). { $how }
 step-other-candidate = Or, if step 1 rules that cause out, check for "{ $cause }" ({ $code }). { $how }
 step-if-failing-again = Only if the coordinator fails again: { $remedy }

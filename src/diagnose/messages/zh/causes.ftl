@@ -1,6 +1,7 @@
 # The catalogue of causes, the runbook and drills.
 
 poll-timeout-title = 消费者两次 poll 的间隔过长
+poll-timeout-repair = 让每次 poll 及时发生
 poll-timeout-explanation = 应用未在 `max.poll.interval.ms` 之内调用 `poll()`，消费者因此放弃了成员身份。它的分区转给其他成员，下一次提交失败，未提交的记录会被再次处理。
 poll-timeout-confirmation = 消费者会记录 { $library ->
     [librdkafka] `MAXPOLL`
@@ -26,6 +27,7 @@ poll-timeout-advice-task = 请在 connector 配置中设置这些项，并检查
 poll-timeout-advice-no-records = 如果该组不读取记录而只用于选举 leader（如 Schema Registry），调整消费者配置没有作用。请通过线程转储找出阻塞该成员线程的原因，并检查进程是否有长时间的 GC 停顿。
 
 session-timeout-title = 消费者停止发送心跳
+session-timeout-repair = 查明心跳停止的原因
 session-timeout-explanation = 协调器在整个会话超时内没有收到心跳，于是移除了该成员。进程可能被终止、冻结或与网络断开。会话过期之前，它的分区无人消费。
 session-timeout-confirmation = 协调器日志会显示 `heartbeat expiration` 或 `session expired`{ $system ->
     [kafka] {""}
@@ -46,6 +48,7 @@ session-timeout-advice-consumer = 如需容忍停顿，请运行 `{ $bin }kafka-
 session-timeout-advice-streams = 使用 `group.protocol=streams` 时，如需容忍停顿，请运行 `{ $bin }kafka-configs{ $sh } { $connection } --alter --entity-type groups --entity-name { $group } --add-config streams.session.timeout.ms=60000`。超过 60 秒时，须先调高 broker 的 `group.streams.max.session.timeout.ms`。这类组用 `kafka-streams-groups.sh` 查看。
 
 member-churn-title = 消费者反复加入和离开
+member-churn-repair = 避免消费者反复离开
 member-churn-explanation = 每次加入和离开都会触发重平衡。常见来源是反复重启、自动扩缩容，以及使用相同 `group.id` 的健康检查或脚本。发布期间出现几次重平衡是正常的。
 member-churn-confirmation = 协调器日志会显示哪个客户端 ID 反复加入，该客户端的日志会显示它关闭的原因。{ $system ->
     [kafka] {""}
@@ -67,6 +70,7 @@ member-churn-advice-static = { $library ->
 member-churn-advice-unreleased = 静态成员无法应对崩溃：旧会话过期之前，重启会因 `UNRELEASED_INSTANCE_ID` 而失败。
 
 coordinator-moved-title = 协调器迁移到了另一个 broker
+coordinator-moved-repair = 检查协调器迁移的原因
 coordinator-moved-explanation = 某个 broker 停止、崩溃或恢复，该组改由另一个 broker 协调。消费者找到它之前，提交会失败。Kafka 会保留成员和已提交的 Offset。在 kaas 上，所有消费者都会收到 `UNKNOWN_MEMBER_ID` 并重新加入，而先于第一个 JoinGroup 到达的提交可能抹掉其他分区的 Offset。
 coordinator-moved-confirmation = 原协调器的日志会显示它为何停止。{ $java ->
     [no] { $library ->
@@ -90,6 +94,7 @@ coordinator-moved-advice-stable = 重启之前还要确认该组为 Stable 且�
 coordinator-moved-advice-check = 之后请确认每个分区仍有已提交的 Offset。没有 Offset 的分区会跳过或重复处理记录。
 
 coordinator-unavailable-title = 消费者组没有可用的协调器
+coordinator-unavailable-repair = 让该组有可用的协调器
 coordinator-unavailable-explanation = 消费者既无法加入，也无法提交。在 Kafka 中，该组所在的 `__consumer_offsets` 分区没有 leader，或同步副本不足。在两种系统中，协调器也可能被冻结或无法连接。
 coordinator-unavailable-confirmation = 在 Kafka 上请保存 `{ $bin }kafka-topics{ $sh } { $connection } --describe --topic __consumer_offsets` 的输出，并与日志一起诊断。{ $system ->
     [kafka] {""}
@@ -124,6 +129,7 @@ coordinator-unavailable-advice-lease = 确认 `kubectl{ $scope } get lease kaas-
 coordinator-unavailable-advice-analyze = 如果 assignment.json 没有为该消费者组指定存活的 broker，请分析 kaas 卷的副本。分析结果会给出让该组重新获得协调器的步骤。
 
 rebalance-timeout-title = 某个消费者拖延了重平衡
+rebalance-timeout-repair = 让消费者及时重新加入
 rebalance-timeout-explanation = 某个成员的会话仍然有效，但它没有在重平衡超时内重新加入或撤销分区。协调器等到超时后将其移除。使用 eager 分配器时，其他成员在此期间无法消费。
 rebalance-timeout-confirmation = 协调器日志会给出被移除的成员。{ $library ->
     [Sarama] 请测量 `ConsumeClaim` 的耗时：重平衡开始后，它必须在 `Consumer.Group.Rebalance.Timeout`（默认 60 秒）内返回。
@@ -146,6 +152,7 @@ rebalance-timeout-advice-limit = 重平衡超时即 { $poll }。调高它可以�
 rebalance-timeout-advice-aiokafka = 重平衡超时即 `rebalance_timeout_ms`，默认等于 { $session }。调高它可以保留该成员，但其他成员要等得更久。
 
 coordinator-loading-title = 协调器仍在加载消费者组
+coordinator-loading-repair = 等待协调器完成加载
 coordinator-loading-explanation = 新协调器要读完整个 `__consumer_offsets` 分区，才会接受加入和提交。分区很大时耗时很长，通常是因为日志压缩已停止。
 coordinator-loading-confirmation = 新协调器日志中的 `Finished loading` 给出耗时。它的 `log-cleaner.log` 可以说明压缩是否在运行。
 coordinator-loading-advice-wait = 如果正在加载，请等到出现 `Finished loading`；重启 broker 会使加载从头开始。
@@ -154,6 +161,7 @@ coordinator-loading-advice-cleaner = 如果 `__consumer_offsets` 持续增长，
 coordinator-loading-advice-repair = 如果有分区持续增长，请修复 log cleaner，其错误见 `log-cleaner.log`。
 
 metadata-changed-title = 主题、分区或订阅发生了变化
+metadata-changed-repair = 检查主题或订阅的变化
 metadata-changed-explanation = 订阅的主题增加分区、匹配模式的主题出现或消失，或成员更改订阅时，消费者组都会重平衡。在 classic 协议下，静态成员重启时新增主题是个例外：该主题可能直到下一次重平衡才被分配。
 metadata-changed-confirmation = { $java ->
     [no] 请检查当时是否有订阅的主题被创建、删除或增加了分区。
@@ -170,12 +178,14 @@ metadata-changed-advice-sarama = 自 Sarama 1.61 起，使用 `NewBalanceStrateg
 metadata-changed-advice-kafka-go = 只有设置了 `WatchPartitionChanges`，新增分区才会触发重平衡。
 
 offsets-expired-title = 已提交的 Offset 已过期
+offsets-expired-repair = 重新设置 Offset，并避免其过期
 offsets-expired-explanation = 该组没有成员的时间超过了 `offsets.retention.minutes`（默认 7 天），Kafka 因此删除了它及其 Offset。消费者现在从 `auto.offset.reset` 开始，会跳过或重复处理记录。对于仍在运行的组已不再订阅的主题，以及使用 `assign()` 的消费者，Offset 也会在最后一次提交之后经过同样的时间过期。新建的组同样没有 Offset；自 Kafka 4.0 起，查询任何不存在的组都会得到 `GROUP_ID_NOT_FOUND`。较早的版本还可能在空组的首次事务提交期间将其删除（KAFKA-19163）。
 offsets-expired-confirmation = 最后一个消费者停止并经过一个保留期后，协调器日志会显示 `expired offsets`（Kafka 3）或 `tombstone records while cleaning up group metadata`（Kafka 4）。
 offsets-expired-advice-reset = 把该组重置到早于所有分区中最旧的未处理记录的 UTC 时间（`YYYY-MM-DDTHH:mm:SS.sss`）。时间偏晚会跳过记录，偏早会重复处理。把 `--execute` 换成 `--dry-run` 可预览 Offset。
 offsets-expired-advice-retention = 把 broker 的 `offsets.retention.minutes` 调到高于两次运行之间的最长间隔。该设置对所有组生效。
 
 duplicate-instance-id-title = 两个消费者使用了相同的 group.instance.id
+duplicate-instance-id-repair = 让每个消费者使用自己的 group.instance.id
 duplicate-instance-id-explanation = 一个实例 ID 只能由一个成员持有。classic 协议会隔离较早的消费者。consumer 协议会拒绝较新的消费者，即使较早的那个已经崩溃、只是会话尚未过期。两种错误都是致命的。
 duplicate-instance-id-confirmation = 请查看是否有两个消费者的日志包含相同的实例 ID。`{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --members` 会显示哪台主机持有该 ID。
 duplicate-instance-id-advice-unique = 为每个消费者设置各自的实例 ID，例如 StatefulSet 的 pod 名称，并在启动新进程之前停止旧进程。
@@ -184,6 +194,7 @@ duplicate-instance-id-advice-crash = 崩溃后，请等旧会话过期（默认 
 duplicate-instance-id-advice-stale = 如果使用该 ID 的唯一进程在故障转移后被隔离，请保留 ID 并重启该消费者。上次提交之后的记录会被重复处理。请升级低于 2.6.1 的 broker。
 
 protocol-mismatch-title = 消费者的分配器或协议不受支持
+protocol-mismatch-repair = 使用该组支持的分配器和协议
 protocol-mismatch-explanation = 消费者无法加入。它与其他成员没有共同的分配器，或使用了 broker 不支持的分配器或协议版本，或 broker 拒绝在 classic 与 consumer 协议之间转换该组。
 protocol-mismatch-confirmation = 将被拒绝的请求版本与 `{ $bin }kafka-broker-api-versions{ $sh } { $connection }` 的输出比较；版本过低时请升级客户端。将被拒绝的分配策略与 `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --state` 的输出比较。
 protocol-mismatch-confirmation-malformed = 请使用消费者所用的地址运行 `kafka-broker-api-versions.sh --bootstrap-server "${"{BOOTSTRAP:?}"}"`，并通过 `--command-config` 传入其安全设置。如果同样失败，请先检查地址和这些设置，再检查客户端。
@@ -212,6 +223,7 @@ protocol-mismatch-advice-try-java = 如果都正确，请用 Java 客户端连�
 protocol-mismatch-advice-malformed-kaas = 请使用 Java 客户端：librdkafka 和 kafkajs 无法解析 kaas 对较旧请求版本的响应。
 
 not-authorized-title = 客户端没有该组或某个主题的权限
+not-authorized-repair = 修正客户端的登录信息或 ACL
 not-authorized-explanation = 消费者的 principal 没有该组或某个主题的 Read 权限。两者都需要。
 not-authorized-confirmation = broker 的授权日志会给出被拒绝的 principal。如需列出该组的 ACL，请运行 `{ $bin }kafka-acls{ $sh } { $connection } --list --group { $group } --resource-pattern-type match`。
 not-authorized-confirmation-topic = broker 的授权日志会给出被拒绝的 principal。如需列出该主题的 ACL，请运行 `{ $bin }kafka-acls{ $sh } { $connection } --list --topic { $topic } --resource-pattern-type match`。
@@ -225,12 +237,14 @@ not-authorized-advice-task = sink connector 的组是 `connect-NAME`。它的凭
 not-authorized-advice-streams = 组 ID 即 `application.id`。
 
 invalid-session-timeout-title = 会话超时不在 broker 允许的范围内
+invalid-session-timeout-repair = 把会话超时调到 broker 允许的范围内
 invalid-session-timeout-explanation = 会话超时低于 `group.min.session.timeout.ms` 或高于 `group.max.session.timeout.ms` 的消费者会被 broker 拒绝。默认值分别为 6 秒和 30 分钟。
 invalid-session-timeout-confirmation = 请将消费者的会话超时与 broker 的 `server.properties` 中的这两项设置比较，或将两份配置一起诊断。
 invalid-session-timeout-advice-range = 把 { $session } 设在 broker 的 `group.min.session.timeout.ms` 与 `group.max.session.timeout.ms` 之间。
 invalid-session-timeout-advice-duration = 该值的类型是 `time.Duration`：请写成 `30 * time.Second`，因为单独的数字表示纳秒。
 
 conflicting-settings-title = 消费者的配置相互矛盾或不起作用
+conflicting-settings-repair = 修正消费者的配置
 conflicting-settings-explanation = 配置相互矛盾时，客户端要么拒绝启动，要么不断失去成员资格。被框架忽略的键不会改变默认值。
 conflicting-settings-confirmation = 消费者实际生效的配置会显示这些值；Java 客户端启动时会以 `ConsumerConfig values` 记录配置。诊断该日志即可检查这些值。
 conflicting-settings-advice-heartbeat = 把 { $heartbeat } 设为不超过 { $session } 的三分之一。
@@ -240,12 +254,14 @@ conflicting-settings-advice-poll = 把 { $poll } 设为不小于 { $session }；
 conflicting-settings-advice-ignored = 请把被忽略的键移到框架会读取的位置：Spring Boot 中是 `spring.kafka.consumer.properties.`，connector 中是 `consumer.override.`，Connect worker 中是 `consumer.`，Quarkus 和 Micronaut 中是 `kafka.` 或对应的 channel。Spring Cloud Stream 从 binding 的 `group` 读取组 ID；更改后的组没有 Offset，请先设置好。
 
 sync-timeout-title = 消费者已加入但没有发送 SyncGroup
+sync-timeout-repair = 找出没有发送 SyncGroup 的消费者
 sync-timeout-explanation = 某个成员完成了 JoinGroup，却没有在重平衡超时内发送 SyncGroup，因此被移除。如果它是组 leader，这段时间内所有成员都得不到分配方案。
 sync-timeout-confirmation = 协调器日志中的 `pending sync request expiration` 一行给出了该成员。该消费者的日志和线程转储会显示它停在何处。
 sync-timeout-advice-restart = 如果该消费者尚未重新加入，请重启它。其他消费者会在没有它的情况下继续。
 sync-timeout-advice-leader = 如果它是 leader，请检查自定义分配器是否过慢，或元数据请求是否被阻塞。
 
 group-full-title = 消费者组已达到成员数上限
+group-full-repair = 为该组腾出名额
 group-full-explanation = broker 限制了成员数量，并拒绝更多的消费者。已崩溃的成员在会话过期前仍计入总数。
 group-full-confirmation = 请将 broker 的 `server.properties` 中的上限与 `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --state` 中的 #MEMBERS 比较。
 group-full-advice-classic = 减少消费者，或调高 broker 的 `group.max.size`。
@@ -256,11 +272,13 @@ group-full-advice-streams = 每个实例会增加 `num.stream.threads` 个成员
 group-full-advice-task = 每个任务都是一个成员；`tasks.max` 限制任务的数量。
 
 duplicate-member-id-title = 两个消费者共用一个成员 ID
+duplicate-member-id-repair = 让每个消费者使用自己的成员 ID
 duplicate-member-id-explanation = 每个 kaas 进程都从 0 开始为成员 ID 编号。故障切换后，新协调器把另一个消费者仍持有的 ID 分配了出去。它把两者当作同一个成员，于是它们消费相同的分区。
 duplicate-member-id-confirmation = 两个消费者日志的最后一条 `Successfully joined group` 具有相同的 `memberId`。
 duplicate-member-id-advice-restart = 重启其中一个消费者，使它获得新的成员 ID。该组不会自行恢复。
 
 offset-out-of-range-title = 消费者的 Offset 已不在日志中
+offset-out-of-range-repair = 决定消费者从何处继续
 offset-out-of-range-explanation = 消费者请求的 Offset 在分区中不存在。通常是记录在被读取之前已因保留策略被删除；也可能是日志被截断或主题被重建，Java 可能把后者也记录为截断。消费者会重置位置，从而跳过或重复处理记录；没有重置策略时则会报错。
 offset-out-of-range-confirmation = 请将消费者报错中的 Offset 与 `{ $bin }kafka-get-offsets{ $sh } { $connection } --topic { $topic } --time earliest` 及 `--time latest` 的结果比较。
 offset-out-of-range-advice-retention = 请让主题的 `retention.ms` 和 `retention.bytes` 足以容纳最大的积压。已删除的记录只能从数据源重新写入。
@@ -272,6 +290,7 @@ offset-out-of-range-advice-recreated = 要从头读取重新创建的主题，�
 offset-out-of-range-advice-election = 为避免截断，请保持 `unclean.leader.election.enable=false`，并以 `acks=all` 写入。此时没有同步副本的分区会保持离线。
 
 offsets-deleted-title = 消费者组或其 Offset 被删除
+offsets-deleted-repair = 从删除中恢复
 offsets-deleted-explanation = 管理请求删除了该组或其 Offset，或者主题被删除时其 Offset 也被一并删除。消费者现在按重置策略确定起点，会跳过或重复处理记录。
 offsets-deleted-confirmation = 在 Kafka 上，组被删除时协调器日志会显示 `The following groups were deleted`。{ $java ->
     [no] {""}
@@ -282,6 +301,7 @@ offsets-deleted-advice-source = 找出执行删除的脚本、operator 或人员
 offsets-deleted-advice-permission = 在 Kafka 上，请限制对组和主题的 Delete 权限。
 
 unstable-offsets-title = 未结束的事务阻塞了已提交的 Offset
+unstable-offsets-repair = 结束未完成的事务
 unstable-offsets-explanation = 某个生产者把该组的 Offset 加入了尚未结束的事务。在事务提交、中止或超时之前，分区的下一个持有者无法获取已提交的 Offset，也就无法消费该分区。
 unstable-offsets-confirmation = 消费者日志会反复出现 `still have unstable offsets` 或 `UNSTABLE_OFFSET_COMMIT`。如需找出该事务，请运行 `{ $bin }kafka-transactions{ $sh } { $connection } list` 并查找 `Ongoing`。
 unstable-offsets-advice-wait = 事务通常在超时后结束，默认为 60 秒。如需提前中止，请以相同的事务 ID 重启生产者。缩短超时可以减少等待，但较慢的事务会被中止。
@@ -289,6 +309,7 @@ unstable-offsets-advice-hanging = 如果超时后仍未结束，请对协调器�
 unstable-offsets-advice-abort = 只中止 `find-hanging` 列出的事务；其中的 Offset 会被丢弃，记录会被再次处理。
 
 unclean-shutdown-title = 消费者未离开消费者组就重启了
+unclean-shutdown-repair = 在停止时关闭消费者
 unclean-shutdown-explanation = 旧进程结束时没有发送 LeaveGroup，因此其成员会留在组内直到会话过期。在此期间它的分区无人消费；在 classic 协议下，新进程触发的重平衡也要等待它。
 unclean-shutdown-confirmation = 协调器日志会显示新成员加入后不久，旧成员的会话过期。在消费者日志中，启动之前没有正常关闭的记录，且加入耗时最长可达一个会话超时。
 unclean-shutdown-advice-close = 收到 SIGTERM 时应关闭客户端，并在强制终止前留出足够的时间。关闭之前请先处理完当前批次：启用自动提交时，关闭可能提交尚未处理的记录，使其丢失。如果进程是崩溃或内存不足，请先解决该问题。
@@ -298,6 +319,7 @@ unclean-shutdown-advice-python = 除非安装了信号处理函数，否则 Pyth
 unclean-shutdown-advice-streams = 使用 `group.protocol=streams` 时 `close()` 会离开组；在 classic 协议下则须通过 `CloseOptions` 要求离开。任务会随之迁移，并可能需要恢复状态。
 
 commit-during-rebalance-title = 提交因重平衡或过期的 epoch 而失败
+commit-during-rebalance-repair = 处理重平衡期间失败的提交
 commit-during-rebalance-explanation = 消费者在该组进入新一代的过程中提交，提交被拒绝。该消费者通常仍是成员。如果它的分区被迁移，新的持有者会再次处理上次成功提交之后的记录。
 commit-during-rebalance-confirmation = 消费者日志会显示提交失败，随后成功加入。协调器日志会在 `Preparing to rebalance group` 中给出原因，且没有移除成员。
 commit-during-rebalance-confirmation-stale = 在有新记录写入时，运行两次 `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group }`。如果提交都没有成功，该成员所持分区的 CURRENT-OFFSET 不会增长，而 LAG 会增大。
@@ -310,6 +332,7 @@ commit-during-rebalance-advice-python = 在监听器的 `on_partitions_revoked` 
 commit-during-rebalance-advice-stale = 如果提交持续因 `STALE_MEMBER_EPOCH` 失败，说明该成员没有拿到当前的 epoch。请在它的日志中查找失败的心跳，并在协调器日志中查找它的成员 ID。重启会让它获得新的 epoch，上次成功提交之后的记录会被再次处理。
 
 rebalance-loop-title = 消费者组反复重平衡
+rebalance-loop-repair = 查明是什么触发了重平衡
 rebalance-loop-explanation = 每次重平衡之后又发生下一次，却没有成员超时。通常是某个成员的订阅或它看到的主题与分配方案不一致，因而不断请求重平衡。该组几乎没有进展。
 rebalance-loop-confirmation = 协调器日志中的每条 `Preparing to rebalance group` 都会给出成员和原因。{ $java ->
     [no] {""}
@@ -322,6 +345,7 @@ rebalance-loop-advice-streams = 在预热副本追上之前，每隔 `probing.re
 rebalance-loop-advice-config-topic = 如果 Connect worker 无法追上配置主题，请确认该组所有 worker 使用相同的 `config.storage.topic`，且该主题启用压缩、只有一个分区。如果它被重建过，请先停止所有 worker 再启动。不要删除该主题：它保存着所有 connector 的配置。
 
 poison-record-title = 同一条记录反复处理失败
+poison-record-repair = 查明该记录失败的原因，然后越过它
 poison-record-explanation = 应用处理某条记录时失败，提交无法越过它。每次重试、重启或重平衡都会再次投递该记录，分区中其余的记录只能等待。
 poison-record-confirmation = 消费者日志会针对同一分区和 Offset 反复出现同一个错误。在 Kafka 上，`{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group }` 会显示该分区的 CURRENT-OFFSET 不再增长。
 poison-record-advice-handler = 修复处理逻辑，或限制重试次数并把该记录发送到死信主题。
@@ -339,6 +363,7 @@ poison-record-advice-kafkajs = 抛出错误会使客户端重新拉取该记录�
 poison-record-advice-skip = 如需不经处理直接跳过，请先复制该记录，再将其分区重置到下一个 Offset。它之前未提交的记录也会被跳过。
 
 processing-stalled-title = 应用处理过慢或已停止处理
+processing-stalled-repair = 让应用恢复处理
 processing-stalled-explanation = 客户端已拉取记录，但应用没有及时取走、确认或刷写它们。该成员可能仍留在组内，而已提交的 Offset 不断落后。
 processing-stalled-confirmation = 请运行两次 `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group }`，比较 CURRENT-OFFSET{ $system ->
     [kafka] {""}
@@ -350,6 +375,7 @@ processing-stalled-advice-smallrye = 在每条代码路径上对每条消息执�
 processing-stalled-advice-task = 检查 sink 写入的目标系统。调低 { $batch }，或调高 worker 的 `offset.flush.timeout.ms`（默认 5 秒）。
 
 topic-missing-title = 订阅的主题不存在
+topic-missing-repair = 修正订阅，或创建该主题
 topic-missing-explanation = broker 报告订阅的主题不存在。它可能尚未创建、已被删除、名称拼写有误，或位于另一个集群。消费者得不到它的任何分区；有些客户端会直接报错。
 topic-missing-confirmation = 请使用消费者的引导地址和凭据运行 `kafka-topics.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --describe --topic { $topic }`。主题刚创建时出现少量错误是正常的。
 topic-missing-advice-create = 如果主题名称和引导地址都无误，请显式创建该主题。自动创建会使用 broker 默认的分区数。
@@ -359,6 +385,7 @@ topic-missing-advice-kafka-go = 之后请重启 reader；它们可能一直保�
 topic-missing-advice-smallrye = 未设置 `topic` 属性时，channel 的名称即主题名称。
 
 broker-unreachable-title = 消费者无法连接 broker
+broker-unreachable-repair = 让消费者能连上 broker
 broker-unreachable-explanation = 消费者无法建立连接或通过认证。它先连接引导地址，再连接各 broker 公布的地址；两步都可能失败。没有这些连接，它就无法加入、拉取或提交。
 broker-unreachable-confirmation = 请在消费者所在的主机上运行 `kafka-broker-api-versions.sh --bootstrap-server "${"{BOOTSTRAP:?}"}"`，并通过 `--command-config` 传入其安全设置。它会列出每个公布的地址及其是否响应。
 broker-unreachable-advice-network = 确认 broker 正在运行，且消费者所在的主机能够解析并连接引导地址和每个公布的地址。
@@ -373,6 +400,7 @@ broker-unreachable-advice-renew = 如果令牌或证书已过期或即将过期�
 broker-unreachable-advice-task = sink 任务不会继承 worker 的安全设置。请在 worker 配置中加上 `consumer.` 前缀再设置一遍。
 
 assignor-failed-title = 组 leader 的分配器执行失败
+assignor-failed-repair = 修复组 leader 的分配器
 assignor-failed-explanation = 分配器在计算分配方案时出错，因此所有成员都得不到新的方案。在 classic 协议下，它在组 leader 中运行，下一个 leader 通常也会以同样的方式失败。在 consumer 协议下，它在协调器中运行。
 assignor-failed-confirmation = 组 leader 的日志在其加入之后会有分配器的异常。使用 `group.protocol=consumer` 时，协调器日志会显示 `Failed to compute a new target assignment`。
 assignor-failed-advice-exception = 查看分配器的异常。
@@ -382,6 +410,7 @@ assignor-failed-advice-consumer = 检查 broker 的 `group.consumer.assignors` �
 assignor-failed-advice-streams = 参与 join 的主题须有相同的分区数；可用 `repartition()` 使其一致。增加分区不可撤销，会改变键的映射并使现有状态失效。
 
 group-id-shared-title = 不同的应用使用了同一个 group.id
+group-id-shared-repair = 让每个应用使用自己的 group.id
 group-id-shared-explanation = 不同的应用使用了同一个组。组内有成员时，对于使用 `assign()` 或重置 Offset 的应用，Kafka 会拒绝其提交，而 kaas 会让它覆盖该组的 Offset。如果它们都是成员，任何一方重启都会使其他方重平衡。如果它们订阅同一个主题，每一方只能收到部分分区，并且共用一套 Offset。
 group-id-shared-confirmation = 请运行 `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --members --verbose`，比较各成员的客户端 ID、主机和主题。{ $system ->
     [kafka] {""}
@@ -397,6 +426,7 @@ group-id-shared-advice-spring = 除非 `@KafkaListener` 设置了 `groupId` 或 
 group-id-shared-advice-smallrye = 为每个 channel 设置 `group.id`；Quarkus 默认使用应用名称。
 
 producer-fenced-title = 事务生产者被隔离
+producer-fenced-repair = 查明生产者被隔离的原因
 producer-fenced-explanation = 生产者的 epoch 已失效：另一个生产者以相同的事务 ID 启动，或它的事务已超时。未结束的事务连同其中的 Offset 一起被中止，相应的记录会被再次处理。
 producer-fenced-confirmation = 在 Kafka 上，事务超时后，事务协调器的日志会显示 `Completed rollback of ongoing transaction`；另一个生产者取得该 ID 时则显示 `Initialized transactionalId`。
 producer-fenced-advice-unique = 为每个运行中的生产者设置各自的事务 ID。

@@ -1,0 +1,108 @@
+//! Turns any list of harms into the parts of an answer: their order, the urgency, the steps and what to do first.
+
+use orrery_model::base::messages::Message;
+
+use super::{Answer, Harm, Stage, Step, Urgency};
+use crate::keys;
+
+/// Sorts harms by urgency, and then in the order of their repair.
+///
+/// A restore and the recovery of consumers must wait for the repairs of earlier stages, so those are just as urgent.
+#[must_use]
+pub fn in_order_of_repair(mut harms: Vec<Harm>) -> Vec<Harm> {
+    let waiting = harms
+        .iter()
+        .filter(|harm| matches!(harm.stage, Stage::Offsets | Stage::Consumers));
+    for (stage, urgency) in Vec::from_iter(waiting.map(|harm| (harm.stage, harm.urgency))) {
+        for earlier in harms.iter_mut().filter(|harm| harm.stage < stage) {
+            earlier.urgency = earlier.urgency.min(urgency);
+        }
+    }
+    harms.sort_by_key(|harm| (harm.urgency, harm.stage));
+    harms
+}
+
+impl Answer {
+    /// Lists the harms, and puts their repairs before the answer's own steps. If the answer says how urgent it is, that is
+    /// raised to its most urgent harm.
+    #[must_use]
+    pub fn with_harms(mut self, harms: Vec<Harm>) -> Self {
+        self.harms = in_order_of_repair(harms);
+        if let Some((own, first)) = self.urgency.zip(self.harms.first())
+            && own <= Urgency::Nothing
+        {
+            self.urgency = Some(own.min(first.urgency));
+        }
+        let mut steps = Vec::new();
+        for harm in &mut self.harms {
+            let mut repair = std::mem::take(&mut harm.steps);
+            // One check of the replicas serves all brokers.
+            if harm.stage == Stage::Brokers {
+                repair.retain(|step| !step.is_among(&steps));
+            }
+            steps.extend(repair);
+        }
+        self.steps.retain(|step| !step.is_among(&steps));
+        self.steps.splice(..0, steps);
+        self
+    }
+
+    /// The second line, which names the first repair. `None` if the steps begin with none.
+    #[must_use]
+    pub fn first_action(&self) -> Option<Message> {
+        let first = self.steps.first().filter(|step| !step.is_routine)?;
+        Some(Message::new(keys::ANSWER_FIRST).with("rest", vec![first.heading.clone()?]))
+    }
+
+    /// The harms to show, by urgency. There are none if they would only repeat the conclusion.
+    ///
+    /// A group has a heading only if there are several.
+    #[must_use]
+    pub fn listed_harms(&self) -> Vec<(Option<Message>, &[Harm])> {
+        if self.is_all_described() {
+            return Vec::new();
+        }
+        let groups = self.harms.chunk_by(|one, next| one.urgency == next.urgency);
+        let has_several = groups.clone().nth(1).is_some();
+        let heading = |harms: &[Harm]| Some(harms.first()?.urgency.describe().1);
+        groups
+            .map(|harms| (heading(harms).filter(|_| has_several), harms))
+            .collect()
+    }
+
+    /// The codes that no listed harm shows, in brackets.
+    #[must_use]
+    pub fn unlisted_codes(&self) -> Option<String> {
+        let codes = self.harms.iter().flat_map(|harm| &harm.kinds);
+        let codes = Vec::from_iter(codes.copied());
+        (self.is_all_described() && !codes.is_empty()).then(|| format!("[{}]", codes.join(", ")))
+    }
+
+    /// The reason, unless a listed harm has the same sentence.
+    #[must_use]
+    pub fn unlisted_reason(&self) -> Option<&Message> {
+        let is_listed = |reason| self.harms.iter().any(|harm| harm.facts.contains(reason));
+        (self.reason.as_ref()).filter(|reason| self.is_all_described() || !is_listed(reason))
+    }
+
+    /// Marks the harms that say no more than the reason. Call it before more is added to the reason.
+    pub(crate) fn mark_repeated_harms(&mut self) {
+        for harm in &mut self.harms {
+            harm.is_described |= harm.facts == self.reason.as_slice();
+        }
+    }
+
+    fn is_all_described(&self) -> bool {
+        self.harms.iter().all(|harm| harm.is_described)
+    }
+}
+
+impl Step {
+    /// Whether another step has the same command or, without one, the same text.
+    fn is_among(&self, others: &[Self]) -> bool {
+        others.iter().any(|other| match self.command {
+            Some(_) => other.command == self.command,
+            None => other.text == self.text,
+        })
+    }
+}
