@@ -24,6 +24,7 @@ use super::{
 };
 use crate::answer::VolumeAnswers;
 use crate::incident::{Cause, about};
+use crate::investigation::FailedRecord;
 
 const LINES_MAX: usize = 8;
 /// Further causes are drawn from the timeline.
@@ -370,6 +371,15 @@ fn causes<'a>(
                 Quote::Snapshot { file, .. } => Some(*file),
                 _ => None,
             }),
+            failed_record: finding
+                .failed_record()
+                .and_then(|(topic, partition, offset)| {
+                    Some(FailedRecord {
+                        topic: names.optional(Field::Topic, Some(topic))?,
+                        partition,
+                        offset,
+                    })
+                }),
             target: target.clone(),
             diagnosis,
             case: finding.case,

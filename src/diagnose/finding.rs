@@ -217,6 +217,29 @@ impl<'a> Finding<'a> {
         Some((topic, indexes.collect::<Option<_>>()?))
     }
 
+    /// The topic, partition and offset of the record that fails, if all lines that name one agree.
+    pub fn failed_record(&self) -> Option<(&'a str, u32, u64)> {
+        let record = |entry: &Entry<'a>| {
+            let apart = || {
+                Some((
+                    entry.event.get(Field::Topic)?,
+                    entry.number(Field::Partition)?.try_into().ok()?,
+                ))
+            };
+            let (topic, partition) = apart().or_else(|| entry.event.topic_partition())?;
+            Some((topic, partition, entry.number(Field::Offset)?))
+        };
+        // A framework also seeks back in the partitions whose records it has not tried yet.
+        let failures = self.evidence.iter().filter(|entry| {
+            matches!(
+                entry.signal(),
+                Signal::Undeserializable | Signal::RecordFailed
+            )
+        });
+        let mut records = BTreeSet::from_iter(failures.filter_map(record));
+        records.pop_first().filter(|_| records.is_empty())
+    }
+
     /// Sorts lasting and damaging faults before those that heal by themselves.
     pub fn rank(&self) -> (bool, Severity, Confidence) {
         (

@@ -98,6 +98,7 @@ pub struct DiagnosedCause {
     pub(crate) rivals: &'static [Cause],
     /// The partitions in which consumers lost their positions. Empty if they are not all known.
     pub(crate) reset_partitions: Vec<u32>,
+    pub(crate) failed_record: Option<FailedRecord>,
     /// The consumer in the evidence, and how many others it names.
     pub(crate) affected: Option<(String, u64)>,
     pub(crate) timer: Option<Timer>,
@@ -106,6 +107,14 @@ pub struct DiagnosedCause {
     /// The index of the volume in which a finding shows it.
     pub(crate) volume: Option<u32>,
     pub(crate) target: Target,
+}
+
+/// The one record that a consumer cannot get past.
+#[derive(Clone)]
+pub(crate) struct FailedRecord {
+    pub topic: String,
+    pub partition: u32,
+    pub offset: u64,
 }
 
 impl DiagnosedCause {
@@ -125,10 +134,15 @@ impl DiagnosedCause {
     /// A reset under a pseudonym would succeed, for a new group of that name.
     pub(crate) fn reset(&self, advice: &Advice) -> Option<Command> {
         let mut facts = self.diagnosis.facts.clone();
+        let (mut partitions, mut offset) = (self.reset_partitions.clone(), None);
+        if let Some(record) = &self.failed_record {
+            facts.topic = Some(record.topic.clone());
+            (partitions, offset) = (vec![record.partition], record.offset.checked_add(1));
+        }
         if self.is_redacted {
             (facts.group, facts.topic) = (None, None);
         }
-        advice.reset(&facts, &self.reset_partitions)
+        advice.reset(&facts, &partitions, offset)
     }
 
     /// The id of the runbook entry that says more about it.

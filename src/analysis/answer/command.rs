@@ -1,19 +1,19 @@
 //! The commands of steps. A name is `None` if it is unknown or redacted.
 
+use std::sync::Arc;
+
 use orrery_model::base::messages::Locale;
+use serde::Serialize;
 use serde_json::json;
 
-use super::exec_function;
 use super::shell::{Shell, Target, Variable, path_word, word};
+use super::{Guarded, exec_function};
 
-/// With more batches, a shell function stands for the repeated part of their lines.
-const GUARD_LINES_MAX: usize = 6;
-const CALLS_PER_LINE: usize = 4;
 const BACKUP_NAME_MAX: usize = 60;
 /// Ends a line, so that a pasted command is read whole and stops at its first failure.
-const AND: &str = " &&\n";
+pub(super) const AND: &str = " &&\n";
 
-type Name = Option<String>;
+pub(super) type Name = Option<String>;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
@@ -31,16 +31,10 @@ pub enum Command {
     /// Checks whether the second of two copies is worse.
     Gate,
     Diagnose,
-    /// Compares a new copy with one from an earlier step, with these further entries of `--ignore`.
-    Compare(System, Vec<String>),
     /// Repeats a comparison with a new copy in place of the second.
     CompareAgain(System),
-    /// Restarts batches of brokers under `guard`.
-    Restart {
-        system: System,
-        batches: Vec<Vec<Name>>,
-        deletes_pods: bool,
-    },
+    /// Acts on brokers, which is always done under `guard`.
+    Guarded(Guarded),
     WriteRestore {
         directory: String,
         has_earlier: bool,
@@ -57,12 +51,9 @@ pub enum Command {
     AwaitRollout,
     /// Keeps the `StatefulSet` from updating the pods with a lower ordinal.
     HoldPodsBelow(u32),
-    /// Resumes a paused rollout under `guard`, by setting the `partition` of the `StatefulSet` to this ordinal.
-    ResumeRollout(u32),
     /// Lists the `KafkaTopic` resources of kaas.
     ListTopicResources,
     DescribePod(Name),
-    DeletePod(Name),
     PodLog(Name),
     PrintSlots,
     ListFile(Name),
@@ -82,7 +73,10 @@ pub enum Command {
     Topics(&'static str),
     DescribeQuorum,
     ListReassignments,
-    Reassign,
+    /// Gives partitions these replicas. Without any, the user names a file that has them.
+    Reassign(Vec<Assigned>),
+    /// Removes these settings of a topic.
+    DeleteSettings(Name, Vec<&'static str>),
     ElectLeaders,
     /// Waits until the group has no members, resets it, and fails unless that was applied.
     Reset {
@@ -90,7 +84,17 @@ pub enum Command {
         topic: Name,
         partitions: Vec<u32>,
         to: ResetTo,
+        /// The offset for [`ResetTo::Offset`], if it is known.
+        offset: Option<u64>,
     },
+}
+
+/// The replicas of one partition, as a reassignment lists them.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Assigned {
+    pub topic: Arc<str>,
+    pub partition: u32,
+    pub replicas: Vec<u32>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -155,13 +159,6 @@ impl Command {
             let arguments = format!("--describe {before}{group}{after}");
             shell.tool("kafka-consumer-groups", &arguments)
         };
-        // The new copy is kept, because a restore needs it.
-        let compare = |system, before: String| {
-            let (copy, ignore) = (Self::Copy(system).written(shell), shell.ignore());
-            format!(
-                "after=$({copy}){AND}kaas-orrery diff {before} \"$after\" --fail-on worse{ignore}"
-            )
-        };
         let earlier = |is_given: bool| match is_given {
             true => format!(" --earlier {}", shell.copy(2, Variable::Earlier)),
             false => String::new(),
@@ -195,21 +192,18 @@ impl Command {
                 )
             }
             Self::Diagnose => format!("kaas-orrery diagnose {}", shell.variable(Variable::Logs)),
-            Self::Compare(system, entries) => {
-                let options = entries
-                    .iter()
-                    .map(|entry| format!(" --ignore {}", word(entry)));
-                compare(*system, shell.variable(Variable::Before)) + &String::from_iter(options)
-            }
             Self::CompareAgain(system) => {
-                compare(*system, shell.copy(0, Variable::Before))
-                    + &earlier(shell.target.paths.len() > 2)
+                // The new copy is kept, because a restore needs it.
+                let (copy, ignore) = (Self::Copy(*system).written(shell), shell.ignore());
+                let (before, earlier) = (
+                    shell.copy(0, Variable::Before),
+                    earlier(shell.target.paths.len() > 2),
+                );
+                format!(
+                    "after=$({copy}){AND}kaas-orrery diff {before} \"$after\" --fail-on worse{ignore}{earlier}"
+                )
             }
-            Self::Restart {
-                system,
-                batches,
-                deletes_pods,
-            } => restart(shell, *system, batches, *deletes_pods),
+            Self::Guarded(guarded) => guarded.written(shell),
             Self::WriteRestore {
                 directory,
                 has_earlier,
@@ -250,12 +244,8 @@ impl Command {
                     json!({"spec": {"updateStrategy": {"rollingUpdate": {"partition": ordinal}}}});
                 kubectl(format!("patch {} -p '{patch}'", shell.stateful_set()))
             }
-            Self::ResumeRollout(ordinal) => {
-                System::Kaas.guarded(shell, &Self::HoldPodsBelow(*ordinal).written(shell))
-            }
             Self::ListTopicResources => kubectl("get kafkatopics.kaas.rs".to_owned()),
             Self::DescribePod(id) => kubectl(format!("describe pod {}", shell.pod(id.as_deref()))),
-            Self::DeletePod(id) => kubectl(format!("delete pod {}", shell.pod(id.as_deref()))),
             Self::PodLog(id) => kubectl(format!(
                 "logs {} -c broker --since=1h",
                 shell.pod(id.as_deref())
@@ -303,10 +293,23 @@ impl Command {
             Self::Topics(filter) => topics(&format!("--describe {filter}")),
             Self::DescribeQuorum => shell.tool("kafka-metadata-quorum", "describe --replication"),
             Self::ListReassignments => shell.tool("kafka-reassign-partitions", "--list"),
-            Self::Reassign => {
-                let arguments = "--execute --reassignment-json-file /dev/stdin < ";
-                shell.tool("kafka-reassign-partitions", arguments)
-                    + &shell.variable(Variable::Reassignment)
+            Self::Reassign(partitions) => {
+                let arguments = "--execute --reassignment-json-file /dev/stdin";
+                let tool = shell.tool("kafka-reassign-partitions", arguments);
+                if partitions.is_empty() {
+                    return format!("{tool} < {}", shell.variable(Variable::Reassignment));
+                }
+                // A topic's name has no quotation mark, unless the input was edited.
+                let file = json!({"version": 1, "partitions": partitions}).to_string();
+                format!("echo '{}' |\n{tool}", file.replace('\'', r"'\''"))
+            }
+            Self::DeleteSettings(topic, settings) => {
+                let topic = shell.value(topic.as_deref(), Variable::Topic);
+                let settings = settings.join(",");
+                let arguments = format!(
+                    "--alter --entity-type topics --entity-name={topic} --delete-config {settings}"
+                );
+                shell.tool("kafka-configs", &arguments)
             }
             Self::ElectLeaders => shell.tool(
                 "kafka-leader-election",
@@ -317,6 +320,7 @@ impl Command {
                 topic,
                 partitions,
                 to,
+                offset,
             } => {
                 // The tool prints a stack trace for a group that does not exist.
                 let (group, errors) = match to {
@@ -325,7 +329,7 @@ impl Command {
                 };
                 let arguments = format!("--describe --group={group} --state{errors}");
                 let state = shell.tool("kafka-consumer-groups", &arguments);
-                let to = to.options(shell, topic.as_deref(), partitions);
+                let to = to.options(shell, topic.as_deref(), partitions, *offset);
                 let arguments = format!("--group={group} --reset-offsets {to} --execute");
                 let reset = shell.tool("kafka-consumer-groups", &arguments);
                 format!(
@@ -342,13 +346,8 @@ const HAS_MEMBERS: &str = "grep -E ' [1-9][0-9]* *$'";
 const HAS_OFFSETS: &str = "awk '1; / [0-9]+ +[0-9]+ *$/ {ok=1} END {exit !ok}'";
 
 impl System {
-    fn guarded(self, shell: &Shell<'_>, program: &str) -> String {
-        let (options, ignore) = (self.options(shell), shell.ignore());
-        format!("kaas-orrery guard {options}{ignore} -- {program}")
-    }
-
     /// The options with which `copy` and `guard` connect to the cluster.
-    fn options(self, shell: &Shell<'_>) -> String {
+    pub(super) fn options(self, shell: &Shell<'_>) -> String {
         match self {
             Self::Kaas => format!(
                 "--release {}{}",
@@ -361,7 +360,13 @@ impl System {
 }
 
 impl ResetTo {
-    fn options(self, shell: &Shell<'_>, topic: Option<&str>, partitions: &[u32]) -> String {
+    fn options(
+        self,
+        shell: &Shell<'_>,
+        topic: Option<&str>,
+        partitions: &[u32],
+        offset: Option<u64>,
+    ) -> String {
         let whole = || format!("--topic={}", shell.value(topic, Variable::Topic));
         let some = || {
             let list = partitions
@@ -374,37 +379,15 @@ impl ResetTo {
             Self::TopicStart => whole() + " --to-earliest",
             Self::PartitionStart => some() + " --to-earliest",
             Self::Time => whole() + " --to-datetime " + &shell.variable(Variable::Datetime),
-            Self::Offset => some() + " --to-offset " + &shell.variable(Variable::Offset),
+            Self::Offset => {
+                let offset = offset.map(|offset| offset.to_string());
+                some() + " --to-offset " + &shell.value(offset.as_deref(), Variable::Offset)
+            }
             Self::File | Self::NewGroup => {
                 format!("--from-file {}", shell.variable(Variable::OffsetsFile))
             }
         }
     }
-}
-
-fn restart(shell: &Shell<'_>, system: System, batches: &[Vec<Name>], deletes_pods: bool) -> String {
-    let program = match deletes_pods {
-        true => format!("kubectl{} delete pod", shell.scope()),
-        false => format!("sh -c {} sh", shell.variable(Variable::Restart)),
-    };
-    let guard = system.guarded(shell, &program);
-    let operand = |id: &Name| match system {
-        System::Kaas => shell.pod(id.as_deref()),
-        System::Kafka => shell.value(id.as_deref(), Variable::Broker),
-    };
-    let calls = |name: &str| {
-        let operands = batches
-            .iter()
-            .map(|ids| Vec::from_iter(ids.iter().map(operand)).join(" "));
-        Vec::from_iter(operands.map(|operands| format!("{name} {operands}")))
-    };
-    if batches.len() <= GUARD_LINES_MAX {
-        return calls(&guard).join(AND);
-    }
-    let mut lines = vec![format!("guarded() {{ {guard} \"$@\"; }}")];
-    let calls = calls("guarded");
-    lines.extend(calls.chunks(CALLS_PER_LINE).map(|calls| calls.join(" && ")));
-    lines.join(AND)
 }
 
 /// A local file name that resembles that of `path` and needs no quoting.

@@ -2,12 +2,14 @@
 //!
 //! A sentence that only one kind of finding needs stands with that kind, in `volume/findings/remedy.rs`.
 
+use std::sync::Arc;
+
 use orrery_input::copy::Rollout;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
 
-use super::{Command, Fix, Step, System, then};
+use super::{Assigned, BrokerAction, Command, Election, Fix, Step, System, then};
 use crate::keys;
 use crate::wording::listed;
 
@@ -18,18 +20,24 @@ const EDITS_MAX: usize = 100;
 /// A group, and the edit that its offsets file needs if that is known.
 pub type OffsetsRepair = (String, Option<Fix>);
 
+/// A topic whose replication is throttled.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Throttle {
+    pub topic: Arc<str>,
+    pub is_pseudonym: bool,
+    /// The settings of the topic that list throttled replicas.
+    pub settings: Vec<&'static str>,
+}
+
 #[derive(Clone)]
 pub enum Remedy<'a> {
     // Evidence
-    Copy(System),
     CopyKafka,
     WholeCopy,
     /// Takes the copy that a comparison needs to tell a pause from a stall.
     CopyLater(System),
     SwapCopies,
     CompareAgain(System),
-    /// Compares the copies, with `--ignore` entries for the nodes that a plan takes out of service.
-    Compare(System, Vec<String>),
     EnterInterval,
     CompleteInput,
     /// The last step of a repair. Only a later commit shows which assignment the brokers use.
@@ -48,11 +56,17 @@ pub enum Remedy<'a> {
         brokers: Vec<&'a String>,
         has_controller: bool,
         batch: usize,
+        /// Whether the last node is Kafka's active controller.
+        ends_with_leader: bool,
+        election: Election,
         command: Command,
     },
+    Scale(u32),
     MakeChanges {
         count: usize,
+        command: Command,
     },
+    AcceptDowntime,
     AvoidOutage,
 
     // Rollouts
@@ -65,7 +79,9 @@ pub enum Remedy<'a> {
     // Replicas
     AddReplicas,
     AddReplicasOrAccept,
-    RestoreReplicas,
+    /// Gives partitions the replicas that they had.
+    RestoreReplicas(&'a [Assigned]),
+    RemoveThrottle(&'a Throttle),
     OrLowerMinIsr,
     MoveReplicas,
     ElectLeaders,
@@ -78,6 +94,8 @@ pub enum Remedy<'a> {
 
     // Clients
     StopConsumers(&'a [String]),
+    /// Comes before the restart of one kaas broker. The groups that this can move are not always known.
+    StopExposed(Option<&'a [String]>),
     /// What a consumer with `assign()` needs after a restart of kaas.
     LoadOffsets,
     StartConsumers,
@@ -98,7 +116,6 @@ impl Remedy<'_> {
     pub fn step(&self) -> Step {
         let run = |key, command| Step::new(Message::new(key)).running(command);
         match self {
-            Self::Copy(system) => run(keys::PLAN_DO_COPY, Command::Copy(*system)),
             Self::CopyKafka => run(keys::WORSE_DO_COPY, Command::Copy(System::Kafka)),
             Self::WholeCopy => run(keys::STEP_WHOLE_COPY, Command::Copy(System::Kaas))
                 .under(keys::HEADING_EVIDENCE),
@@ -108,10 +125,6 @@ impl Remedy<'_> {
             Self::CompareAgain(system) => {
                 run(keys::WORSE_DO_COMPARE, Command::CompareAgain(*system))
             }
-            Self::Compare(system, absent) => run(
-                keys::PLAN_DO_CHECK,
-                Command::Compare(*system, absent.clone()),
-            ),
             Self::EnterInterval => Step::new(keys::WORSE_DO_INTERVAL),
             Self::CompleteInput => Step::new(keys::PLAN_DO_WHOLE_INPUT),
             Self::CheckResult => run(keys::STEP_CHECK_RESULT, Command::Check),
@@ -126,6 +139,9 @@ impl Remedy<'_> {
             }
             Self::CheckInactiveBroker => run(keys::PLAN_DO_FIND_BROKER, Command::Analyze),
             Self::CheckAllBrokers => Step::new(keys::PLAN_DO_CHECK_BROKERS),
+            Self::StartBrokers(ids) if ids.is_empty() => {
+                run(keys::STEP_SYNC_REPLICAS, Command::UNDER_REPLICATED)
+            }
             Self::StartBrokers(ids) => {
                 let text = Message::new(keys::WORSE_DO_START)
                     .with("count", u32_of(ids.len()))
@@ -137,6 +153,8 @@ impl Remedy<'_> {
                 brokers,
                 has_controller,
                 batch,
+                ends_with_leader,
+                election,
                 command,
             } => {
                 let key = match has_controller {
@@ -151,11 +169,28 @@ impl Remedy<'_> {
                     System::Kaas => keys::PLAN_DO_GUARD,
                     System::Kafka => keys::TABLES_PLAN_DO_GUARD,
                 };
-                Step::new(then(text, guard.into())).running(command.clone())
+                let remarks = [
+                    ends_with_leader.then_some(keys::TABLES_PLAN_DO_LEADER_LAST),
+                    Some(guard),
+                    (*election != Election::None).then_some(keys::TABLES_PLAN_DO_ELECT),
+                ];
+                let text = remarks
+                    .into_iter()
+                    .flatten()
+                    .map(Message::new)
+                    .fold(text, then);
+                Step::new(text).running(command.clone())
             }
-            Self::MakeChanges { count } => {
+            Self::Scale(pods) => {
+                let text = Message::new(keys::PLAN_DO_SCALE).with("count", *pods);
+                Step::new(text)
+                    .running(BrokerAction::Scale(*pods).guarded(System::Kaas, Vec::new()))
+            }
+            Self::MakeChanges { count, command } => {
                 Step::new(Message::new(keys::PLAN_DO_CHANGES).with("count", u32_of(*count)))
+                    .running(command.clone())
             }
+            Self::AcceptDowntime => Step::new(keys::PLAN_DO_ACCEPT_DOWNTIME),
             Self::AvoidOutage => run(keys::WORSE_DO_AVOID_OUTAGE, Command::UNDER_REPLICATED),
 
             Self::AwaitRollout => run(keys::WORSE_DO_AWAIT_ROLLOUT, Command::AwaitRollout),
@@ -166,15 +201,35 @@ impl Remedy<'_> {
                     .running(Command::HoldPodsBelow(rollout.desired_replicas))
                     .under(keys::WORSE_HEADING_PAUSE)
             }
-            Self::ResumeRollout(partition) => {
-                run(keys::GUARD_DO_RESUME, Command::ResumeRollout(*partition))
-                    .under(keys::GUARD_HEADING_FINISH)
-            }
+            Self::ResumeRollout(partition) => run(
+                keys::GUARD_DO_RESUME,
+                BrokerAction::ResumeRollout(*partition).guarded(System::Kaas, Vec::new()),
+            )
+            .under(keys::GUARD_HEADING_FINISH),
 
             Self::AddReplicas => reassign(keys::TABLES_PLAN_DO_REPLICAS.into()),
             Self::AddReplicasOrAccept => reassign(keys::TABLES_PLAN_DO_UNLESS.into()),
-            Self::RestoreReplicas => run(keys::WORSE_DO_ADD_REPLICAS, Command::Reassign)
-                .unless(keys::WORSE_UNLESS_REDUCED),
+            Self::RestoreReplicas(former) => {
+                let pasted = if former.len() <= EDITS_MAX {
+                    *former
+                } else {
+                    &[]
+                };
+                run(
+                    keys::WORSE_DO_ADD_REPLICAS,
+                    Command::Reassign(pasted.to_vec()),
+                )
+                .unless(keys::WORSE_UNLESS_REDUCED)
+            }
+            Self::RemoveThrottle(Throttle {
+                topic,
+                is_pseudonym,
+                settings,
+            }) => {
+                let name = (!is_pseudonym).then(|| topic.to_string());
+                Step::new(Message::new(keys::STEP_REMOVE_THROTTLE).with("topic", &**topic))
+                    .running(Command::DeleteSettings(name, settings.clone()))
+            }
             Self::OrLowerMinIsr => Step::alternative(keys::TABLES_PLAN_DO_LOWER),
             Self::MoveReplicas => reassign(keys::TABLES_PLAN_DO_MOVE.into()),
             Self::ElectLeaders => run(keys::WORSE_DO_ELECT, Command::ElectLeaders),
@@ -188,6 +243,8 @@ impl Remedy<'_> {
             }
 
             Self::StopConsumers(ids) => Step::for_groups(keys::PLAN_DO_STOP_CONSUMERS, *ids),
+            Self::StopExposed(None) => Step::new(keys::STEP_STOP_EXPOSED),
+            Self::StopExposed(Some(ids)) => Step::for_groups(keys::STEP_STOP_NAMED, *ids),
             Self::LoadOffsets => run(keys::STEP_LOAD_OFFSETS, Command::LoadOffsets),
             Self::StartConsumers => Step::new(keys::PLAN_DO_START_CONSUMERS),
             Self::CheckConsumers => run(keys::WORSE_DO_CONSUMERS, Command::Diagnose),
@@ -207,7 +264,7 @@ impl Remedy<'_> {
 }
 
 fn reassign(text: Message) -> Step {
-    Step::new(then(text, keys::TABLES_PLAN_COPYING.into())).running(Command::Reassign)
+    Step::new(then(text, keys::TABLES_PLAN_COPYING.into())).running(Command::Reassign(Vec::new()))
 }
 
 fn repair_offsets(repairs: &[&OffsetsRepair]) -> Step {

@@ -77,6 +77,7 @@ pub enum Variable {
     CommandConfig,
     KafkaExec,
     Restart,
+    Change,
     Broker,
     Pod,
     Principal,

@@ -13,6 +13,11 @@ use orrery_input::tables::{
 use orrery_model::base::cast::u32_of;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
+use crate::answer::Throttle;
+
+/// Each throttle is removed by a step of its own.
+const THROTTLES_MAX: usize = 5;
+
 #[doc(hidden)]
 pub struct Replicas {
     /// The partitions of `__consumer_offsets` come first, and the others are sorted by topic.
@@ -26,6 +31,7 @@ pub struct Replicas {
     pub is_complete: bool,
     /// Where the description of another topic is cut off.
     pub gap: Option<TableError>,
+    throttles: Vec<Throttle>,
 }
 
 #[derive(Clone)]
@@ -78,12 +84,17 @@ impl Replicas {
         // The list of under-replicated partitions is taken after the description, but has no settings.
         let listed = extras.under_replicated.iter().flatten();
         let mut listed = BTreeMap::from_iter(listed.map(|(name, row)| ((name, row.index), row)));
-        let mut partitions = Vec::new();
+        let (mut partitions, mut throttles) = (Vec::new(), Vec::new());
         for (name, topic) in offsets
             .map(|topic| (&offsets_name, topic))
             .into_iter()
             .chain(&extras.topics)
         {
+            throttles.extend((!topic.throttles().is_empty()).then(|| Throttle {
+                topic: name.clone(),
+                is_pseudonym: tables.is_redacted,
+                settings: topic.throttles().to_vec(),
+            }));
             for described in &topic.partitions {
                 let mut row = listed
                     .remove(&(name, described.index))
@@ -122,7 +133,17 @@ impl Replicas {
             running,
             is_complete,
             gap: extras.topics.values().find_map(OffsetsTopic::gap),
+            throttles,
         }
+    }
+
+    /// The first few throttles of these topics.
+    pub(crate) fn throttles_of(&self, topics: &BTreeSet<&str>) -> Vec<Throttle> {
+        let own = self
+            .throttles
+            .iter()
+            .filter(|one| topics.contains(&*one.topic));
+        own.take(THROTTLES_MAX).cloned().collect()
     }
 }
 

@@ -54,7 +54,7 @@ pub fn of_topics(tables: &Tables, replicas: &Replicas, ignore: &Ignore) -> Vec<F
     found
         .into_iter()
         .flatten()
-        .chain(under_replicated(partitions, ignore))
+        .chain(under_replicated(partitions, replicas, ignore))
         .chain(reassignment(replicas, ignore))
         .collect()
 }
@@ -173,6 +173,7 @@ fn unavailable(
 
 fn under_replicated<'r>(
     partitions: impl Iterator<Item = &'r Partition>,
+    replicas: &Replicas,
     ignore: &Ignore,
 ) -> Option<Finding> {
     let mut lagging =
@@ -180,13 +181,14 @@ fn under_replicated<'r>(
     let subject = |(one, id): &(&Partition, u32)| subject_of_replicas(*id, Some(&one.topic));
     lagging.retain(|(one, id)| !ignore.exempts(&subject_of_replica(*id, one.place())));
     let places = BTreeSet::from_iter(lagging.iter().map(|(one, _)| one.place()));
-    let topics = BTreeSet::from_iter(places.iter().map(|(topic, _)| topic));
-    let brokers = BTreeSet::from_iter(lagging.iter().map(|(_, id)| id));
+    let topics = BTreeSet::from_iter(places.iter().map(|(topic, _)| *topic));
+    let brokers = BTreeSet::from_iter(lagging.iter().map(|(_, id)| *id));
     let finding = Finding::in_tables(catalog::UNDER_REPLICATED, &lagging.first()?.0.row.at)
         .with("count", u32_of(places.len()))
-        .with("items", listed(topics))
+        .with("items", listed(&topics))
         .with("hosts", u32_of(brokers.len()))
-        .with("brokers", listed(brokers));
+        .with("brokers", listed(&brokers))
+        .with_out_of_sync(Vec::from_iter(brokers), replicas.throttles_of(&topics));
     Some(finding.in_parts(BTreeSet::from_iter(lagging.iter().map(subject))))
 }
 

@@ -24,18 +24,18 @@ fn an_entered_value_replaces_that_of_the_copy_and_an_emptied_field_leaves_the_va
         ..Target::default()
     };
     for (values, expected) in [
-        (entered([]), "kubectl -n kafka delete pod brokers-1"),
+        (entered([]), "kubectl -n kafka describe pod brokers-1"),
         (
             entered([(Variable::Release, "test")]),
-            "kubectl -n kafka delete pod test-kaas-1",
+            "kubectl -n kafka describe pod test-kaas-1",
         ),
         (
             entered([(Variable::Release, ""), (Variable::Namespace, "")]),
-            r#"kubectl delete pod "${RELEASE:?}-kaas-1""#,
+            r#"kubectl describe pod "${RELEASE:?}-kaas-1""#,
         ),
     ] {
         let filled =
-            Command::DeletePod(Some("kaas-1".into())).filled(&target, &values, Locale::English);
+            Command::DescribePod(Some("kaas-1".into())).filled(&target, &values, Locale::English);
         assert_eq!(filled.text, expected);
         assert_eq!(
             Vec::from_iter(filled.fields),

@@ -13,6 +13,7 @@ pub(super) fn entry(locale: Locale) -> RunbookEntry {
         Message::new(key).with("command", line).text_in(locale)
     };
     let reset = |to| Command::Reset {
+        offset: None,
         group: None,
         topic: None,
         partitions: Vec::new(),

@@ -19,6 +19,15 @@ pub(super) fn of(found: &DiagnosedCause) -> Message {
         Some((id, others)) => named(keys::EFFECT_CONSUMERS, id).with("count", *others),
         None => Message::new(keys::EFFECT_UNNAMED_CONSUMER),
     };
+    if let (Some(record), None) = (&found.failed_record, found.case) {
+        return Message::new(keys::EFFECT_STUCK)
+            .with("group", vec![group])
+            .with(
+                "partition",
+                name(&format!("{}-{}", record.topic, record.partition)),
+            )
+            .with("offset", record.offset.to_string());
+    }
     let key = match (found.case, diagnosis.cause) {
         (Some(case), _) => case.effect,
         // A volume or table shows the present, and a log the past.

@@ -18,7 +18,7 @@ pub fn advice(cause: Cause, facts: &Facts) -> Vec<Message> {
     let target = &Target::default();
     Vec::from_iter(all.iter().map(|advice| {
         let text = advice.message(facts, target);
-        with_reset(text, advice.reset(facts, &[]), target)
+        with_reset(text, advice.reset(facts, &[], None), target)
     }))
 }
 
@@ -91,7 +91,7 @@ impl Advice {
     }
 
     /// The command of a reset. `partitions` is empty if they are unknown.
-    pub fn reset(&self, facts: &Facts, partitions: &[u32]) -> Option<Command> {
+    pub fn reset(&self, facts: &Facts, partitions: &[u32], offset: Option<u64>) -> Option<Command> {
         let Self::Remedy(instruction) = self else {
             return None;
         };
@@ -110,6 +110,7 @@ impl Advice {
                 partitions.to_vec()
             },
             to,
+            offset,
         })
     }
 
@@ -204,7 +205,7 @@ fn scoped(instruction: &'static Instruction) -> Remedy {
     }
     let library = Some(client.unwrap_or_default());
     let (facts, target) = (Facts::default(), &Target::default());
-    let reset = Advice::Remedy(instruction).reset(&facts, &[]);
+    let reset = Advice::Remedy(instruction).reset(&facts, &[], None);
     let text = paragraph(actions(instruction, library, &facts, target));
     let text = with_reset(text, reset, target);
     Remedy { scope, text }

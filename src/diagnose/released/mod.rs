@@ -106,6 +106,7 @@ fn recovered(diagnosis: Diagnosis) -> DiagnosedCause {
         is_redacted: false,
         target: Target::default(),
         reset_partitions,
+        failed_record: None,
         affected: None,
         timer: None,
         has_recovered: None,

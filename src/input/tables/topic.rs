@@ -29,6 +29,7 @@ pub struct OffsetsTopic {
     reports_elr: bool,
     /// By partition. Most have none.
     roles: BTreeMap<u32, ReplicaRoles>,
+    throttles: Vec<&'static str>,
 }
 
 /// The columns of a row for which the released [`OffsetsPartition`] has no fields.
@@ -86,6 +87,13 @@ pub struct OffsetsPartition {
 }
 
 impl OffsetsTopic {
+    /// Its settings that list throttled replicas.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn throttles(&self) -> &[&'static str] {
+        &self.throttles
+    }
+
     /// A description that starts with a row, such as a filtered one.
     pub(super) fn without_header(at: &Location) -> Self {
         Self {
@@ -105,6 +113,7 @@ impl OffsetsTopic {
             id: fields.get("TopicId").map(str::to_owned),
             count: Some(NonZeroU32::new(count).ok_or_else(|| invalid("PartitionCount"))?),
             min_isr: fields.min_isr(),
+            throttles: fields.throttles(),
             ..Self::without_header(at)
         })
     }
@@ -333,6 +342,20 @@ impl<'a> Fields<'a> {
             && own.into_iter().all(|name| value(name).is_some())
             && configs.rsplit(',').next()?.contains('=');
         is_whole.then_some(1)
+    }
+
+    fn throttles(&self) -> Vec<&'static str> {
+        let settings = || self.get("Configs").unwrap_or_default().split(',');
+        let is_set = |name: &&str| {
+            let mut values =
+                settings().filter_map(|one| one.strip_prefix(*name)?.strip_prefix('='));
+            values.any(|replicas| !replicas.is_empty())
+        };
+        let names = [
+            "leader.replication.throttled.replicas",
+            "follower.replication.throttled.replicas",
+        ];
+        names.into_iter().filter(is_set).collect()
     }
 
     pub fn number(&self, name: &str) -> Result<u32, Message> {

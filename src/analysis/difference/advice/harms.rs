@@ -7,7 +7,7 @@ use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Message;
 
 use crate::answer::{
-    Command, Harm, HarmKind, Remedy, Step, System, Tone, in_order_of_repair, then,
+    BrokerAction, Command, Harm, HarmKind, Remedy, Step, System, Tone, in_order_of_repair, then,
 };
 use crate::difference::Restore;
 use crate::difference::changes::offsets::{OffsetChange, OffsetDiff};
@@ -199,6 +199,22 @@ fn of_problems(worse: &Regressions, kind: HarmKind, problems: &[&Problem]) -> Ha
 /// The steps for the first of the `problems` of one kind. One step names every broker that is out of sync in `all`.
 fn repair<'w>(problems: &[&Problem], all: impl Iterator<Item = &'w Problem>) -> Vec<Step> {
     let unsynced = Vec::from_iter(BTreeSet::from_iter(all.filter_map(unsynced_broker)));
+    let faults = || problems.iter().map(|problem| &problem.fault);
+    let former = Vec::from_iter(faults().flat_map(|fault| match fault {
+        Fault::FewerReplicas { former, .. } => former.clone(),
+        _ => Vec::new(),
+    }));
+    // Kafka's tool refuses a reassignment while another is running.
+    if !former.is_empty() {
+        return vec![Remedy::RestoreReplicas(&former).step()];
+    }
+    let throttles = faults().flat_map(|fault| match fault {
+        Fault::Replicas { throttles, .. } => throttles.as_slice(),
+        _ => &[],
+    });
+    let throttles = grouped(throttles.map(|one| (&one.topic, one))).into_iter();
+    let throttles =
+        throttles.filter_map(|(_, same)| Some(Remedy::RemoveThrottle(same.first()?).step()));
     let mut each = problems
         .iter()
         .map(|problem| match unsynced_broker(problem) {
@@ -209,7 +225,7 @@ fn repair<'w>(problems: &[&Problem], all: impl Iterator<Item = &'w Problem>) -> 
     if each.any(|other| other != first) {
         first.push(Step::new(keys::WORSE_DO_OTHERS));
     }
-    first
+    throttles.chain(first).collect()
 }
 
 const fn unsynced_broker(problem: &Problem) -> Option<u32> {
@@ -247,7 +263,7 @@ pub(super) fn steps(problem: &Problem) -> Vec<Step> {
         }
         Fault::Interrupted { .. } => Remedy::AvoidOutage,
         Fault::QuorumInterrupted { .. } => return catalog::CONTROLLER_BEHIND.step_templates(),
-        Fault::FewerReplicas { .. } => Remedy::RestoreReplicas,
+        Fault::FewerReplicas { former, .. } => Remedy::RestoreReplicas(former),
         Fault::TransactionLost(_) => Remedy::RestartProducers,
         Fault::KaasBroker { .. } => Remedy::CheckPods,
         Fault::KafkaBroker { is_unsynced, .. } if !*is_unsynced => Remedy::ElectLeaders,
@@ -265,9 +281,16 @@ pub(super) fn steps(problem: &Problem) -> Vec<Step> {
         Fault::SilentBroker { is_ready: true, .. } => Remedy::CheckConsumers,
         Fault::SilentBroker { id, .. } => Remedy::CheckBroker(id),
         Fault::StreamsStopped(_) => Remedy::CheckConsumers,
-        Fault::ProducerIds { .. } => {
-            let restart = Step::new(problem.fault.named(keys::WORSE_DO_NEXT_BLOCK));
-            return vec![Remedy::SaveOffsets.step(), restart];
+        Fault::ProducerIds { id, .. } => {
+            let file = Command::SetNextBlock(Some(format!("producer_ids/{id}.json")));
+            let restart = Message::new(keys::STEP_RESTART_BROKER).with("broker", id.as_str());
+            let delete = BrokerAction::DeletePods(vec![vec![Some(id.clone())]]);
+            return vec![
+                Remedy::StopExposed(None).step(),
+                Step::new(problem.fault.named(keys::WORSE_DO_NEXT_BLOCK)).running(file),
+                Step::new(restart).running(delete.guarded(System::Kaas, Vec::new())),
+                Remedy::StartConsumers.step(),
+            ];
         }
         _ => return Vec::new(),
     };

@@ -211,6 +211,7 @@ step-variable = ${ $name } is { $name ->
     [BOOTSTRAP] a broker's host:port
     [KAFKA_EXEC] the prefix of --exec, such as 'kubectl exec -i kafka-0 --'
     [RESTART] your command that restarts broker $1 (a batch is "$@"), such as 'ssh kafka-$1 sudo systemctl restart kafka'
+    [CHANGE] your command that makes the change, such as 'ssh kafka-3 sudo systemctl stop kafka'
     [BROKER] the broker's id
     [FILE] the file's path in the state directory
     [GROUP] a group id
@@ -239,6 +240,7 @@ field-label = { $name ->
     [COMMAND_CONFIG] Client properties file
     [KAFKA_EXEC] Prefix for Kafka's tools
     [RESTART] Restart command
+    [CHANGE] Command for the change
     [BROKER] Broker id
     [POD] Pod
     [PRINCIPAL] User name
@@ -284,7 +286,7 @@ file-is-no-directory = it is not a directory
 # Findings of a volume: a sentence and what to do.
 
 finding-assignment-ignored = The file has controller epoch/version { $assignment }, but later commits were stored under { $stamp }. Brokers load only a higher version, so the file may not show the real coordinators.
-finding-assignment-ignored-advice = { step-confirm-fence } { step-save-offsets } { step-restart-controller } { step-check-result }
+finding-assignment-ignored-advice = { step-confirm-fence } { step-stop-exposed } { step-restart-controller } { plan-do-start-consumers } { step-check-result }
 finding-assignment-leftover = A temporary file of assignment.json exists{ $version ->
     [none] {""}
    *[other] {" "}(version { $version })
@@ -300,7 +302,7 @@ finding-assignment-unreadable = This tool could not read assignment.json: { $rea
 finding-broker-row-twice = Broker "{ $broker }" is listed { $rows } times. Each listing counts in the hash; the last one sets its health.
 finding-broker-row-twice-advice = { step-wait-for-rehash } { step-save-offsets } { step-recompute } { step-check-result }
 finding-broker-stopped-committing = { $broker } may be frozen. It is listed as alive, but its { $count } active groups all stopped committing while commits elsewhere continued for { $duration }: { $items }.
-finding-broker-stopped-committing-advice = { step-check-frozen } { step-save-offsets } { step-delete-pod } { step-check-result }
+finding-broker-stopped-committing-advice = { step-check-frozen } { step-stop-exposed } { step-delete-pod } { step-start-when-ready } { step-check-result }
 finding-groups-stopped-committing = The { $count } active groups of { $broker } all stopped committing, while commits elsewhere continued for { $duration }: { $items }. Its pod is Ready.
 finding-groups-stopped-committing-advice = Unless you have stopped these consumers, look for failed commits in their logs and in the broker's log.
 finding-broker-not-ready = The pod of { $broker } is not Ready, but assignment.json lists the broker as alive. So its groups do not fail over{ $partitions ->
@@ -308,7 +310,7 @@ finding-broker-not-ready = The pod of { $broker } is not Ready, but assignment.j
     [one] , and neither does the partition that it leads. That also affects the groups that read this partition.
    *[other] , and neither do the { $partitions } partitions that it leads. That also affects the groups that read these partitions.
 }
-finding-broker-not-ready-advice = { step-check-not-ready } { step-save-offsets } { step-delete-pod } { step-check-result }
+finding-broker-not-ready-advice = { step-check-not-ready } { step-stop-exposed } { step-delete-pod } { step-start-when-ready } { step-check-result }
 finding-broker-without-recent-commits = No group on { $broker } stored a commit during the last { $duration } of commits on other brokers. Last active: { $items }.
 finding-broker-without-recent-commits-advice = No action is needed if its groups are idle. Otherwise check that the pod is Ready.
 finding-directory-named-like-group = The offsets file of group "{ $group }" is a directory, so its commits are not stored.
@@ -422,11 +424,11 @@ finding-offset-of-unknown-partition-advice = No action is needed while these par
 finding-offsets-by-position = The offsets file of group "{ $group }" is a JSON array. kaas reads it as offsets, metadata and fence.
 finding-offsets-by-position-advice = Find out what wrote the file. The next commit restores the normal format.
 finding-offsets-file-refused = kaas cannot load the offsets of group "{ $group }": { $reason }
-finding-offsets-file-refused-advice = { step-stop-consumers } { step-save-file } { step-repair-offsets } { step-save-offsets } { step-restart-coordinator } { plan-do-start-consumers } { step-check-result }
+finding-offsets-file-refused-advice = { step-stop-consumers } { step-save-file } { step-repair-offsets } { step-stop-exposed } { step-restart-coordinator } { plan-do-start-consumers } { step-check-result }
 finding-offsets-file-without-offsets = The offsets file of group "{ $group }" contains no offsets.
 finding-offsets-file-without-offsets-advice = No action is needed unless the group should have offsets.
 finding-offsets-in-old-shape = The offsets file of group "{ $group }" has an old format that kaas loads as empty. At risk: { $items }.
-finding-offsets-in-old-shape-advice = { step-stop-consumers } { step-save-file } { step-wrap-offsets } { step-save-offsets } { step-restart-coordinator } { plan-do-start-consumers } { step-check-result }
+finding-offsets-in-old-shape-advice = { step-stop-consumers } { step-save-file } { step-wrap-offsets } { step-stop-exposed } { step-restart-coordinator } { plan-do-start-consumers } { step-check-result }
 finding-offsets-unknown-field = The offsets file of group "{ $group }" has fields that kaas ignores: { $items }.
 finding-offsets-unknown-field-advice = No action is needed. The next commit drops them.
 finding-offsets-white-space = The offsets file of group "{ $group }" was edited: it contains whitespace, which brokers do not write.
@@ -438,15 +440,15 @@ finding-paths-outside-advice = If they belong to another volume, analyze it sepa
 finding-producer-epoch-at-limit = Transactional id "{ $transaction }" has reached the highest producer epoch, { $epoch }. The next InitProducerId assigns a new producer id.
 finding-producer-epoch-at-limit-advice = Check whether the producer restarts in a loop.
 finding-producer-id-beyond-block = After a restart, { $broker } may reuse the producer id of "{ $transaction }". That id is number { $number } of its range, but nextBlock in { $blockfile } is { $comes }.
-finding-producer-id-beyond-block-advice = { step-save-offsets } { step-next-block } { step-restart-broker } { step-check-result }
+finding-producer-id-beyond-block-advice = { step-stop-exposed } { step-next-block } { step-restart-broker } { plan-do-start-consumers } { step-check-result }
 finding-producer-id-shared = Transactional ids { $items } share producer id { $producer }.
 finding-producer-id-shared-advice = Resolve any findings in producer_ids first. Then shut down all but one of these producers cleanly, and start each with a new transactional.id.
 finding-producer-ids-missing = { $blockfile } is missing although "{ $transaction }" has a producer id from { $broker }. After a restart, { $broker } would assign the same ids again.
-finding-producer-ids-missing-advice = { step-create-block } { step-save-offsets } { step-next-block } { step-restart-broker } { step-check-result }
+finding-producer-ids-missing-advice = { step-create-block } { step-stop-exposed } { step-next-block } { step-restart-broker } { plan-do-start-consumers } { step-check-result }
 finding-producer-ids-refused = kaas cannot parse the producer id block of { $broker }: { $reason } If { $broker } starts with this file, it counts ids from 1 and may reuse them.
-finding-producer-ids-refused-advice = { step-save-file } { step-save-offsets } { step-next-block } { step-restart-broker } { step-check-result }
+finding-producer-ids-refused-advice = { step-save-file } { step-stop-exposed } { step-next-block } { step-restart-broker } { plan-do-start-consumers } { step-check-result }
 finding-producer-ids-uneven = The producer id block of { $broker } was edited: nextBlock is { $comes }, not a multiple of { $block }.
-finding-producer-ids-uneven-advice = { step-unless-raised } { step-save-offsets } { step-next-block } { step-restart-broker } { step-check-result }
+finding-producer-ids-uneven-advice = { step-unless-raised } { step-stop-exposed } { step-next-block } { step-restart-broker } { plan-do-start-consumers } { step-check-result }
 finding-returning-broker-stays-light = When { $broker } returns it will coordinate { $count ->
     [one] 1 group
    *[other] { $count } groups
@@ -515,7 +517,10 @@ step-wait-for-rebalance = Wait for low traffic, because the group may rebalance 
 step-unless-restarting = If { $broker } is restarting, check again in 90 s. Otherwise go on, to have its groups reassigned.
 step-check-frozen = Check the pod. Go on only if it is not Ready and these groups should be consuming.
 step-check-not-ready = Check the pod. Go on only if it is still not Ready, and is not just starting or stopping.
-step-delete-pod = Delete the pod, without --force. The groups fail over when its process ends.
+step-delete-pod = Delete the pod, without --force. The groups fail over when its process ends. This line saves the offsets, and fails if any are lost.
+step-start-when-ready = Wait until all pods are Ready, and then start the consumers again.
+step-stop-exposed = Stop the consumers of the broker's groups, and of the groups that are placed by hash. The restart can move these groups, and a move can erase the offsets of a running group.
+step-stop-named = Stop the consumers of { $whose }. The restart can move these groups, and a move can erase the offsets of a running group.
 step-confirm-fence = Take a second copy, in case the assignment changed during this one. Go on only if the error remains.
 step-remove-fence = Remove only the "fence" field from the file. No restart is needed.
 step-correct-fences = Correct the JSON at the finding's position. Brokers reread the file every 2 s.
@@ -523,7 +528,7 @@ step-correct-slot = Correct the JSON at the finding's position. No restart is ne
 step-stop-consumers = Check whether the group is consuming normally. If so, its next commit rewrites the file. Otherwise keep its consumers stopped, and go on.
 step-repair-offsets = Correct the file, or restore it from an earlier copy.
 step-remove-byte-order-mark = Remove the byte order mark.
-advice-byte-order-mark = { step-stop-consumers } { step-save-file } { step-remove-byte-order-mark } { step-save-offsets } { step-restart-coordinator } { plan-do-start-consumers } { step-check-result }
+advice-byte-order-mark = { step-stop-consumers } { step-save-file } { step-remove-byte-order-mark } { step-stop-exposed } { step-restart-coordinator } { plan-do-start-consumers } { step-check-result }
 step-wrap-offsets = Wrap the file's content in {"{"}"offsets":…{"}"}.
 step-restart-coordinator = Restart the group's coordinator, which caches offsets.
 step-create-block = Check the volume. Go on only if it lacks the file too.
@@ -1078,6 +1083,8 @@ plan-answer-outage = { $count } of { $groups ->
 } cannot commit during the rollout
 plan-answer-offsets = { verdict-groups } with damaged files can lose offsets: { $items }
 plan-answer-producer-ids = { $items } can assign producer ids that are in use
+plan-answer-only-broker = The only broker cannot restart without downtime
+plan-reason-only-broker = Until it is back, no client can produce, consume or commit.
 plan-reason-served = Every group has a coordinator after each step{ $count ->
     [0] .
     [one] , with 1 broker down or draining.
@@ -1110,6 +1117,7 @@ plan-cost-recovery = Longest failover and rejoin
 plan-cost-scope = If the consumers keep running
 plan-cost-touched = Groups that change coordinator
 plan-do-keep-running = Change the plan, so that at least one broker keeps running.
+plan-do-accept-downtime = Choose a time at which all clients can wait for the broker. Only a second broker could avoid that.
 plan-do-repair-offsets = Repair or restore the offsets files of { $whose }. Skip groups that consume normally, which rewrite theirs. Stop the others until their coordinator has restarted.
 plan-do-repair-some = The command repairs only { $count } of the files.
 plan-do-repair-producer-ids = Repair the producer ids, or brokers can reuse them. Write {"{"}"nextBlock":N{"}"} to { $items }, with a multiple of 1000 far above any number that the broker has assigned.
@@ -1117,7 +1125,7 @@ plan-do-resolve = Resolve the remaining errors ({ $count }). Then plan again fro
 plan-do-find-broker = Check that the broker without recent commits responds. The findings name it.
 plan-do-check-brokers = Check that every broker responds, or copy the volume again with tar on a broker.
 plan-do-stop-consumers = Stop the consumers of { $whose }.
-step-load-offsets = After the last restart, run this for each group that uses assign(). It joins the group. Until a join, kaas gives such consumers no offsets.
+step-load-offsets = Then run this for each group that uses assign(). It joins the group. Until a join, kaas gives such consumers no offsets.
 plan-do-start-consumers = Start the consumers again.
 plan-do-restart = Restart { $count ->
     [one] broker { $brokers }.
@@ -1125,13 +1133,15 @@ plan-do-restart = Restart { $count ->
 }
 plan-do-guard = Each line saves the offsets, waits for the broker, and fails if anything got worse.
 plan-do-changes = { $count ->
-    [one] Make the change.
-   *[other] Make the changes in the plan's order.
-}
+    [one] Make the change with this line.
+   *[other] Make the changes in the plan's order, each with this line.
+} It saves the offsets, waits for the cluster, and fails if anything else got worse.
+plan-do-scale = Scale to { $count ->
+    [one] 1 broker
+   *[other] { $count } brokers
+}. This line saves the offsets, waits for the brokers, and fails if anything got worse. Set broker.replicaCount in your Helm values too, or the next upgrade undoes it.
 plan-do-whole-input = Add what the input lacks, and plan again.
 plan-do-again = After the repairs, take a new copy, and plan again from that.
-plan-do-copy = Before each change, take a copy, which also saves the offsets.
-plan-do-check = Wait 90 s after each change, and compare the cluster with that copy.
 plan-gate-passed = the plan is within its limits
 plan-gate-exceeded = the plan is over the limit on { $metric }: { $value }, at most { $limit } allowed
 plan-gate-unknown = the limit on { $metric } cannot be checked

@@ -46,7 +46,7 @@ finding-under-replicated = { $count ->
     [one] broker
    *[other] brokers
 } { $brokers }.
-finding-under-replicated-advice = Wait until the replicas of all topics are in sync before you stop a broker.
+finding-under-replicated-advice = { step-sync-replicas }
 finding-partition-offline = { $count ->
     [one] { $items } has no leader, so no client can read or write it
    *[other] { $count } partitions have no leader, so no client can read or write them: { $items }
@@ -122,6 +122,8 @@ tables-needs-offsets = The partitions of { $count ->
 ## Findings
 
 step-sync-brokers = Start or repair the brokers that are out of sync.
+step-sync-replicas = Check that all brokers run, and stop none. If a running broker stays out of sync, look for fetch errors in its log. Wait until no partition is under-replicated.
+step-remove-throttle = Remove the replication throttle of { $topic }, unless a reassignment needs it. It can keep replicas out of sync. Without it, they catch up at full speed, which can slow clients down.
 step-add-offsets-replicas = Give these partitions more replicas than min.insync.replicas, with kafka-reassign-partitions. kafka-topics --describe lists the replicas that they have.
 step-or-lower-min-isr = Or lower min.insync.replicas of __consumer_offsets. That restores commits at once, but one more failure can then lose them.
 step-compare-lag = Describe the group again in a minute. Compare the two tables, in the page or with kaas-orrery diff.
@@ -564,6 +566,8 @@ tables-plan-cause = { $cause ->
    *[too-few-replicas] Partitions have too few replicas to spare one.
 }
 tables-plan-do-guard = Each line waits for the replicas of all topics, and fails if offsets were lost or a group stalls.
+tables-plan-do-elect = The preferred leader election after it gives the broker its partitions back, as the plan assumes.
+tables-plan-do-leader-last = The active controller is last, so that the controllers elect a leader only once.
 
 ## Exemptions
 
@@ -641,10 +645,9 @@ worse-do-await-rollout = Wait until the StatefulSet has finished.
 worse-heading-pause = Pause the rollout
 worse-do-pause = Keep Kubernetes from restarting the remaining pods. No pod gets the new revision until you set the StatefulSet's rollingUpdate.partition back to { $ordinal }.
 worse-do-start = Check that { $count ->
-    [0] all brokers run
     [one] broker { $items } runs
    *[other] brokers { $items } run
-}. Wait until this prints no partition, then check the cluster again.
+}, and stop no other. If a running broker stays out of sync, look for fetch errors in its log. Wait until no partition is under-replicated.
 worse-do-others = Then repair the other problems of this kind in the same way, and compare a new copy.
 worse-do-elect = Elect the preferred leaders of all topics. By default, Kafka does so itself within 5 minutes. Then save the tables again.
 worse-frozen = { $broker } may be frozen
@@ -720,7 +723,7 @@ worse-fewer-replicas-reason = Partitions of { $topic } went from { $before } rep
    *[other] {""}
 }
 worse-unless-reduced = Skip this if the replication factor was lowered on purpose.
-worse-do-add-replicas = Reassign these partitions to as many replicas as they had. This copies their records without a throttle.
+worse-do-add-replicas = Give these partitions the replicas that they had. This copies their records without a throttle.
 worse-transaction = the transaction state of "{ $transaction }" is lost
 worse-transaction-reason = txn_state no longer has the producer id and epoch of "{ $transaction }". kaas cannot end its open transaction, or fence an older producer with that id.
 worse-do-producers = Stop every producer with such a transactional id, and start only one for each id. If a transaction was open, check that consumers with read_committed still advance.
@@ -742,7 +745,7 @@ guard-exposed-partitions = Replicas of { $items } are out of sync. Stopping any 
 guard-exposed-quorum = Kafka loses its quorum if any of these controllers stops: { $items }.
 worse-producer-ids = { $broker } may assign producer ids twice
 worse-next-block = nextBlock in producer_ids/{ $broker }.json went back from { $high } to { $low }.
-worse-do-next-block = Set nextBlock to a multiple of 1000 far above { $high }. Then restart { $broker } at once: it reads the file only at startup, and overwrites it with each new block.
+worse-do-next-block = Set nextBlock to a multiple of 1000 far above { $high }. Then go on at once, because { $broker } overwrites the file with each new block.
 worse-silent-groups = { $items } stopped committing. A volume does not show whether records wait.
 worse-idle-moves = { $items } moved to another coordinator without a commit. Until a member joins, OffsetFetch answers -1, and a reset erases the offsets of the other partitions.
 worse-added-partitions = { $items } began to commit in further partitions, and with auto.offset.reset=latest may have skipped their first records. See kaas-orrery runbook added-partitions.

@@ -187,6 +187,7 @@ step-variable = ${ $name } { $name ->
     [BOOTSTRAP] 是某个 broker 的 host:port
     [KAFKA_EXEC] 是 --exec 的前缀，例如 'kubectl exec -i kafka-0 --'
     [RESTART] 是重启 broker $1（整批为 "$@"）的命令，例如 'ssh kafka-$1 sudo systemctl restart kafka'
+    [CHANGE] 是执行该变更的命令，例如 'ssh kafka-3 sudo systemctl stop kafka'
     [BROKER] 是 broker 的 id
     [FILE] 是文件在状态目录中的路径
     [GROUP] 是消费者组 id
@@ -215,6 +216,7 @@ field-label = { $name ->
     [COMMAND_CONFIG] 客户端配置文件
     [KAFKA_EXEC] Kafka 工具的命令前缀
     [RESTART] 重启命令
+    [CHANGE] 变更命令
     [BROKER] Broker id
     [POD] Pod
     [PRINCIPAL] 用户名
@@ -267,7 +269,7 @@ file-is-no-directory = 它不是目录
 # Findings of a volume: a sentence and what to do.
 
 finding-assignment-ignored = 该文件的控制器 epoch/版本为 { $assignment }，但之后的提交是在 { $stamp } 下保存的。broker 只加载更高的版本，因此该文件可能未反映真实的协调器。
-finding-assignment-ignored-advice = { step-confirm-fence }{ step-save-offsets }{ step-restart-controller }{ step-check-result }
+finding-assignment-ignored-advice = { step-confirm-fence }{ step-stop-exposed }{ step-restart-controller }{ plan-do-start-consumers }{ step-check-result }
 finding-assignment-leftover = 存在 assignment.json 的临时文件{ $version ->
     [none] {""}
    *[other] （版本 { $version }）
@@ -283,14 +285,14 @@ finding-assignment-unreadable = 本工具无法读取 assignment.json：{ $reaso
 finding-broker-row-twice = broker "{ $broker }" 被列出 { $rows } 次。每一次都参与哈希取模，状态以最后一次为准。
 finding-broker-row-twice-advice = { step-wait-for-rehash }{ step-save-offsets }{ step-recompute }{ step-check-result }
 finding-broker-stopped-committing = { $broker } 可能已卡死。它被列为存活，但其 { $count } 个活跃的消费者组全部停止了提交，而其他 broker 上的组又继续提交了 { $duration }：{ $items }。
-finding-broker-stopped-committing-advice = { step-check-frozen }{ step-save-offsets }{ step-delete-pod }{ step-check-result }
+finding-broker-stopped-committing-advice = { step-check-frozen }{ step-stop-exposed }{ step-delete-pod }{ step-start-when-ready }{ step-check-result }
 finding-groups-stopped-committing = { $broker } 上的 { $count } 个活跃组都停止了提交，而其他 broker 上的提交又持续了 { $duration }：{ $items }。它的 Pod 处于 Ready 状态。
 finding-groups-stopped-committing-advice = 如果这些消费者不是你停止的，请在它们的日志和 broker 的日志中查找失败的提交。
 finding-broker-not-ready = { $broker } 的 Pod 未就绪，但 assignment.json 仍把它列为存活，因此它的消费者组不会故障转移{ $partitions ->
     [0] 。
    *[other] ，由它担任 leader 的 { $partitions } 个分区也不会。读取这些分区的消费者组同样受影响。
 }
-finding-broker-not-ready-advice = { step-check-not-ready }{ step-save-offsets }{ step-delete-pod }{ step-check-result }
+finding-broker-not-ready-advice = { step-check-not-ready }{ step-stop-exposed }{ step-delete-pod }{ step-start-when-ready }{ step-check-result }
 finding-broker-without-recent-commits = 在其他 broker 最近 { $duration }的提交期间，{ $broker } 上没有任何组写入提交。最后活跃的组：{ $items }。
 finding-broker-without-recent-commits-advice = 如果这些组本就空闲，则无需处理。否则请检查该 Pod 是否就绪。
 finding-directory-named-like-group = 消费者组 "{ $group }" 的 Offset 文件是一个目录，因此其提交不会被保存。
@@ -400,11 +402,11 @@ finding-offset-of-unknown-partition-advice = 这些分区不存在时无需处�
 finding-offsets-by-position = 消费者组 "{ $group }" 的 Offset 文件是 JSON 数组。kaas 依次将其读作 offsets、metadata 和 fence。
 finding-offsets-by-position-advice = 查明是什么写入了该文件。下次提交会恢复正常格式。
 finding-offsets-file-refused = kaas 无法加载消费者组 "{ $group }" 的 Offset：{ $reason }
-finding-offsets-file-refused-advice = { step-stop-consumers }{ step-save-file }{ step-repair-offsets }{ step-save-offsets }{ step-restart-coordinator }{ plan-do-start-consumers }{ step-check-result }
+finding-offsets-file-refused-advice = { step-stop-consumers }{ step-save-file }{ step-repair-offsets }{ step-stop-exposed }{ step-restart-coordinator }{ plan-do-start-consumers }{ step-check-result }
 finding-offsets-file-without-offsets = 消费者组 "{ $group }" 的 Offset 文件中没有 Offset。
 finding-offsets-file-without-offsets-advice = 除非该组本应有 Offset，否则无需处理。
 finding-offsets-in-old-shape = 消费者组 "{ $group }" 的 Offset 文件是旧格式，kaas 会将其加载为空。可能丢失：{ $items }。
-finding-offsets-in-old-shape-advice = { step-stop-consumers }{ step-save-file }{ step-wrap-offsets }{ step-save-offsets }{ step-restart-coordinator }{ plan-do-start-consumers }{ step-check-result }
+finding-offsets-in-old-shape-advice = { step-stop-consumers }{ step-save-file }{ step-wrap-offsets }{ step-stop-exposed }{ step-restart-coordinator }{ plan-do-start-consumers }{ step-check-result }
 finding-offsets-unknown-field = 消费者组 "{ $group }" 的 Offset 文件含有 kaas 会忽略的字段：{ $items }。
 finding-offsets-unknown-field-advice = 无需处理。下次提交会丢弃它们。
 finding-offsets-white-space = 消费者组 "{ $group }" 的 Offset 文件被编辑过：其中含有 broker 不会写入的空白字符。
@@ -416,15 +418,15 @@ finding-paths-outside-advice = 如果它们属于另一个卷，请单独分析�
 finding-producer-epoch-at-limit = 事务 id "{ $transaction }" 已达到最大的生产者 epoch { $epoch }。下一次 InitProducerId 会分配新的生产者 id。
 finding-producer-epoch-at-limit-advice = 检查该生产者是否在反复重启。
 finding-producer-id-beyond-block = { $broker } 重启后可能重复分配生产者 id："{ $transaction }" 使用了其区间内的第 { $number } 号，而 { $blockfile } 中的 nextBlock 为 { $comes }。
-finding-producer-id-beyond-block-advice = { step-save-offsets }{ step-next-block }{ step-restart-broker }{ step-check-result }
+finding-producer-id-beyond-block-advice = { step-stop-exposed }{ step-next-block }{ step-restart-broker }{ plan-do-start-consumers }{ step-check-result }
 finding-producer-id-shared = 事务 id { $items } 共用生产者 id { $producer }。
 finding-producer-id-shared-advice = 先解决 producer_ids 中的问题。然后只保留其中一个生产者，正常关闭其余的，并各用新的 transactional.id 启动。
 finding-producer-ids-missing = 缺少 { $blockfile }，而 "{ $transaction }" 的生产者 id 来自 { $broker }。{ $broker } 重启后会再次分配相同的 id。
-finding-producer-ids-missing-advice = { step-create-block }{ step-save-offsets }{ step-next-block }{ step-restart-broker }{ step-check-result }
+finding-producer-ids-missing-advice = { step-create-block }{ step-stop-exposed }{ step-next-block }{ step-restart-broker }{ plan-do-start-consumers }{ step-check-result }
 finding-producer-ids-refused = kaas 无法解析 { $broker } 的生产者 id 块：{ $reason }{ $broker } 若以该文件启动，会从 1 开始分配 id，可能造成重复。
-finding-producer-ids-refused-advice = { step-save-file }{ step-save-offsets }{ step-next-block }{ step-restart-broker }{ step-check-result }
+finding-producer-ids-refused-advice = { step-save-file }{ step-stop-exposed }{ step-next-block }{ step-restart-broker }{ plan-do-start-consumers }{ step-check-result }
 finding-producer-ids-uneven = { $broker } 的生产者 id 块被编辑过：nextBlock 为 { $comes }，不是 { $block } 的倍数。
-finding-producer-ids-uneven-advice = { step-unless-raised }{ step-save-offsets }{ step-next-block }{ step-restart-broker }{ step-check-result }
+finding-producer-ids-uneven-advice = { step-unless-raised }{ step-stop-exposed }{ step-next-block }{ step-restart-broker }{ plan-do-start-consumers }{ step-check-result }
 finding-returning-broker-stays-light = { $broker } 恢复后将只协调 { $count } 个消费者组，远低于平均水平，因为其他组已固定在别处。
 finding-returning-broker-stays-light-advice = 无需处理。kaas 没有迁移消费者组的命令；随着其他 broker 重启，这些组会重新分散。
 finding-slot-empty = 事务槽位 { $slot } 的文件为空。kaas 将其视为没有事务。
@@ -490,7 +492,10 @@ step-wait-for-rebalance = 选择低峰时段，因为该组可能重平衡一次
 step-unless-restarting = 如果 { $broker } 正在重启，请在 90 秒后再次检查。否则请继续，让其上的组重新分配。
 step-check-frozen = 检查该 Pod。只有它未就绪、而这些组本应在消费时才继续。
 step-check-not-ready = 检查该 Pod。仅当它仍未就绪，且并非正在启动或停止时才继续。
-step-delete-pod = 删除该 Pod（不要加 --force）。进程结束后这些组会故障切换。
+step-delete-pod = 删除该 Pod（不要加 --force）。进程结束后这些组会故障切换。这一行会保存 Offset，若有丢失则失败。
+step-start-when-ready = 等到所有 Pod 就绪，然后重新启动消费者。
+step-stop-exposed = 停止该 broker 所协调的组以及按哈希放置的组的消费者。重启可能迁移这些组，而迁移可能抹掉运行中的组的 Offset。
+step-stop-named = 停止 { $whose } 的消费者。重启可能迁移这些组，而迁移可能抹掉运行中的组的 Offset。
 step-confirm-fence = 分配可能在复制期间发生了变化，请再复制一次。只有错误仍在时才继续。
 step-remove-fence = 只删除文件中的 "fence" 字段，无需重启。
 step-correct-fences = 修正该位置的 JSON。broker 每 2 秒重新读取该文件。
@@ -498,7 +503,7 @@ step-correct-slot = 修正该位置的 JSON，无需重启。不要清空该文�
 step-stop-consumers = 检查该组是否在正常消费。如果是，下一次提交会重写该文件；否则让其消费者保持停止，并继续下一步。
 step-repair-offsets = 修正该文件，或从较早的快照恢复。
 step-remove-byte-order-mark = 删除字节顺序标记。
-advice-byte-order-mark = { step-stop-consumers }{ step-save-file }{ step-remove-byte-order-mark }{ step-save-offsets }{ step-restart-coordinator }{ plan-do-start-consumers }{ step-check-result }
+advice-byte-order-mark = { step-stop-consumers }{ step-save-file }{ step-remove-byte-order-mark }{ step-stop-exposed }{ step-restart-coordinator }{ plan-do-start-consumers }{ step-check-result }
 step-wrap-offsets = 把文件内容包进 {"{"}"offsets":…{"}"}。
 step-restart-coordinator = 重启该组的协调器，它会缓存 Offset。
 step-create-block = 检查存储卷。只有卷上也缺少该文件时才继续。
@@ -850,6 +855,8 @@ plan-answer-recovery = { plan-answer-moves }，约 { $seconds } 秒内恢复
 plan-answer-outage = 变更期间，{ $groups } 个消费者组中有 { $count } 个无法提交
 plan-answer-offsets = { verdict-groups }的文件损坏，可能丢失 Offset：{ $items }
 plan-answer-producer-ids = { $items } 可能分配正在使用的生产者 ID
+plan-answer-only-broker = 唯一的 broker 无法在不中断服务的情况下重启
+plan-reason-only-broker = 在它恢复之前，任何客户端都无法生产、消费或提交。
 plan-reason-served = 每一步之后，每个消费者组都有协调器{ $count ->
     [0] 。
    *[other] ，但有 { $count } 个 broker 宕机或正在排空。
@@ -875,6 +882,7 @@ plan-cost-recovery = 最长的故障切换加重新加入时间
 plan-cost-scope = 如果消费者保持运行
 plan-cost-touched = 更换协调器的消费者组
 plan-do-keep-running = 修改计划，至少保持一个 broker 运行。
+plan-do-accept-downtime = 请选择所有客户端都能等待该 broker 的时间。只有增加 broker 才能避免这次中断。
 plan-do-repair-offsets = 修复或恢复 { $whose } 的 Offset 文件。正常消费的组会重写自己的文件，可以跳过。其他组请保持停止，直到其协调器重启。
 plan-do-repair-some = 此命令只修复其中 { $count } 个文件。
 plan-do-repair-producer-ids = 在重启之前修复生产者 id。向 { $items } 写入 {"{"}"nextBlock":N{"}"}，N 为 1000 的倍数，且远大于该 broker 分配过的所有编号，否则它可能重复分配。
@@ -882,7 +890,7 @@ plan-do-resolve = 解决剩余的 { $count } 个错误，再用新的快照重�
 plan-do-find-broker = 确认近期没有提交的 broker 能够响应。检查结果会指出该 broker。
 plan-do-check-brokers = 确认每个 broker 都能响应，或在 broker 上用 tar 重新复制该卷。
 plan-do-stop-consumers = 停止 { $whose } 的消费者。
-step-load-offsets = 最后一次重启之后，对每个使用 assign() 的组先加入一次。停止并不能保护这类消费者：在有成员加入之前，kaas 不会向它们返回 Offset。
+step-load-offsets = 然后对每个使用 assign() 的组运行此命令，它会加入该组一次。在有成员加入之前，kaas 不会向这类消费者返回 Offset。
 plan-do-start-consumers = 重新启动消费者。
 plan-do-restart = { $count ->
     [1] 重启 broker { $brokers }。
@@ -890,13 +898,12 @@ plan-do-restart = { $count ->
 }
 plan-do-guard = 每一行都会保存 Offset 并等待 broker 恢复；若发现损害则失败。
 plan-do-changes = { $count ->
-    [1] 执行变更。
-   *[other] 按计划的顺序执行变更。
-}
+    [1] 用下面这一行执行变更。
+   *[other] 按计划的顺序执行变更，每项变更都使用下面这一行。
+}它会保存 Offset 并等待集群恢复；若发现其他损害则失败。
+plan-do-scale = 把 broker 数量调整为 { $count }。这一行会保存 Offset 并等待各 broker；若发现损害则失败。请同时在 Helm values 中设置 broker.replicaCount，否则下次升级会撤销此变更。
 plan-do-whole-input = 补全输入中缺少的内容，再重新制定计划。
 plan-do-again = 修复之后，请创建新快照，并据此重新制定计划。
-plan-do-copy = 每次变更之前创建一份快照，它同时保存了 Offset。
-plan-do-check = 每次变更后等待 90 秒，再把集群与该快照比较。
 plan-gate-passed = 计划未超过上限
 plan-gate-exceeded = 计划的{ $metric }超过上限：{ $value }，上限为 { $limit }
 plan-gate-unknown = 无法检查{ $metric }的上限

@@ -30,7 +30,7 @@ tables-repeated = 输入多次描述了 "{ $group }"，其积压从 { $before } 
 tables-stalled = 消费者组 "{ $group }" 已停滞：{ $duration }内没有任何提交
 tables-stalled-advice = 诊断其消费者的日志。在页面中打开，或使用 kaas-orrery diagnose。
 finding-under-replicated = { $items } 的 { $count } 个分区有副本未同步，位于 { $hosts } 个 broker（{ $brokers }）。
-finding-under-replicated-advice = 等所有主题的副本同步后，再停止 broker。
+finding-under-replicated-advice = { step-sync-replicas }
 finding-partition-offline = { $count } 个分区没有 leader，无法读写：{ $items }。副本位于 { $hosts } 个 broker（{ $brokers }）。
 finding-partition-offline-advice = 启动最后与这些分区保持同步的 broker，不要停止其他 broker。unclean leader 选举可能丢失记录。
 step-start-last-in-sync = 启动 broker { $brokers }，离线分区最后的同步副本在这 { $count } 个 broker 上。
@@ -78,6 +78,8 @@ tables-needs-offsets = 未检查 { $count } 个消费者组的分区。请补充
 ## Findings
 
 step-sync-brokers = 启动或修复不同步的 broker。
+step-sync-replicas = 确认所有 broker 正在运行，并且不要停止任何 broker。如果运行中的 broker 一直不同步，请查看它的日志中是否有拉取错误。等到没有分区缺少同步副本。
+step-remove-throttle = 移除 { $topic } 的复制限流，除非有重分配需要它。限流可能使副本一直无法同步。移除后副本会全速追赶，这可能拖慢客户端。
 step-add-offsets-replicas = 用 kafka-reassign-partitions 把这些分区的副本数增加到多于 min.insync.replicas。kafka-topics --describe 可列出它们现有的副本。
 step-or-lower-min-isr = 或者降低 __consumer_offsets 的 min.insync.replicas。这样可立即恢复提交，但再发生一次故障就可能丢失这些提交。
 step-compare-lag = 一分钟后再次查看该组。在页面中或用 kaas-orrery diff 比较两张表格。
@@ -419,6 +421,8 @@ tables-plan-cause = { $cause ->
    *[too-few-replicas] 有分区的副本太少，一个也不能缺。
 }
 tables-plan-do-guard = 每一行都会等待所有主题的副本同步；若 Offset 丢失或有组停滞则失败。
+tables-plan-do-elect = 随后的首选 leader 选举会把分区交还给该 broker，这正是计划所假定的。
+tables-plan-do-leader-last = 当前的活动控制器排在最后，这样控制器只需选举一次 leader。
 
 ## Exemptions
 
@@ -486,10 +490,7 @@ worse-broker-leaving = StatefulSet 已缩容，但 { $broker } 尚未离开集�
 worse-do-await-rollout = 等待 StatefulSet 完成更新。
 worse-heading-pause = 暂停滚动更新
 worse-do-pause = 阻止 Kubernetes 重启其余的 Pod。在把 StatefulSet 的 rollingUpdate.partition 改回 { $ordinal } 之前，任何 Pod 都不会换成新版本。
-worse-do-start = 确认{ $count ->
-    [0] 所有 broker{" "}
-   *[other] {" "}broker { $items }{" "}
-}正在运行。等到此命令不再输出任何分区，再重新检查集群。
+worse-do-start = 确认 broker { $items } 正在运行，并且不要停止其他 broker。如果运行中的 broker 一直不同步，请查看它的日志中是否有拉取错误。等到没有分区缺少同步副本。
 worse-do-others = 然后以同样的方式修复这一类的其他问题，并比较一份新快照。
 worse-do-elect = 对所有主题发起首选 leader 选举。默认情况下 Kafka 会在 5 分钟内自行选举。然后重新保存表格。
 worse-frozen = { $broker } 可能已卡死
@@ -562,7 +563,7 @@ worse-fewer-replicas-reason = { $topic } 的分区从 { $before } 个副本减�
    *[other] {""}
 }
 worse-unless-reduced = 如果是有意降低副本因子，请跳过。
-worse-do-add-replicas = 把这些分区重分配到与之前一样多的副本。这会不限速地复制其记录。
+worse-do-add-replicas = 把这些分区重分配到它们原有的副本。这会不限速地复制其记录。
 worse-transaction = "{ $transaction }" 的事务状态已丢失
 worse-transaction-reason = txn_state 中已没有 "{ $transaction }" 的生产者 ID 和 epoch。kaas 无法结束它未完成的事务，也无法隔离使用该 ID 的旧生产者。
 worse-do-producers = 停止所有使用这些事务 ID 的生产者，每个 ID 只启动一个。如果当时有未完成的事务，请检查使用 read_committed 的消费者是否仍在前进。
@@ -584,7 +585,7 @@ guard-exposed-partitions = { $items } 有副本不同步。停止以下任一 br
 guard-exposed-quorum = 以下任一控制器停止，Kafka 都会失去仲裁：{ $items }。
 worse-producer-ids = { $broker } 可能重复分配生产者 id
 worse-next-block = producer_ids/{ $broker }.json 中的 nextBlock 从 { $high } 回退到 { $low }。
-worse-do-next-block = 将 nextBlock 设为远大于 { $high } 的 1000 的倍数，然后立即重启 { $broker }：它只在启动时读取该文件，且每分配一个新区块都会覆盖它。
+worse-do-next-block = 将 nextBlock 设为远大于 { $high } 的 1000 的倍数，然后立即继续下一步，因为 { $broker } 每分配一个新区块都会覆盖该文件。
 worse-silent-groups = { $items } 已停止提交。卷无法说明是否有记录在等待。
 worse-idle-moves = { $items } 已迁移到另一个协调器，且没有新的提交。在有成员加入之前，OffsetFetch 返回 -1，重置 Offset 会抹掉其他分区的 Offset。
 worse-added-partitions = { $items } 开始在新的分区中提交；若 auto.offset.reset=latest，可能已跳过其中最早的记录。参见 kaas-orrery runbook added-partitions。

@@ -1,37 +1,49 @@
 //! Selects the remedies that carry out a plan, and sorts all of a plan's remedies under headings.
 
-use crate::answer::{Command, Remedy, Step};
+use std::collections::BTreeSet;
+
+use orrery_model::base::cast::u32_of;
+
+use crate::answer::{BrokerAction, Election, Remedy, Step, System};
 use crate::ignore::{BROKER_NOT_BACK, Field, Subject};
 use crate::keys;
+use crate::plan::action::StepKind;
 use crate::plan::facts::{Facts, Warning};
 use crate::plan::{Load, Plan};
 use crate::tables::controllers;
 
+/// How the brokers of a plan are restarted.
+#[derive(Clone, Copy)]
+pub(in crate::plan) enum Method {
+    DeletePods,
+    /// With the user's own command.
+    Own {
+        election: Election,
+        ends_with_leader: bool,
+    },
+}
+
 impl<'a> Remedy<'a> {
-    /// The steps for the changes themselves. `guard` waits until every broker is back, so it suits only restarts.
-    pub(in crate::plan) fn changes(
-        plan: &'a Plan,
-        facts: &Facts,
-        has_only_restarts: bool,
-        deletes_pods: bool,
-    ) -> Vec<Self> {
-        let (system, count) = (facts.system, plan.steps.len());
-        if !has_only_restarts {
-            let absent = taken_out_of_service(plan).filter(|_| !facts.hides_brokers);
-            let voters = facts
-                .stopped_controllers
-                .iter()
-                .copied()
-                .map(controllers::subject);
-            return vec![
-                Self::Copy(system),
-                Self::MakeChanges { count },
-                Self::Compare(
-                    system,
-                    absent.chain(voters).map(|one| one.entry()).collect(),
-                ),
-            ];
+    /// The step that makes the changes, unless all of them are restarts.
+    pub(in crate::plan) fn change(plan: &Plan, facts: &Facts) -> Self {
+        if let Some(pods) = scaled_to(plan, facts) {
+            return Self::Scale(pods);
         }
+        let absent = taken_out_of_service(plan).filter(|_| !facts.hides_brokers);
+        let voters = facts
+            .stopped_controllers
+            .iter()
+            .copied()
+            .map(controllers::subject);
+        let accepts = absent.chain(voters).map(|one| one.entry()).collect();
+        Self::MakeChanges {
+            count: plan.steps.len(),
+            command: BrokerAction::Change.guarded(facts.system, accepts),
+        }
+    }
+
+    /// The step for a plan that has only restarts.
+    pub(in crate::plan) fn restart(plan: &'a Plan, facts: &Facts, method: Method) -> Self {
         let started = || facts.starts(plan).map(|step| &step.brokers);
         let batches = match facts.hides_brokers {
             true => vec![vec![None]],
@@ -39,17 +51,26 @@ impl<'a> Remedy<'a> {
                 .map(|ids| ids.iter().cloned().map(Some).collect())
                 .collect(),
         };
-        vec![Self::Restart {
-            system,
+        let (action, election, ends_with_leader) = match method {
+            Method::DeletePods => (BrokerAction::DeletePods(batches), Election::None, false),
+            Method::Own {
+                election,
+                ends_with_leader,
+            } => (
+                BrokerAction::Restart(batches, election),
+                election,
+                ends_with_leader,
+            ),
+        };
+        Self::Restart {
+            system: facts.system,
             brokers: started().flatten().collect(),
             has_controller: facts.has_controller,
             batch: started().map(Vec::len).max().unwrap_or(1),
-            command: Command::Restart {
-                system,
-                batches,
-                deletes_pods,
-            },
-        }]
+            ends_with_leader,
+            election,
+            command: action.guarded(facts.system, Vec::new()),
+        }
     }
 
     /// Whether the step says all that the warning does.
@@ -92,6 +113,17 @@ impl<'a> Remedy<'a> {
             _ => return self.step().under(keys::PLAN_HEADING_RUN).routine(),
         })
     }
+}
+
+/// The number of pods, if the plan only adds or only removes the last ones of kaas' `StatefulSet`.
+fn scaled_to(plan: &Plan, facts: &Facts) -> Option<u32> {
+    let kinds = || facts.step_kinds.iter();
+    let scales = kinds().all(|kind| matches!(kind, StepKind::Add))
+        || kinds().all(|kind| matches!(kind, StepKind::Remove));
+    let listed = plan.steps.last()?.load.iter().filter(|load| load.is_listed);
+    let listed = BTreeSet::from_iter(listed.map(|load| &*load.broker));
+    let is_numbered = (0..listed.len()).all(|ordinal| listed.contains(&*format!("kaas-{ordinal}")));
+    (facts.system == System::Kaas && scales && is_numbered).then(|| u32_of(listed.len()))
 }
 
 /// The brokers that are alive before the first step, and not after the last.

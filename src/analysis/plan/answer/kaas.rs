@@ -8,8 +8,8 @@ use orrery_model::protocol::design::{Design, Proposals};
 use orrery_model::sim::Progress;
 
 use super::risk::Damage;
-use super::{Assessment, Doubt, EXISTING_ERRORS, WorstHarm};
-use crate::answer::{Answer, Harm, HarmKind, OffsetsRepair, Remedy, Tone, then};
+use super::{Assessment, Doubt, EXISTING_ERRORS, Method, WorstHarm};
+use crate::answer::{Answer, Election, Harm, HarmKind, OffsetsRepair, Remedy, Tone, then};
 use crate::keys;
 use crate::plan::classes::Groups;
 use crate::plan::decision::{Outage, has_only_restarts};
@@ -65,6 +65,7 @@ impl<'a> PlanInputs<'a> {
             condition: self.condition(plan, facts),
             doubt: self.doubt(facts).filter(|_| facts.needs_decision()),
             caveats: facts.warnings.iter().filter(can_change_go).collect(),
+            is_sound: self.start.health.restart_veto().is_none(),
             has_all_groups: self.start.gaps.is_empty(),
             has_all_times: plan.unserved() == 0 && !self.start.health.has_frozen_broker,
             outage_remedies: vec![Remedy::KeepBrokerRunning],
@@ -236,9 +237,17 @@ impl<'a> PlanInputs<'a> {
                 }
             )
         };
-        let deletes_pods = self.changes.iter().all(sends_sigterm);
-        let mut advice =
-            Remedy::changes(plan, facts, has_only_restarts(self.changes), deletes_pods);
+        let method = match self.changes.iter().all(sends_sigterm) {
+            true => Method::DeletePods,
+            false => Method::Own {
+                election: Election::None,
+                ends_with_leader: false,
+            },
+        };
+        let mut advice = vec![match has_only_restarts(self.changes) {
+            true => Remedy::restart(plan, facts, method),
+            false => Remedy::change(plan, facts),
+        }];
         if !facts.exposed.is_empty() {
             advice.insert(0, Remedy::StopConsumers(&facts.exposed));
             advice.extend([Remedy::LoadOffsets, Remedy::StartConsumers]);

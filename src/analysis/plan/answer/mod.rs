@@ -9,6 +9,7 @@ mod risk;
 
 use orrery_model::base::messages::Message;
 
+pub(super) use self::advice::Method;
 pub(super) use self::risk::{Doubt, WorstHarm};
 use super::decision::brokers_out_of_service;
 use super::facts::{Effect, Facts, System, Warning};
@@ -31,6 +32,8 @@ pub(super) struct Assessment<'a> {
     pub doubt: Option<Doubt<'a>>,
     /// The warnings that could change a go.
     pub caveats: Vec<&'a Warning>,
+    /// Whether no damaged file keeps a broker from starting safely.
+    pub is_sound: bool,
     /// Whether the counts cover every group.
     pub has_all_groups: bool,
     /// Whether the times are known, and not only lower bounds.
@@ -46,11 +49,17 @@ impl Assessment<'_> {
         let tone = match self.stated_decision() {
             Decision::NoGo => Tone::Error,
             Decision::Unknown => Tone::Warning,
-            Decision::Go if !self.facts.has_restart => Tone::Neutral,
+            Decision::Go if !self.facts.has_restart && self.stated_condition().is_none() => {
+                Tone::Neutral
+            }
             Decision::Go if self.condition.is_some() || !self.caveats.is_empty() => Tone::Warning,
             Decision::Go => Tone::Ok,
         };
         let (conclusion, reason) = match (&self.harm, self.stated_condition()) {
+            _ if self.restarts_only_broker() => (
+                keys::PLAN_ANSWER_ONLY_BROKER.into(),
+                keys::PLAN_REASON_ONLY_BROKER.into(),
+            ),
             (Some(harm), _) => harm.describe(self.plan, self.facts.system),
             (None, Some(condition)) => condition.clone(),
             (None, None) => (self.conclusion_without_harm(), self.reason_without_harm()),
@@ -91,7 +100,9 @@ impl Assessment<'_> {
 
     /// The condition, if nothing worse is the conclusion.
     fn stated_condition(&self) -> Option<&(Message, Message)> {
-        let is_go = self.facts.needs_decision() && self.stated_decision() == Decision::Go;
+        // Any move in kaas can erase offsets, so that is said even if the user has asked for no decision.
+        let is_wanted = self.facts.needs_decision() || self.facts.system == System::Kaas;
+        let is_go = is_wanted && self.stated_decision() == Decision::Go;
         self.condition.as_ref().filter(|_| is_go)
     }
 
@@ -101,6 +112,19 @@ impl Assessment<'_> {
             && self.harm.is_none()
             && !self.needs_new_plan()
             && self.facts.is_within_limits()
+    }
+
+    /// Whether the outage is that of a cluster with one broker, which no plan avoids.
+    fn restarts_only_broker(&self) -> bool {
+        let is_outage = matches!(
+            self.harm,
+            Some(WorstHarm::Outage(..) | WorstHarm::Unwritable(..))
+        );
+        is_outage
+            && self.facts.has_restart
+            && self.plan.load.len() == 1
+            && self.doubt.is_none()
+            && self.is_sound
     }
 
     fn is_held(&self) -> bool {
@@ -113,6 +137,9 @@ impl Assessment<'_> {
 
     fn advice(&self) -> Vec<Remedy<'_>> {
         let mut advice = match &self.harm {
+            _ if self.restarts_only_broker() => {
+                return [&[Remedy::AcceptDowntime], self.procedure.as_slice()].concat();
+            }
             Some(
                 WorstHarm::Outage(..)
                 | WorstHarm::Unwritable(..)
@@ -167,7 +194,10 @@ impl Assessment<'_> {
 
     /// Puts "Go" or its opposite in front of the conclusion about a restart.
     fn with_decision(&self, conclusion: Message) -> Message {
-        if !self.facts.has_restart || self.stated_condition().is_some() {
+        if !self.facts.has_restart
+            || self.stated_condition().is_some()
+            || self.restarts_only_broker()
+        {
             return conclusion;
         }
         let key = match self.stated_decision() {

@@ -7,9 +7,9 @@ use orrery_model::base::names::first_few;
 use super::availability::{Cause, FailureSeverity, Unavailable};
 use super::quorum::QuorumLoss;
 use super::{Action, KafkaPlanner, Prediction};
-use crate::answer::{Answer, Harm, HarmKind, Remedy, System, Tone, sentence, then};
+use crate::answer::{Answer, Election, Harm, HarmKind, Remedy, System, Tone, sentence, then};
 use crate::keys;
-use crate::plan::answer::{Assessment, Doubt, EXISTING_ERRORS, WorstHarm};
+use crate::plan::answer::{Assessment, Doubt, EXISTING_ERRORS, Method, WorstHarm};
 use crate::plan::decision::Outage;
 use crate::plan::facts::Facts;
 use crate::tables::replicas::{Partition, State};
@@ -67,9 +67,10 @@ impl KafkaPlanner<'_> {
         let (condition, remedy) = interruption.or_else(|| self.stranded()).unzip();
         let condition = condition.or_else(|| self.quorum_loss.as_ref()?.condition());
         let mut procedure = Vec::from_iter(remedy.filter(|_| self.can_reassign()));
-        if self.has_restart {
-            procedure.extend(Remedy::changes(plan, facts, self.has_only_restarts, false));
-        }
+        procedure.extend(self.has_restart.then(|| match self.has_only_restarts {
+            true => Remedy::restart(plan, facts, self.method()),
+            false => Remedy::change(plan, facts),
+        }));
         let has_quorum = (self.controller_findings.iter()).all(|one| one.kind != QUORUM_LOST);
         let hold = self.hold();
         let doubt = hold
@@ -84,6 +85,7 @@ impl KafkaPlanner<'_> {
             condition,
             doubt: doubt.filter(|_| facts.needs_decision()),
             caveats: facts.gaps.iter().chain(&hold).collect(),
+            is_sound: true,
             has_all_groups: self.tables.has_all_groups,
             has_all_times: !prediction.has_outage() && has_quorum,
             outage_remedies: self.remedies(prediction),
@@ -113,6 +115,25 @@ impl KafkaPlanner<'_> {
             (answer.limits).extend(Message::new(keys::TABLES_PLAN_DEDICATED).naming("items", ids));
         }
         answer
+    }
+
+    /// The moves of the plan assume that a restarted broker leads its partitions again before the next step.
+    fn method(&self) -> Method {
+        let restarted = || self.steps.iter().flat_map(|step| &step.brokers);
+        let has_broker = restarted().any(|id| self.replicas.brokers.contains(id));
+        let election = if !has_broker || self.replicas.brokers.len() == 1 {
+            Election::None
+        } else if self.stuck.iter().all(Vec::is_empty) {
+            Election::Required
+        } else {
+            Election::Partial
+        };
+        let leader = self.controllers.as_ref().map(|all| &all.leader);
+        let has_others = restarted().any(|id| Some(id) != leader);
+        Method::Own {
+            election,
+            ends_with_leader: has_others && restarted().next_back() == leader,
+        }
     }
 
     fn remedies(&self, prediction: &Prediction) -> Vec<Remedy<'static>> {

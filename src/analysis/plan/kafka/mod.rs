@@ -119,7 +119,8 @@ impl<'t> KafkaPlanner<'t> {
         let replicas = Replicas::of(tables, extras);
         let mut brokers = replicas.brokers.iter().map(u32::to_string).collect();
         let changes = changes_for_brokers(changes, &mut brokers)?;
-        let steps = steps::expand(Leadership::of(tables, &replicas, &[], 0), &changes)?;
+        let leader = Controllers::of(extras).map(|all| all.leader);
+        let steps = steps::expand(Leadership::of(tables, &replicas, &[], 0), &changes, leader)?;
         Ok(Self {
             tables,
             controller_findings: controllers::holds(extras, ignore),

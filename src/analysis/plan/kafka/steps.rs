@@ -51,10 +51,15 @@ impl Step {
     }
 }
 
-pub(super) fn expand(mut state: Leadership, changes: &[Change]) -> Result<Vec<Step>, Message> {
+/// A restart of all brokers ends with `controller`, the active one, so that the controllers elect a leader only once.
+pub(super) fn expand(
+    mut state: Leadership,
+    changes: &[Change],
+    controller: Option<u32>,
+) -> Result<Vec<Step>, Message> {
     let mut steps = Vec::new();
     for change in changes {
-        for step in steps_of(&state, change)? {
+        for step in steps_of(&state, change, controller)? {
             check_step_count(steps.len() + 1).map_err(|error| error.message())?;
             state.apply(step.action, &step.brokers);
             steps.push(step);
@@ -63,7 +68,11 @@ pub(super) fn expand(mut state: Leadership, changes: &[Change]) -> Result<Vec<St
     Ok(steps)
 }
 
-fn steps_of(state: &Leadership, change: &Change) -> Result<Vec<Step>, Message> {
+fn steps_of(
+    state: &Leadership,
+    change: &Change,
+    controller: Option<u32>,
+) -> Result<Vec<Step>, Message> {
     let unknown = |name: &str| {
         Message::new(keys::TABLES_PLAN_BROKER)
             .with("broker", name)
@@ -81,7 +90,11 @@ fn steps_of(state: &Leadership, change: &Change) -> Result<Vec<Step>, Message> {
             batch,
         } => {
             let ids: Vec<u32> = match restart {
-                BrokerSelection::All(_) => state.running.iter().rev().copied().collect(),
+                BrokerSelection::All(_) => {
+                    let mut ids = Vec::from_iter(state.running.iter().rev().copied());
+                    ids.sort_by_key(|id| Some(*id) == controller);
+                    ids
+                }
                 BrokerSelection::These(names) => {
                     names.iter().map(known).collect::<Result<_, _>>()?
                 }

@@ -188,7 +188,7 @@ fn a_plan_agrees_with_a_count_of_replicas_in_every_step() {
             .answer
             .steps
             .iter()
-            .any(|step| matches!(step.command, Some(Command::Restart { .. })));
+            .any(|step| matches!(step.command, Some(Command::Guarded(_))));
         assert_eq!(
             restarts,
             exit_code == 0 && steps[0].0 == "stop",

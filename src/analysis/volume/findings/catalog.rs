@@ -129,6 +129,14 @@ impl Kind {
         )
     }
 
+    /// Whether its steps restart a kaas broker.
+    pub(crate) const fn restarts_broker(&self) -> bool {
+        self.suspects_freeze()
+            || self.reuses_producer_ids()
+            || self.has_unloadable_offsets()
+            || matches!(self.id, Id::ASSIGNMENT_IGNORED | Id::PRODUCER_IDS_UNEVEN)
+    }
+
     /// Whether the finding's broker would assign producer ids that are in use.
     pub(crate) const fn reuses_producer_ids(&self) -> bool {
         matches!(self.harm, Some(HarmKind::ProducerIds))
@@ -309,7 +317,7 @@ kinds! {
 
     // See `Kind::released` for their codes.
     [VARIANTS]
-    ASSIGNMENT_IGNORED Error(IgnoredAssignment) Fragile DeletePod "" FINDING_ASSIGNMENT_IGNORED FINDING_ASSIGNMENT_IGNORED_ADVICE;
+    ASSIGNMENT_IGNORED Error(IgnoredAssignment) Fragile RestartController "" FINDING_ASSIGNMENT_IGNORED FINDING_ASSIGNMENT_IGNORED_ADVICE;
     BROKER_NOT_READY Warning(NotReady) NoCommits Pod "" FINDING_BROKER_NOT_READY FINDING_BROKER_NOT_READY_ADVICE;
     GROUPS_STOPPED_COMMITTING Warning(NoCommits) NoCommits Log "" FINDING_GROUPS_STOPPED_COMMITTING FINDING_GROUPS_STOPPED_COMMITTING_ADVICE;
     OFFSETS_TOO_FEW_REPLICAS Error(BelowMinIsr) CommitsFail OffsetsTopic(" --under-min-isr-partitions") "" FINDING_OFFSETS_BELOW_MIN_ISR_TOO_FEW_REPLICAS FINDING_OFFSETS_BELOW_MIN_ISR_TOO_FEW_REPLICAS_ADVICE;

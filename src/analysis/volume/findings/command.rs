@@ -3,9 +3,10 @@
 use orrery_input::tables::UNNAMED_GROUP;
 use orrery_model::base::collect::grouped;
 
+use super::catalog::ASSIGNMENT_IGNORED;
 use super::{Finding, NO_BROKER};
-use crate::answer::{Command, ResetTo, System};
-use crate::ignore::Subject;
+use crate::answer::{BrokerAction, Command, ResetTo, System};
+use crate::ignore::{BROKER_NOT_BACK, Field, Subject};
 
 /// What the command of a finding does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,8 +23,10 @@ pub(crate) enum Action {
     Pods,
     /// Describes the pod of the finding's broker.
     Pod,
-    /// Deletes that pod. It is for a fault that keeps `guard` from running its step.
-    DeletePod,
+    /// Deletes that pod, although it is not Ready.
+    ReplacePod,
+    /// Deletes the pod of the controller, although brokers ignore its assignment.
+    RestartController,
     /// Writes the producer id block of the finding's broker.
     NextBlock,
     /// Prints the log of the transaction coordinator or of the finding's broker.
@@ -53,8 +56,10 @@ pub(crate) enum Action {
 impl Finding {
     pub(crate) fn command_for(&self, action: Action) -> Option<Command> {
         let facts = self.facts();
-        let broker = facts.coordinator.or(facts.broker);
-        let broker = broker.as_deref().filter(|id| *id != NO_BROKER);
+        let broker = self
+            .acted_on()
+            .map(|id| &**id)
+            .filter(|id| *id != NO_BROKER);
         let group = self
             .groups
             .first()
@@ -62,7 +67,13 @@ impl Finding {
             .filter(|id| *id != UNNAMED_GROUP);
         let shown = |name: Option<&str>| name.filter(|_| !self.is_redacted).map(str::to_owned);
         match action {
-            Action::Pod | Action::DeletePod | Action::Log | Action::Restart if broker.is_none() => {
+            Action::Pod
+            | Action::ReplacePod
+            | Action::RestartController
+            | Action::Log
+            | Action::Restart
+                if broker.is_none() =>
+            {
                 None
             }
             Action::Members if self.groups.is_empty() => None,
@@ -94,7 +105,15 @@ impl Action {
             Self::List => Command::ListFile(file),
             Self::Pods => Command::ListPods,
             Self::Pod => Command::DescribePod(broker),
-            Self::DeletePod => Command::DeletePod(broker),
+            Self::ReplacePod => {
+                let down = broker.as_deref().map(|id| Subject::of(Field::Broker, id));
+                let down = down.unwrap_or_default().with(Field::Code, BROKER_NOT_BACK);
+                delete_pod(broker, vec![down.entry()])
+            }
+            Self::RestartController => delete_pod(
+                broker,
+                vec![Subject::of(Field::Code, ASSIGNMENT_IGNORED.name()).entry()],
+            ),
             Self::NextBlock => {
                 Command::SetNextBlock(broker.map(|id| format!("producer_ids/{id}.json")))
             }
@@ -106,14 +125,14 @@ impl Action {
             Self::Reassignments => Command::ListReassignments,
             Self::Topics(filter) => Command::Topics(filter),
             Self::Group(flags) => Command::Group(group, flags),
-            Self::Restart => Command::Restart {
-                system: System::Kaas,
-                batches: vec![vec![broker]],
-                deletes_pods: true,
-            },
+            Self::Restart => delete_pod(broker, Vec::new()),
             Self::Reset => reset(group, None, Vec::new()),
         })
     }
+}
+
+fn delete_pod(broker: Option<String>, accepts: Vec<String>) -> Command {
+    BrokerAction::DeletePods(vec![vec![broker]]).guarded(System::Kaas, accepts)
 }
 
 const fn reset(group: Option<String>, topic: Option<String>, partitions: Vec<u32>) -> Command {
@@ -122,5 +141,6 @@ const fn reset(group: Option<String>, topic: Option<String>, partitions: Vec<u32
         topic,
         partitions,
         to: ResetTo::PartitionStart,
+        offset: None,
     }
 }

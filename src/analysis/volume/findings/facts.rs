@@ -15,7 +15,7 @@ use orrery_model::base::messages::{Key, Message};
 
 use super::catalog::Id;
 use super::{Finding, Kind, NO_BROKER};
-use crate::answer::{Fix, then};
+use crate::answer::{Fix, Throttle, then};
 use crate::keys;
 use crate::wording::listed;
 
@@ -39,6 +39,12 @@ pub(crate) struct Facts {
     pub fix: Option<Fix>,
     /// The Kafka brokers that were last in sync for offline partitions.
     pub last_in_sync: Option<BTreeSet<u32>>,
+    /// The Kafka brokers whose replicas are out of sync.
+    pub out_of_sync: Vec<u32>,
+    /// The topics of those replicas that have a replication throttle.
+    pub throttles: Vec<Throttle>,
+    /// The groups that the restart among the finding's steps can move.
+    pub exposed: Option<Arc<[String]>>,
 }
 
 /// How a queued marker ends its transaction.
@@ -63,7 +69,7 @@ pub(crate) enum Skew {
 }
 
 impl Facts {
-    /// The names that redaction must replace.
+    /// The names that redaction must replace. The list of groups to stop is dropped, because pseudonyms are of no use there.
     pub fn names_mut(&mut self) -> impl Iterator<Item = &mut Arc<str>> {
         let Self {
             broker,
@@ -76,7 +82,12 @@ impl Facts {
             skew: _,
             fix: _,
             last_in_sync: _,
+            out_of_sync: _,
+            // Tables are redacted before they are checked.
+            throttles: _,
+            exposed,
         } = self;
+        *exposed = None;
         [broker, home, transaction, coordinator]
             .into_iter()
             .flatten()
@@ -95,6 +106,9 @@ impl Facts {
             skew,
             fix,
             last_in_sync,
+            out_of_sync: _,
+            throttles: _,
+            exposed: _,
         } = self;
         if let Some(brokers) = last_in_sync {
             let caution = match kind.id {
@@ -195,6 +209,21 @@ impl Finding {
             self.facts_mut().last_in_sync = Some(lists.into_iter().flatten().copied().collect());
         }
         self
+    }
+
+    pub(crate) fn with_out_of_sync(mut self, brokers: Vec<u32>, throttles: Vec<Throttle>) -> Self {
+        (self.facts_mut().out_of_sync, self.facts_mut().throttles) = (brokers, throttles);
+        self
+    }
+
+    /// The broker that the finding's commands act on.
+    pub(super) fn acted_on(&self) -> Option<&Arc<str>> {
+        let facts = self.facts.as_ref()?;
+        facts.coordinator.as_ref().or(facts.broker.as_ref())
+    }
+
+    pub(super) fn set_exposed(&mut self, groups: Arc<[String]>) {
+        self.facts_mut().exposed = Some(groups);
     }
 
     pub(super) fn with_home(mut self, home: &str) -> Self {

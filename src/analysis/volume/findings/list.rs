@@ -9,6 +9,7 @@ use orrery_model::kaas::ownership::View;
 
 use super::catalog::{BROKER_WITHOUT_RECENT_COMMITS, NO_BROKER_ALIVE, TRANSACTION_ONGOING};
 use super::entries::EntryIssue;
+use super::exposure::Exposure;
 use super::preconditions::Preconditions;
 use super::{Finding, Kind, WorstProblem, worst_problem};
 use crate::ignore::Ignore;
@@ -51,6 +52,7 @@ pub(crate) struct FindingList {
     /// The findings that are not an [`EntryIssue`].
     pub built: Vec<Finding>,
     pub preconditions: Preconditions,
+    exposure: Exposure,
     deferred: Vec<Deferred>,
     /// For each built finding, its index in the combined list.
     positions: Vec<usize>,
@@ -169,6 +171,7 @@ impl FindingList {
         if is_done {
             self.by_group.sort_unstable();
             self.preconditions = Preconditions::of(&self.built, source.view);
+            self.exposure = Exposure::of(&self.built, source);
         }
         !is_done
     }
@@ -182,7 +185,13 @@ impl FindingList {
             Ok(at) => self.built.get(at)?.clone(),
             Err(built_before) => source.build(self.deferred.get(index - built_before)?)?,
         };
-        Some(self.preconditions.added_to(finding, source.view))
+        Some(self.completed(finding, source))
+    }
+
+    /// Adds what a finding's steps need from the other findings and from the groups.
+    fn completed(&self, finding: Finding, source: Source<'_>) -> Finding {
+        self.exposure
+            .added_to(self.preconditions.added_to(finding, source.view))
     }
 
     /// The kind of each finding, in order.
@@ -244,8 +253,7 @@ impl FindingList {
             .iter()
             .filter(|finding| finding.groups.iter().any(|group| group == id));
         let all = deferred.chain(built.cloned());
-        let mut found =
-            Vec::from_iter(all.map(|finding| self.preconditions.added_to(finding, source.view)));
+        let mut found = Vec::from_iter(all.map(|finding| self.completed(finding, source)));
         found.sort_by_key(|finding| finding.kind.rank());
         found
     }

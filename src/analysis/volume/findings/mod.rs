@@ -10,6 +10,7 @@ mod assignment;
 pub mod catalog;
 mod command;
 mod entries;
+mod exposure;
 pub(crate) mod facts;
 mod headline;
 mod list;

@@ -28,6 +28,8 @@ fn steps(
     // The files that a moved group or a started broker reads are repaired between the two lists.
     let repairing = |before: &[Step], after: &[Step]| [before, &repairs, after].concat();
     let (save, check) = (|| Remedy::SaveOffsets.step(), || Remedy::CheckResult.step());
+    let stop = || Remedy::StopExposed(facts.exposed.as_deref()).step();
+    let start = || Remedy::StartConsumers.step();
     let recompute = || with(STEP_RECOMPUTE, Action::Recompute);
     let reload = |repair| {
         let restart = with(STEP_RESTART_COORDINATOR, Action::Restart);
@@ -36,16 +38,18 @@ fn steps(
                 say(STEP_STOP_CONSUMERS),
                 run(STEP_SAVE_FILE),
                 repair,
-                save(),
+                stop(),
             ],
-            &[restart, Remedy::StartConsumers.step(), check()],
+            &[restart, start(), check()],
         )
     };
     let replace_pod = |first| {
+        let start = say(STEP_START_WHEN_READY).running(Command::AwaitRollout);
         vec![
             run(first),
-            save(),
-            with(STEP_DELETE_POD, Action::DeletePod),
+            stop(),
+            with(STEP_DELETE_POD, Action::ReplacePod),
+            start,
             check(),
         ]
     };
@@ -56,17 +60,23 @@ fn steps(
             &[
                 raise,
                 on_broker(STEP_RESTART_BROKER, Action::Restart),
+                start(),
                 check(),
             ],
         ]
         .concat()
     };
     let switch_id = |key| vec![run(STEP_FIND_MEMBERS), say(key), say(STEP_SWITCH_ID)];
-    match kind.id {
+    let throttles = facts
+        .throttles
+        .iter()
+        .map(|one| Remedy::RemoveThrottle(one).step());
+    let steps = match kind.id {
         Id::ASSIGNMENT_IGNORED => repairing(
-            &[say(STEP_CONFIRM_FENCE), save()],
+            &[say(STEP_CONFIRM_FENCE), stop()],
             &[
-                on_broker(STEP_RESTART_CONTROLLER, Action::DeletePod),
+                on_broker(STEP_RESTART_CONTROLLER, Action::RestartController),
+                start(),
                 check(),
             ],
         ),
@@ -136,16 +146,17 @@ fn steps(
         }
         Id::OFFSETS_FILE_REFUSED => reload(say(STEP_REPAIR_OFFSETS)),
         Id::OFFSETS_IN_OLD_SHAPE => reload(with(STEP_WRAP_OFFSETS, Action::Repair)),
-        Id::PRODUCER_ID_BEYOND_BLOCK => raise_block(&[save()]),
-        Id::PRODUCER_IDS_MISSING => raise_block(&[run(STEP_CREATE_BLOCK), save()]),
-        Id::PRODUCER_IDS_REFUSED => raise_block(&[run(STEP_SAVE_FILE), save()]),
-        Id::PRODUCER_IDS_UNEVEN => raise_block(&[save().unless(STEP_UNLESS_RAISED)]),
+        Id::PRODUCER_ID_BEYOND_BLOCK => raise_block(&[stop()]),
+        Id::PRODUCER_IDS_MISSING => raise_block(&[run(STEP_CREATE_BLOCK), stop()]),
+        Id::PRODUCER_IDS_REFUSED => raise_block(&[run(STEP_SAVE_FILE), stop()]),
+        Id::PRODUCER_IDS_UNEVEN => raise_block(&[stop().unless(STEP_UNLESS_RAISED)]),
         Id::SLOT_NEVER_READ | Id::TRANSACTION_IN_WRONG_SLOT => vec![
             run(STEP_PRINT_SLOTS),
             say(STEP_ANALYZE_SLOTS),
             say(STEP_OLD_PRODUCER),
         ],
         Id::SLOT_REFUSED => vec![run(STEP_SAVE_FILE), say(STEP_CORRECT_SLOT), check()],
+        Id::UNDER_REPLICATED => vec![Remedy::StartBrokers(facts.out_of_sync.clone()).step()],
         Id::OFFSETS_BELOW_MIN_ISR => vec![run(STEP_SYNC_BROKERS), or(STEP_OR_LOWER_MIN_ISR)],
         Id::OFFSETS_TOO_FEW_REPLICAS => {
             vec![run(STEP_ADD_OFFSETS_REPLICAS), or(STEP_OR_LOWER_MIN_ISR)]
@@ -169,7 +180,8 @@ fn steps(
             &[],
             &[Step::new(facts.advice(kind)).running(command(kind.action))],
         ),
-    }
+    };
+    throttles.chain(steps).collect()
 }
 
 impl Finding {

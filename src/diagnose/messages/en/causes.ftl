@@ -121,7 +121,7 @@ coordinator-unavailable-advice-listeners = If the new process is refused too, ch
 coordinator-unavailable-advice-load = If the coordinator cannot load its offsets partition, read the exception in its log.
 coordinator-unavailable-advice-take-over = If another replica is in sync, stop this broker so that the replica takes over. Do not delete the partition's files: without another replica, all of its groups lose their offsets.
 coordinator-unavailable-advice-refuses-kaas = If the named coordinator keeps answering `NOT_COORDINATOR`, the brokers may hold different versions of assignment.json. Analyze a copy of `/data/__cluster`.
-coordinator-unavailable-advice-kaas = The controller does not replace a frozen broker: run `kubectl{ $scope } delete pod "${"{POD:?}"}"` for a coordinator that does not respond.{ $saved ->
+coordinator-unavailable-advice-kaas = The controller does not replace a frozen broker: if the coordinator does not respond, stop the consumers of its groups, and run `kaas-orrery guard --release "${"{RELEASE:?}"}"{ $scope } --ignore code=broker-not-back -- kubectl{ $scope } delete pod "${"{POD:?}"}"`.{ $saved ->
     [yes] {" "}$POD is its pod.
    *[no] {" "}Save the offsets files first, because a failover can lose offsets.
 }

@@ -68,6 +68,7 @@ effect-cannot-stay = { $who } of { $group } cannot start, or cannot stay a membe
 effect-setting-ignored = { $who } of { $group } ignored a setting
 effect-cannot-resume = { $who } of { $group } could not start to consume
 effect-blocked = A partition of { $group } is held up by a record that fails
+effect-stuck = Partition { $partition } of { $group } is stuck at offset { $offset }, because that record fails
 effect-behind = { $who } of { $group } fell behind, so lag grows
 effect-stalled-rebalance = { $who } of { $group } stalled in a rebalance
 effect-no-assignment = The consumers of { $group } get no new assignment

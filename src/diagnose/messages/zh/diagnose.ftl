@@ -71,6 +71,7 @@ effect-cannot-stay = { $group }的{ $who }无法启动，或反复失去成员�
 effect-setting-ignored = { $group }的{ $who }有一项配置未生效
 effect-cannot-resume = { $group }的{ $who }无法开始消费其分区
 effect-blocked = { $group }的一个分区被处理失败的记录阻塞
+effect-stuck = { $group }的分区 { $partition } 卡在 offset { $offset }，因为该记录处理失败
 effect-behind = { $group }的{ $who }处理滞后，积压因此增长
 effect-stalled-rebalance = { $group }的{ $who }在重平衡中停滞
 effect-no-assignment = { $group }的消费者得不到新的分配

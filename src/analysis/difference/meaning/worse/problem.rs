@@ -12,7 +12,7 @@ use orrery_model::kaas::assignment::Health;
 use serde::Serialize;
 
 use super::consumption::{Case, Lagging};
-use crate::answer::{HarmKind, System, sentence};
+use crate::answer::{Assigned, HarmKind, System, Throttle, sentence};
 use crate::difference::changes::offsets::{LOST, NOT_COMPARED, OffsetChange, RESET};
 use crate::difference::changes::progress::COMMIT_MS_MAX;
 use crate::ignore::{BROKER_NOT_BACK, Field, ROLLOUT_UNFINISHED, Subject};
@@ -81,6 +81,7 @@ pub enum Fault {
     Replicas {
         broker: u32,
         partitions: BTreeSet<(Arc<str>, u32)>,
+        throttles: Vec<Throttle>,
     },
     /// These partitions had this state during a guarded step.
     Interrupted {
@@ -96,6 +97,8 @@ pub enum Fault {
         topic: Arc<str>,
         before: u32,
         after: u32,
+        /// The replicas that those partitions had. It is empty if the name of the topic is a pseudonym.
+        former: Vec<Assigned>,
     },
     /// kaas no longer has the producer id and epoch of this transactional id.
     TransactionLost(String),
@@ -161,7 +164,10 @@ impl Problem {
 
     /// Like `subjects`, but lists out-of-sync replicas by partition instead of by topic.
     pub fn subjects_by_partition(&self) -> Vec<Subject> {
-        let Fault::Replicas { broker, partitions } = &self.fault else {
+        let Fault::Replicas {
+            broker, partitions, ..
+        } = &self.fault
+        else {
             return self.subjects.clone();
         };
         let places = partitions.iter().map(|(topic, index)| (&**topic, *index));
@@ -322,7 +328,9 @@ impl Fault {
                 Subject::of(Field::Broker, &**id).of_kind(self.name(), self.code())
             }
             Self::KaasBroker { id, .. } | Self::ProducerIds { id, .. } => named(Field::Broker, id),
-            Self::Replicas { broker, partitions } => {
+            Self::Replicas {
+                broker, partitions, ..
+            } => {
                 let topics = BTreeSet::from_iter(partitions.iter().map(|(topic, _)| topic));
                 if topics.len() <= TOPICS_NAMED_MAX {
                     return topics
@@ -509,6 +517,7 @@ impl Fault {
                 topic,
                 before,
                 after,
+                ..
             } => message
                 .with("topic", &**topic)
                 .with("before", *before)

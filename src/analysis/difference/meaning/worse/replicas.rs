@@ -6,6 +6,7 @@ use std::sync::Arc;
 use orrery_model::base::cast::u32_of;
 
 use super::problem::{Fault, Problem, Status};
+use crate::answer::Assigned;
 use crate::difference::meaning::TableFacts;
 use crate::ignore::Subject;
 use crate::tables::replicas::{Partition, Replicas, missing};
@@ -41,8 +42,17 @@ pub fn problems(
             .or_default()
             .insert((topic.clone(), partition));
     }
-    let problem = |((status, broker), partitions)| {
-        let mut problem = Problem::new(status, Fault::Replicas { broker, partitions });
+    let problem = |((status, broker), partitions): (_, BTreeSet<(Arc<str>, u32)>)| {
+        let [_, now] = replicas;
+        let throttles = now.throttles_of(&partitions.iter().map(|(topic, _)| &**topic).collect());
+        let mut problem = Problem::new(
+            status,
+            Fault::Replicas {
+                broker,
+                partitions,
+                throttles,
+            },
+        );
         // An entry without a partition would accept only what the broker was lacking before.
         if status != Status::Known && old.iter().any(|(id, ..)| *id == broker) {
             let each = problem.subjects_by_partition().into_iter();
@@ -54,31 +64,49 @@ pub fn problems(
 }
 
 /// One problem for each topic in which partitions have fewer replicas than before, with the numbers of the lowest.
-pub fn reduced([old, new]: [&Replicas; 2]) -> impl Iterator<Item = Problem> {
+pub fn reduced([old, new]: [&Replicas; 2], is_redacted: bool) -> impl Iterator<Item = Problem> {
     // A reassignment that was running can finish, or be cancelled.
     let factor = |one: &Partition| {
         let [original, target] = one.replication_factors();
         u32_of(original.min(target))
     };
-    let old = BTreeMap::from_iter(old.partitions.iter().map(|one| (one.place(), factor(one))));
+    let old = BTreeMap::from_iter(old.partitions.iter().map(|one| (one.place(), one)));
     let mut topics = BTreeMap::new();
     for one in &new.partitions {
-        let after = factor(one);
-        if let Some(&before) = old.get(&one.place()).filter(|before| after < **before) {
-            let lowest = topics.entry(one.topic.clone()).or_insert((after, before));
-            *lowest = (after, before).min(*lowest);
-        }
+        let Some(before) = old
+            .get(&one.place())
+            .filter(|before| factor(one) < factor(before))
+        else {
+            continue;
+        };
+        let factors = (factor(one), factor(before));
+        let (lowest, former) = topics
+            .entry(one.topic.clone())
+            .or_insert((factors, Vec::new()));
+        *lowest = factors.min(*lowest);
+        // The list of a partition that was being reassigned has both its old and its new replicas.
+        let removing = before.roles.iter().flat_map(|roles| &roles.removing);
+        let mut replicas = before.row.replicas.clone();
+        replicas.retain(|id| !removing.clone().any(|gone| gone == id));
+        former.extend((!is_redacted).then(|| Assigned {
+            topic: one.topic.clone(),
+            partition: one.row.index,
+            replicas,
+        }));
     }
-    topics.into_iter().map(|(topic, (after, before))| {
-        Problem::new(
-            Status::Worse,
-            Fault::FewerReplicas {
-                topic,
-                before,
-                after,
-            },
-        )
-    })
+    topics
+        .into_iter()
+        .map(|(topic, ((after, before), former))| {
+            Problem::new(
+                Status::Worse,
+                Fault::FewerReplicas {
+                    topic,
+                    before,
+                    after,
+                    former,
+                },
+            )
+        })
 }
 
 /// The broker, topic and partition of each replica that is not in sync.

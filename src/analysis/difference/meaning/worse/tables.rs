@@ -82,7 +82,10 @@ impl Regressions {
             .chain(traffic::problems(facts))
             .chain(logs::problems(facts, last))
             .chain(findings::around(findings, progress))
-            .chain(replicas::reduced(both))
+            .chain(replicas::reduced(
+                both,
+                facts.whole.iter().any(|tables| tables.is_redacted),
+            ))
             .chain(doubts(facts));
         worse.add_problems(facts.offsets, problems, facts.ignore);
         worse

@@ -1,0 +1,121 @@
+//! The lines that act on brokers. Each runs its action under `guard`.
+
+use super::command::{AND, Name};
+use super::shell::{Shell, Variable, word};
+use super::{Command, System};
+
+/// With more batches, a shell function stands for the repeated part of their lines.
+const LINES_MAX: usize = 6;
+const CALLS_PER_LINE: usize = 4;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Guarded {
+    pub system: System,
+    pub action: BrokerAction,
+    /// The entries of `--ignore` for the problem that the action repairs, or for the brokers that it leaves stopped.
+    pub accepts: Vec<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum BrokerAction {
+    /// Deletes the pods of one batch after another.
+    DeletePods(Vec<Vec<Name>>),
+    /// Restarts one batch after another with the user's command.
+    Restart(Vec<Vec<Name>>, Election),
+    /// Sets the number of pods of the `StatefulSet`.
+    Scale(u32),
+    /// Resumes a paused rollout, by setting the `partition` of the `StatefulSet` to this ordinal.
+    ResumeRollout(u32),
+    /// Runs the user's command for any other change.
+    Change,
+}
+
+/// Whether Kafka's preferred leaders are elected after each batch.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Election {
+    None,
+    Required,
+    /// An ignored replica stays out of sync. The tool then elects the other leaders, and fails for that one.
+    Partial,
+}
+
+impl BrokerAction {
+    #[must_use]
+    pub const fn guarded(self, system: System, accepts: Vec<String>) -> Command {
+        Command::Guarded(Guarded {
+            system,
+            action: self,
+            accepts,
+        })
+    }
+}
+
+impl Guarded {
+    pub(super) fn written(&self, shell: &Shell<'_>) -> String {
+        let accepts = self
+            .accepts
+            .iter()
+            .filter(|entry| !shell.target.ignore.contains(entry));
+        let accepts = String::from_iter(accepts.map(|entry| format!(" --ignore {}", word(entry))));
+        let (options, ignore) = (self.system.options(shell), shell.ignore());
+        let guard =
+            |program: String| format!("kaas-orrery guard {options}{ignore}{accepts} -- {program}");
+        match &self.action {
+            BrokerAction::DeletePods(batches) => {
+                let guard = guard(format!("kubectl{} delete pod", shell.scope()));
+                self.in_batches(shell, &guard, batches, Election::None)
+            }
+            BrokerAction::Restart(batches, election) => {
+                let guard = guard(format!("sh -c {} sh", shell.variable(Variable::Restart)));
+                self.in_batches(shell, &guard, batches, *election)
+            }
+            BrokerAction::Scale(pods) => {
+                let (scope, set) = (shell.scope(), shell.stateful_set());
+                guard(format!("kubectl{scope} scale {set} --replicas {pods}"))
+            }
+            BrokerAction::ResumeRollout(ordinal) => {
+                guard(Command::HoldPodsBelow(*ordinal).written(shell))
+            }
+            BrokerAction::Change => guard(format!("sh -c {}", shell.variable(Variable::Change))),
+        }
+    }
+
+    fn in_batches(
+        &self,
+        shell: &Shell<'_>,
+        guard: &str,
+        batches: &[Vec<Name>],
+        election: Election,
+    ) -> String {
+        let operand = |id: &Name| match self.system {
+            System::Kaas => shell.pod(id.as_deref()),
+            System::Kafka => shell.value(id.as_deref(), Variable::Broker),
+        };
+        let operands = batches
+            .iter()
+            .map(|ids| Vec::from_iter(ids.iter().map(operand)).join(" "));
+        let elect = || Command::ElectLeaders.written(shell);
+        let elect = match election {
+            Election::None => None,
+            Election::Required => Some(elect()),
+            Election::Partial => Some(format!("{{ {} || true; }}", elect())),
+        };
+        let lines = |operands: &str| {
+            [format!("{guard} {operands}")]
+                .into_iter()
+                .chain(elect.clone())
+        };
+        if batches.len() <= LINES_MAX {
+            return Vec::from_iter(operands.flat_map(|operands| lines(&operands))).join(AND);
+        }
+        let body = Vec::from_iter(lines("\"$@\"")).join(" && ");
+        let calls = Vec::from_iter(operands.map(|operands| format!("guarded {operands}")));
+        let calls = calls.chunks(CALLS_PER_LINE).map(|calls| calls.join(" && "));
+        Vec::from_iter(
+            [format!("guarded() {{ {body}; }}")]
+                .into_iter()
+                .chain(calls),
+        )
+        .join(AND)
+    }
+}
