@@ -72,8 +72,18 @@ pub fn of_harm(
     problem: &Problem,
     describe: impl FnOnce() -> Answer,
 ) -> Answer {
-    if !matches!(problem.fault, Fault::Offsets { .. }) {
-        return of_problem(worse, problem);
+    let is_of_offsets = |problem: &Problem| matches!(problem.fault, Fault::Offsets { .. });
+    if !is_of_offsets(problem) {
+        let mut answer = of_problem(worse, problem);
+        // Scripts get the figures of harmed offsets, whichever harm is the conclusion.
+        if worse.with(Status::Worse).any(is_of_offsets) {
+            let costs = describe().costs;
+            answer
+                .costs
+                .hidden_rows
+                .extend(costs.rows.into_iter().chain(costs.hidden_rows));
+        }
+        return answer;
     }
     let mut answer = describe();
     answer.limits.clear();
