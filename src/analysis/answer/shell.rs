@@ -299,6 +299,11 @@ impl<'t> Shell<'t> {
     }
 
     pub(super) fn connection(&self) -> String {
+        self.connection_with("--command-config")
+    }
+
+    /// `login` is the option that takes the file of the login.
+    fn connection_with(&self, login: &str) -> String {
         let (address, config) = match &self.target.source {
             Some(Source::Kafka {
                 bootstrap_server,
@@ -311,10 +316,7 @@ impl<'t> Shell<'t> {
             .resolve(Variable::Bootstrap, address)
             .map_or_else(|| self.unset(Variable::Bootstrap), self.quote);
         let config = self.resolve(Variable::CommandConfig, config.map(String::as_str));
-        format!(
-            "--bootstrap-server {address}{}",
-            option("--command-config", config)
-        )
+        format!("--bootstrap-server {address}{}", option(login, config))
     }
 
     /// The options with which `copy`, `guard` and the restore script run Kafka's tools.
@@ -343,7 +345,12 @@ impl<'t> Shell<'t> {
     /// Runs one of Kafka's scripts.
     pub(super) fn tool(&self, name: &str, arguments: &str) -> String {
         let (directory, ending) = self.script_affixes();
-        let connection = self.connection();
+        // In Kafka 3, these two tools know only their own names for the option. Kafka 4.4 accepts either.
+        let connection = match name {
+            "kafka-console-consumer" => self.connection_with("--consumer.config"),
+            "kafka-leader-election" => self.connection_with("--admin.config"),
+            _ => self.connection(),
+        };
         let call = format!("{directory}{name}{ending} {connection} {arguments}");
         if !self.target.uses_exec() {
             return call;
