@@ -258,6 +258,7 @@ impl Restore {
         let mut script = include_str!("restore.sh")
             .replace("@kafka_exec@", &exec_function())
             .replace("@system@", if self.is_kaas { "kaas" } else { "kafka" })
+            .replace("@total@", &self.groups.len().to_string())
             .replace("@secrets@", SECRET_LINES)
             .replace("@language@", &format!("{locale:?}"));
         for (number, group) in (1_u32..).zip(&self.groups) {

@@ -3,12 +3,13 @@
 # Usage: bash restore.sh [--exec PREFIX] --bootstrap-server HOST:PORT [--command-config FILE]
 # For kaas, then: kaas-orrery copy --release NAME | bash restore.sh --check
 # It waits up to WAIT_SECONDS (600) for each group to be Empty, and can be run again.
+# It restores up to JOBS groups at a time. That is 8, or 3 with --exec, because each needs a JVM beside the broker.
 # Kafka's tool exits with 0 when it refuses a reset, so its output decides.
 set -u -o pipefail
 language=@language@ system=@system@
 say() { if [ "$language" = Chinese ]; then echo "$2"; else echo "$1"; fi; }
-KAFKA_EXEC=env failed=0 volume=
-if [ "${1-}" = --exec ]; then KAFKA_EXEC=$2; shift 2; fi
+KAFKA_EXEC=env jobs=${JOBS:-8} total=@total@ ended=0 failed=0 running= volume=
+if [ "${1-}" = --exec ]; then KAFKA_EXEC=$2 jobs=${JOBS:-3}; shift 2; fi
 connection=("${@:?$(say "give --bootstrap-server" "请提供 --bootstrap-server")}")
 
 @kafka_exec@
@@ -49,7 +50,7 @@ reset() {
 }
 
 quote() { grep -aviE '@secrets@' <<< "$1" >&2; }
-fail() { quote "$output"; printf '%s: %s\n' "$file" "$(say "NOT restored: $1" "未恢复：$2")${3-}" >&2; failed=$((failed + 1)); }
+fail() { quote "$output"; printf '%s: %s\n' "$file" "$(say "NOT restored: $1" "未恢复：$2")${3-}" >&2; status=1; }
 restored() { say "$file: restored." "$file: 已恢复。"; }
 
 # kaas does not store a commit that equals its cache, so other offsets go first: lower ones, unless all are at the start.
@@ -71,6 +72,7 @@ commit() {
   reset --dry-run "$rows" || return
   [ -z "$(missing)" ] ||
     { fail "these offsets are beyond the end. If the topic was created again, set all of its offsets in the file to 0:" "这些 Offset 超出了日志末尾。如果主题被重建过，请把文件中该主题的所有 Offset 改为 0：" " $(missing)"; return; }
+  say "$file: committing." "$file: 正在提交。"
   [ "$system" != kaas ] || commit_others || return
   reset --execute "$rows" || return
   [ -z "$(missing)" ] || { fail "the reset was refused." "重置被拒绝。"; return; }
@@ -97,20 +99,33 @@ check() {
   restored
 }
 
+# Waits for the group that has been running longest.
+collect() {
+  wait "${running%% *}" || failed=$((failed + 1))
+  running=${running#* } ended=$((ended + 1))
+  [ -n "$volume" ] || [ "$total" = 1 ] || say "Groups done: $ended of $total, after $SECONDS s." "已处理 $ended 个组，共 $total 个，用时 $SECONDS 秒。"
+}
+
 # restore GROUP FILE [unlisted]
 restore() {
-  local group=$1 file output=
+  local group=$1 file output= status=0
   file=$(dirname -- "$0")/$2
-  if [ -n "$volume" ]; then check; else commit "${@:3}"; fi
+  [ "$(wc -w <<< "$running")" -lt "$jobs" ] || collect
+  { if [ -n "$volume" ]; then check; else commit "${@:3}"; fi; exit "$status"; } &
+  running="$running$! "
 }
 
 finish() {
+  while [ -n "$running" ]; do collect; done
   [ "$failed" = 0 ] || { say "Groups not restored: $failed. Do not start their consumers." "$failed 个组未恢复，请勿启动它们的消费者。" >&2; exit 1; }
 }
 
 if [ "$1" = --check ]; then
   volume=$(mktemp -d) && trap 'rm -rf "$volume"' EXIT && tar xzf - -C "$volume" || exit 2
 else
+  # Ctrl+C does not reach the jobs of a script.
+  trap 'kill $running 2> /dev/null; exit 130' INT TERM
+  say "Groups to restore: $total. Listing the topics." "需要恢复 $total 个组。正在列出主题。"
   probe=$(kafka_exec cat <<< on) || exit 2
   [ "$probe" = on ] || { say "--exec must pass stdin on. Add -i to kubectl exec or docker exec." "--exec 必须转发 stdin。请给 kubectl exec 或 docker exec 加上 -i。" >&2; exit 2; }
   topics=$(kafka kafka-topics --list < /dev/null) || { quote "$topics"; exit 2; }
