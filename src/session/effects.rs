@@ -4,11 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_model::base::time::Millis;
+use orrery_model::client::rules::FATAL;
 use orrery_model::kaas::files::offsets_path;
 use orrery_model::protocol::Timer;
 use orrery_model::protocol::api::ErrorCode;
 use orrery_model::protocol::api::consumer_group::MemberState;
 use orrery_model::protocol::event::{Event, EventKind};
+use orrery_model::protocol::rules::RuleId;
 use orrery_model::sim::Simulation;
 
 use super::Run;
@@ -37,7 +39,7 @@ pub struct SideEffects {
     pub poll_timeout: Option<(Arc<str>, u32)>,
     /// The number of members whose session expired.
     pub expired_sessions: usize,
-    /// The consumers that an error of ConsumerGroupHeartbeat stopped.
+    /// The consumers that an error has stopped for good.
     pub failed_consumers: Vec<(Arc<str>, ErrorCode)>,
     /// The last group that changed its protocol, and Kafka's name of its new type.
     pub converted: Option<(Arc<str>, &'static str)>,
@@ -76,14 +78,11 @@ pub(super) fn failed_consumers(
     simulation: &Simulation,
     events: &[Event],
 ) -> Vec<(Arc<str>, ErrorCode)> {
-    let is_fatal = |event: &&Event| {
-        matches!(
-            event.what,
-            EventKind::ClientStateChanged {
-                to: MemberState::Fatal,
-                ..
-            }
-        )
+    let is_fatal = |event: &&Event| match event.what {
+        EventKind::ClientStateChanged { to, .. } => to == MemberState::Fatal,
+        // A classic consumer has no state for that. It ends, as it does when it is closed.
+        EventKind::ClientEnded => event.rule == RuleId::Coordinator(FATAL),
+        _ => false,
     };
     let failed = events.iter().filter(is_fatal).filter_map(|event| {
         let consumer = simulation.clients().get(event.client.as_ref()?)?;

@@ -117,7 +117,7 @@ function isScenarioName(name: string): boolean {
 async function answerFile(file: string, seed: number | undefined, all: boolean): Promise<RunReport> {
   const { text, ...context } = await loadScenario(file);
   const { report, answer, phases } = scenarios.answer(text, { ...context, file, seed, lang: language() });
-  if (!report.stopped) await printResult({}, answer, () => answerBlocks(answer, all));
+  if (!report.stopped) await printResult({}, answer, () => answerBlocks(answer, all, sentence("run-simulated")));
   if (phases.length > 0) {
     print("\n");
     await printResult({}, phases, () => table([">", ""], phases, (phase) => phase, all, PHASES_MAX));

@@ -38,6 +38,8 @@ pub(super) enum Limit {
     RepeatsVary,
     /// The leaders of data partitions are not simulated.
     OnlyCoordination,
+    /// A consumer that cannot reach a broker counts as consuming.
+    Fetches,
     /// The run has no simulated consumers.
     NoConsumers,
 }
@@ -76,6 +78,7 @@ impl Limit {
                 .with("system", system.map_or("none", Flavor::name)),
             Self::RepeatsVary => keys::OUTCOME_REPEATS_VARY.into(),
             Self::OnlyCoordination => keys::OUTCOME_ONLY_COORDINATION.into(),
+            Self::Fetches => keys::OUTCOME_NO_FETCHES.into(),
             Self::NoConsumers => keys::OUTCOME_NO_CONSUMERS.into(),
         }
     }

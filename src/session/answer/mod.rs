@@ -15,6 +15,7 @@ mod followed;
 mod harm;
 mod limit;
 mod measures;
+mod narration;
 mod reason;
 mod report;
 mod run_summary;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use orrery_analysis::answer::{Answer, Tone, Worse, sentence};
+use orrery_analysis::answer::{Answer, Tone, Worse};
 use orrery_analysis::gate::GateStatus;
 use orrery_analysis::wording::counted;
 use orrery_input::volume::Gap;
@@ -18,8 +18,8 @@ use orrery_scenario::{Interpreter, RunReport, Scenario};
 
 use super::harm::{Harm, Harms, SwitchedOff};
 use super::limit::qualify;
-use super::words::{count, sentences, time, title};
-use crate::{ActionKind, Job, Progress, Scene, Session, SessionError, Systems, keys};
+use super::words::{count, time, title};
+use crate::{Job, Progress, Scene, Session, SessionError, Systems, keys};
 
 /// The most deadlines and events that are simulated a second time for the phases.
 const BUDGET: u64 = 200_000;
@@ -60,7 +60,7 @@ impl ScenarioAnswer {
             && let Some(session) = replay(scenario, None, seed)
             && let Some(headline) = session.headline(None)
         {
-            (headline.answer, Some(session))
+            (session.with_omissions(headline.answer), Some(session))
         } else {
             // If the simulation stops at a limit, the harms are counted up to that time.
             _ = last.advance_to(scenario.settled_end().max(last.now()));
@@ -91,12 +91,12 @@ impl ScenarioAnswer {
         last.drain_events()
     }
 
-    /// Each action after the setup, and its phases. The phases of one instant share a line.
+    /// Each action after the setup and its phases, in sentences. Those of one instant share a line.
     #[must_use]
     pub fn phases(&self) -> Vec<(Millis, Message)> {
         self.replayed
             .as_ref()
-            .map(Session::all_phases)
+            .map(Session::narration)
             .unwrap_or_default()
     }
 
@@ -115,7 +115,7 @@ impl ScenarioAnswer {
             && let Some(session) = replay(&scenario, Some(last.now()), None)
             && let Some(headline) = session.headline(None)
         {
-            return headline.answer;
+            return session.with_omissions(headline.answer);
         }
         // The caller may have taken the events, so the consumers show which groups exist and who has failed.
         let consumers = || last.clients().iter().map(|(_, consumer)| consumer);
@@ -218,24 +218,22 @@ fn of_final_state(
 }
 
 impl Session {
-    fn all_phases(&self) -> Vec<(Millis, Message)> {
-        let mut lines = Vec::new();
-        for (index, action) in self.actions().iter().enumerate() {
-            if action.is_setup() || action.kind == ActionKind::Wait {
-                continue;
-            }
-            let phases = self.phases_of(index).iter();
-            let phases = phases.filter_map(|phase| Some((phase.at, self.phase_title(phase)?)));
-            let all = Vec::from_iter(
-                [(action.at, self.label(&action.kind))]
-                    .into_iter()
-                    .chain(phases),
-            );
-            for instant in all.chunk_by(|(one, _), (next, _)| one == next) {
-                let text = sentences(instant.iter().map(|(_, text)| Some(sentence(text.clone()))));
-                lines.extend(instant.first().map(|(at, _)| *at).zip(text));
-            }
-        }
-        lines
+    /// Says what the times of a run with consumers leave out, if brokers have changed in it.
+    fn with_omissions(&self, mut answer: Answer) -> Answer {
+        let changes_brokers = self
+            .actions()
+            .iter()
+            .any(|action| action.kind.changes_brokers());
+        let has_consumers = self
+            .primary()
+            .simulation()
+            .clients()
+            .iter()
+            .next()
+            .is_some();
+        (answer.limits).extend(
+            (changes_brokers && has_consumers).then(|| keys::OUTCOME_LEADERS_OMITTED.into()),
+        );
+        answer
     }
 }

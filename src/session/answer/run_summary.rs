@@ -214,6 +214,7 @@ impl RunSummary {
         for row in self.rows().into_iter().chain(self.harms.counts()) {
             let is_relevant = match row.metric {
                 Metric::Moves => !states_moves,
+                _ if self.is_cut_off() && row.amount.is_zero() => false,
                 Metric::LongestOutage | Metric::Unconsumed if self.had_no_broker => false,
                 // Consumers keep their partitions without a coordinator, so a longer pause hides an outage.
                 Metric::LongestOutage => {
@@ -254,9 +255,22 @@ impl RunSummary {
                 keys::OUTCOME_STILL_PAUSED,
                 self.run.unconsumed_partitions(group?),
             ),
+            None if self.is_cut_off() => {
+                counted(keys::OUTCOME_CUT_OFF, self.outcome.consumers.removed)
+            }
             None => (self.harms.disruption.is_some() && self.has_costs())
                 .then(|| keys::OUTCOME_NOT_PAUSED.into()),
         }
+    }
+
+    /// Whether a network fault has cost consumers their membership. Fetches are not simulated, so they count as consuming.
+    pub(super) fn is_cut_off(&self) -> bool {
+        self.outcome.consumers.removed > 0
+            && self.actions().any(|kind| *kind == ActionKind::NetworkFault)
+    }
+
+    pub(super) fn actions(&self) -> impl Iterator<Item = &ActionKind> {
+        self.outcome.earlier.iter().chain([&self.outcome.action])
     }
 
     /// Whether the actions concern running consumers, so that a cost of 0 is worth saying.
@@ -286,6 +300,7 @@ impl RunSummary {
     pub(super) fn limits(&self) -> Vec<Limit> {
         let limits = [
             self.waited(),
+            self.is_cut_off().then_some(Limit::Fetches),
             self.unstorable_offsets(),
             self.offsets_risk(),
             (self.design.changes_offsets() && self.moves > 0).then_some(Limit::OnlyEarlyCommit),
@@ -306,7 +321,7 @@ impl RunSummary {
 
     /// Whether groups have moved away from a broker that stopped.
     pub(super) fn is_failover(&self) -> bool {
-        let mut actions = self.outcome.earlier.iter().chain([&self.outcome.action]);
+        let mut actions = self.actions();
         self.moves > 0
             && actions.any(|kind| matches!(kind, ActionKind::Kill(_) | ActionKind::Stop(_)))
     }
@@ -329,7 +344,7 @@ impl RunSummary {
             let names = Vec::from_iter(self.exposed.iter().map(|id| shown(id)));
             Message::new(keys::OUTCOME_ALL_EXPOSED).with("names", names.join(", "))
         });
-        let mut actions = self.outcome.earlier.iter().chain([&self.outcome.action]);
+        let mut actions = self.actions();
         let has_unmoved = self.exposed.len() > self.moves
             && actions.any(|kind| matches!(kind, ActionKind::Stop(_)));
         let notes = [

@@ -18,13 +18,35 @@ impl Session {
     /// or pins groups has their number. `None` for the action, which its [kind](crate::ActionKind) names.
     #[must_use]
     pub fn phase_title(&self, phase: &Phase) -> Option<Message> {
-        let title = phase.plain_title()?;
+        self.with_count(
+            phase,
+            phase.plain_title()?,
+            [keys::PHASE_PINS, keys::PHASE_MOVES],
+        )
+    }
+
+    /// Like [`Self::phase_title`], in whole sentences.
+    pub(crate) fn phase_sentence(&self, phase: &Phase) -> Option<Message> {
+        self.with_count(
+            phase,
+            phase.message(keys::PHASE_SENTENCE)?,
+            [keys::TOLD_PINS, keys::TOLD_MOVES],
+        )
+    }
+
+    /// Adds the number of groups that the phase pins or moves, with the first or the second of these messages.
+    fn with_count(
+        &self,
+        phase: &Phase,
+        title: Message,
+        [of_pins, of_moves]: [Key; 2],
+    ) -> Option<Message> {
         let version = match (phase.kind, &phase.event.as_ref()?.what) {
             (PhaseKind::Load, EventKind::AssignmentApplied { version, .. }) => Some(*version),
             (PhaseKind::Leaders, _) => None,
             (PhaseKind::Write, EventKind::Recomputed { version }) => {
                 let pins = new_pins(self.run(phase.flavor?)?, *version, phase.at);
-                let title = Message::new(keys::PHASE_PINS).with("title", vec![title]);
+                let title = Message::new(of_pins).with("title", vec![title]);
                 return Some(title.with("count", u64_of(pins)));
             }
             _ => return Some(title),
@@ -50,7 +72,7 @@ impl Session {
         }
         let moves = of_phase.map(|state| state.moves).sum();
         Some(
-            Message::new(keys::PHASE_MOVES)
+            Message::new(of_moves)
                 .with("title", vec![title])
                 .with("count", u64_of(moves)),
         )

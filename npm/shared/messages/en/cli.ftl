@@ -459,6 +459,7 @@ table-cell-separator = ;{" "}
 summary-omitted = --all also shows: { $names }.
 summary-urgent = { $urgency }. { $conclusion }
 answer-limits = Keep in mind
+run-simulated = in this simulation
 answer-acceptance = The entries for --ignore
 show-shortened = { $name }… ({ $count } characters)
 show-unknown = unknown

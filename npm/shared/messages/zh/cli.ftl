@@ -465,6 +465,7 @@ table-cell-separator = ；
 summary-omitted = --all 还会显示：{ $names }。
 summary-urgent = { $urgency }。{ $conclusion }
 answer-limits = 注意
+run-simulated = 本次模拟
 answer-acceptance = 可用于 --ignore 的条目
 show-shortened = { $name }…（{ $count } 个字符）
 show-unknown = 未知

@@ -69,6 +69,69 @@ phase-title = { $kind ->
     [rejection] The broker rejects it
    *[state] { $state }
 }
+phase-sentence = { $kind ->
+    [election] { $broker } becomes the controller.
+    [notice] The controller notices the change.
+    [write] The controller writes assignment.json v{ $version }.
+    [ignore] The brokers ignore that file.
+    [load] The brokers load v{ $version }.
+    [leaders] The offsets partitions get new leaders.
+    [preferred] The preferred leaders return.
+    [sweep] The brokers drop their stale groups.
+    [restore] The new coordinators load their groups.
+    [loss] A commit erases offsets of { $group }.
+    [reconnect] The consumers find their new coordinator.
+    [rejoin] The consumers join their groups again.
+    [offsets] The consumers resume at their committed offsets.
+    [resume] The consumers resume.
+    [timer] The { $trigger } expires.
+    [metadata] { $consumer } refreshes its metadata.
+    [request] The coordinator receives { $trigger }.
+    [heartbeat] A heartbeat tells the other members to rejoin.
+    [revoke] { $consumer } gives up partitions.
+    [owners] The partitions get their new owners.
+    [commit] The coordinator stores the offsets.
+    [rejection] The broker rejects the request.
+   *[state] { $state ->
+        [PreparingRebalance] A rebalance begins.
+        [CompletingRebalance] All members have joined.
+        [Stable] The group is stable again.
+        [Assigning] The coordinator computes a new assignment.
+        [Reconciling] The members move towards the new assignment.
+        [Empty] The group has no members left.
+       *[other] The group is deleted.
+    }
+}
+told-moves = { $title } { $count ->
+    [0] No group moves.
+    [one] 1 group moves.
+   *[other] { $count } groups move.
+}
+told-pins = { $title }{ $count ->
+    [0] {""}
+    [one] {" "}It pins 1 more group to its broker.
+   *[other] {" "}It pins { $count } more groups to their brokers.
+}
+told-kill = Broker { $name } crashes.
+told-stop = Broker { $name } shuts down.
+told-start = Broker { $name } starts.
+told-consumer = Consumer { $name } { $change ->
+    [stall] stops polling
+    [freeze] freezes
+    [resume] resumes
+    [crash] crashes
+    [close] closes
+    [restart] restarts
+    [commit] commits
+   *[subscribe] changes its subscription
+}.
+told-add-consumers = { $count ->
+    [one] A consumer starts
+   *[other] { $count } consumers start
+} in { $name }.
+told-network-fault = A network fault begins.
+told-heal = The network faults end.
+told-other = The scenario takes the step “{ $action }”
 phase-text = { $kind ->
     [election] Only the controller writes assignment.json, so nothing could move until the old controller's lock, a Kubernetes Lease, had expired.
     [notice] { $system ->
@@ -571,6 +634,10 @@ outcome-paused = { $count ->
    *[equal] { $time }
 }
 outcome-not-paused = no partition lost its consumer
+outcome-cut-off = { $count ->
+    [one] 1 consumer was removed from its group
+   *[other] { $count } consumers were removed from their groups
+}
 outcome-all-down = every broker was down
 outcome-no-broker = { outcome-all-down }, and groups had no broker for up to { $time }
 outcome-not-ended = not ended
@@ -723,6 +790,8 @@ outcome-why-outage = { $system ->
 }
 outcome-repeats-vary = How many records are repeated depends on the time since the last commit, not on the system.
 outcome-only-coordination = Only coordination is counted, not the leaders of data partitions.
+outcome-leaders-omitted = Records also wait while their partitions get new leaders and brokers start. That is not simulated, so real pauses are longer.
+outcome-no-fetches = Fetches are not simulated, so the time in which a cut-off consumer gets no records is not counted.
 outcome-no-consumers = No consumers are simulated, so only coordinators are compared.
 
 ## Answers: slides

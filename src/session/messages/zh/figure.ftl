@@ -65,6 +65,64 @@ phase-title = { $kind ->
     [rejection] Broker 拒绝请求
    *[state] { $state }
 }
+phase-sentence = { $kind ->
+    [election] { $broker } 成为控制器。
+    [notice] 控制器发现了变化。
+    [write] 控制器写入 assignment.json v{ $version }。
+    [ignore] 各 broker 忽略了该文件。
+    [load] 各 broker 加载 v{ $version }。
+    [leaders] Offset 分区选出新的 leader。
+    [preferred] 首选 leader 回归。
+    [sweep] 各 broker 丢弃其残留组。
+    [restore] 新的协调器加载其消费者组。
+    [loss] 一次提交抹掉了 { $group } 的 Offset。
+    [reconnect] 消费者找到了新的协调器。
+    [rejoin] 消费者重新加入各自的组。
+    [offsets] 消费者从已提交的 Offset 恢复消费。
+    [resume] 消费者恢复消费。
+    [timer] { $trigger }到期。
+    [metadata] { $consumer } 刷新元数据。
+    [request] 协调器收到 { $trigger }。
+    [heartbeat] 心跳通知其他成员重新加入。
+    [revoke] { $consumer } 交出分区。
+    [owners] 分区有了新的所有者。
+    [commit] 协调器保存 Offset。
+    [rejection] Broker 拒绝了该请求。
+   *[state] { $state ->
+        [PreparingRebalance] 重平衡开始。
+        [CompletingRebalance] 所有成员都已加入。
+        [Stable] 该组恢复稳定。
+        [Assigning] 协调器计算新的分配方案。
+        [Reconciling] 成员向新的分配方案过渡。
+        [Empty] 该组已没有成员。
+       *[other] 该组被删除。
+    }
+}
+told-moves = { $title }{ $count ->
+    [0] 没有组迁移。
+   *[other] { $count } 个组迁移。
+}
+told-pins = { $title }{ $count ->
+    [0] {""}
+   *[other] 它又把 { $count } 个组固定到各自的 broker。
+}
+told-kill = Broker { $name } 崩溃。
+told-stop = Broker { $name } 关闭。
+told-start = Broker { $name } 启动。
+told-consumer = 消费者 { $name } { $change ->
+    [stall] 停止轮询
+    [freeze] 进程冻结
+    [resume] 恢复运行
+    [crash] 崩溃
+    [close] 关闭
+    [restart] 重启
+    [commit] 提交 Offset
+   *[subscribe] 更改订阅
+}。
+told-add-consumers = { $name } 中启动了 { $count } 个消费者。
+told-network-fault = 网络故障开始。
+told-heal = 网络故障结束。
+told-other = 场景执行步骤“{ $action }”
 phase-text = { $kind ->
     [election] 只有控制器会写 assignment.json，所以在旧控制器的锁（Kubernetes Lease）过期之前，没有组能迁移。
     [notice] { $system ->
@@ -429,6 +487,7 @@ outcome-paused = { $count } 个分区{ $spread ->
    *[none] 没有消费者
 }
 outcome-not-paused = 没有分区失去消费者
+outcome-cut-off = { $count } 个消费者被移出其组
 outcome-all-down = 所有 broker 都曾停止
 outcome-no-broker = { outcome-all-down }，各组最长有 { $time }没有 broker
 outcome-not-ended = 尚未结束
@@ -559,6 +618,8 @@ outcome-why-outage = { $system ->
 }
 outcome-repeats-vary = 重复处理多少条记录取决于距上次提交的时间，而不取决于系统。
 outcome-only-coordination = 仅统计组协调的影响，不含数据分区的 leader 切换。
+outcome-leaders-omitted = 分区更换 leader 和 broker 启动期间，记录同样要等待。这部分未被模拟，因此实际的暂停时间更长。
+outcome-no-fetches = 未模拟拉取请求，因此被隔离的消费者收不到记录的时间没有计入。
 outcome-no-consumers = 没有模拟消费者，因此只比较协调器。
 
 ## Answers: slides
