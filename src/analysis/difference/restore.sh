@@ -95,7 +95,7 @@ check() {
   output=$(cat "$volume/__consumer_offsets/$group.json" 2>&1)
   [[ $output =~ $whole ]] && stored=$(tr ',/:' '\n,,' <<< "${BASH_REMATCH[1]}" | tr -d '"')
   ! grep -qvxFf <(echo -; echo "$stored") < "$file.committed" ||
-    { fail "its offsets file lacks these offsets. Check that its consumers are stopped, and analyze a new copy." "其 Offset 文件中没有这些 Offset。请确认其消费者已停止，并分析一份新快照。"; return; }
+    { fail "its offsets file lacks these offsets. Check that its consumers are stopped, and analyze a new snapshot." "其 Offset 文件中没有这些 Offset。请确认其消费者已停止，并分析一份新快照。"; return; }
   restored
 }
 

@@ -66,7 +66,7 @@ cluster-group-count = { $count ->
     *[other] { $count } groups
     }
 cluster-groups-of = Groups of { $broker }
-cluster-stale-of = Stale copies on { $broker }
+cluster-stale-of = Stale groups on { $broker }
 cluster-from = from { $broker }
 cluster-now-on = now on { $broker }
 cluster-partition = partition { $partition }
@@ -88,7 +88,7 @@ cluster-mark-not-in-memory = not in memory
 cluster-find = Find a group
 cluster-filter-moved = Moved
 cluster-filter-off-hash = Differs from hash
-cluster-filter-stale = Has a stale copy
+cluster-filter-stale = Stale on a broker
 cluster-filter-not-in-memory = Not in its coordinator's memory
 cluster-count-in = { $count } in { $system }
 cluster-matches = { $count ->
@@ -107,7 +107,7 @@ cluster-column-coordinator = Coordinator
 cluster-column-from = Moved from
 cluster-column-state = State
 cluster-column-consumers = Consumers
-cluster-column-stale = Stale copy on
+cluster-column-stale = Stale on
 cluster-column-slot = Hash slot
 cluster-column-placement = Placement
 cluster-column-hash = Hash selects

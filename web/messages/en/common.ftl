@@ -12,6 +12,6 @@ common-and-more = and { $count } more
 common-more-details = Details
 common-fields = Values for the commands
 common-to-steps = Go to the steps
-common-from-copy = From the copy.
+common-from-copy = From the snapshot.
 common-as-command = Or on the command line
 common-step-groups = All of these groups

@@ -1,12 +1,12 @@
 ## Without a volume
 
 diagnose-start-title = What is wrong with my consumer group?
-diagnose-start-lead = Drop a log or a copy of your cluster to see who is affected and what to do. Drop two copies together to see what got worse.
+diagnose-start-lead = Drop a log or a snapshot of your cluster to see who is affected and what to do. Drop two snapshots together to see what got worse.
 diagnose-drop = Paste text or drop files here
 diagnose-formats = Logs of Kafka, kaas, or Java, librdkafka, kafkajs, Go and Python clients; .properties files; output of Kafka's admin tools; a kaas volume or its assignment.json
 diagnose-sample = Try an example volume
 diagnose-secrets = Logs are never stored, and a volume's credentials are never read.
-diagnose-copy-title = kaas: copy the volume from a broker
+diagnose-copy-title = kaas: take a snapshot of the volume
 diagnose-copy-hint = Each command only reads the cluster, and writes one archive that you can drop here. The project's README says how to install kaas-orrery.
 
 ## Tabs and actions
@@ -19,7 +19,7 @@ diagnose-simulate = Show the cluster
 diagnose-plan = Plan a restart
 diagnose-export = Export findings
 diagnose-set-time = Set the snapshot time
-diagnose-is-backup = If this copy is recent, keep it as the backup.
+diagnose-is-backup = If this snapshot is recent, keep it as the backup.
 
 ## Findings
 
@@ -63,13 +63,13 @@ diagnose-in-cluster = Show in Cluster
 diagnose-close-group = Close the selected group
 diagnose-committed = Committed offsets
 diagnose-offset = Offset
-diagnose-no-file = This copy has no readable offsets file for the group.
+diagnose-no-file = This snapshot has no readable offsets file for the group.
 
 ## Snapshot
 
 diagnose-settings = Analysis settings
 diagnose-time = Snapshot time
-diagnose-time-hint = When the copy was taken, such as 2026-09-07T03:15:00Z. It decides which transactions have timed out.
+diagnose-time-hint = When the snapshot was taken, such as 2026-09-07T03:15:00Z. It decides which transactions have timed out.
 diagnose-time-error = Enter a date, a time with seconds and a time zone, as in the example.
 diagnose-slots = Transaction slots
 diagnose-slots-hint = The brokers' KAAS_TXN_NUM_SLOTS. Leave a field empty to infer it from the files.

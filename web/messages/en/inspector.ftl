@@ -46,12 +46,12 @@ inspector-previous-state = Previous state
 inspector-next-state = Next state
 inspector-no-partitions = No partitions
 inspector-generation-reset = The generation restarted, because kaas keeps it only in memory. It had reached { $generation }.
-inspector-stale-copy = { $broker } holds a stale copy ({ $state }, generation { $generation }, { $count } { $count ->
+inspector-stale-copy = { $broker } holds it as a stale group ({ $state }, generation { $generation }, { $count } { $count ->
         [one] member
        *[other] members
     }).
-inspector-stale-until-load = It drops the copy when it loads version { $version }.
-inspector-stale-until-sweep = Its next sweep drops the copy.
+inspector-stale-until-load = It drops the group when it loads version { $version }.
+inspector-stale-until-sweep = Its next sweep drops the group.
 inspector-stale-stays = No pending sweep will drop it.
 
 ## Consumers
@@ -134,12 +134,12 @@ inspector-wait = Wait { $duration }
 inspector-load-now = Load the file now
 inspector-sweep-now = Sweep now
 inspector-will-load = { $broker } loads version { $version } and drops { $count } stale { $count ->
-        [one] copy
-       *[other] copies
+        [one] group
+       *[other] groups
     }
 inspector-will-sweep = { $broker } sweeps and drops { $count } stale { $count ->
-        [one] copy
-       *[other] copies
+        [one] group
+       *[other] groups
     }
 
 ## Broker
@@ -156,7 +156,7 @@ inspector-fallback = Groups that hash to its slot fall back to { $broker }.
 inspector-groups = Groups ({ $count })
 inspector-pinned-groups = Pinned groups ({ $count })
 inspector-hashed-groups = Groups placed by hash ({ $count })
-inspector-stale-copies = Stale copies ({ $count })
+inspector-stale-copies = Stale groups ({ $count })
 inspector-isolate = Isolate from the controller
 inspector-rejoin = Reconnect to the controller
 inspector-cut-clients = Cut off from consumers

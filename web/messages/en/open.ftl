@@ -9,10 +9,10 @@ open-volume-name = Volume snapshot
 open-pasted-name = Pasted text
 open-empty = The selection contains no files.
 open-file-too-large = { $file } does not fit in the page's memory (at most { $limit } MiB). Archive only the __cluster directory, or run: npx kaas-orrery open FILE
-open-not-a-volume = This file is a scenario. Choose a copy of a cluster.
+open-not-a-volume = This file is a scenario. Choose a snapshot of a cluster.
 open-snapshot-omitted = The scenario starts from the folder { $folder }, which the page cannot read, so it runs without those files. To include them, run: npx kaas-orrery run FILE
 open-server-gone = The volume is no longer served. Run kaas-orrery open again and use the URL that it prints.
-open-server-copy = The volume is no longer served. This is the copy stored in this browser.
+open-server-copy = The volume is no longer served. This is the snapshot stored in this browser.
 
 ## Links
 

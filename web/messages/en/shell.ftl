@@ -22,7 +22,7 @@ shell-open = Open
 shell-open-file = Open a file…
 shell-open-file-hint = A volume archive, assignment.json or a scenario
 shell-open-folder = Open a folder…
-shell-open-folder-hint = A copy of the __cluster directory of a kaas volume
+shell-open-folder-hint = A snapshot of the __cluster directory of a kaas volume
 shell-drop = Drop logs, Kafka tables, a volume or a scenario
 
 ## Document menu

@@ -1,7 +1,7 @@
 story-question = Which broker coordinates a Kafka consumer group?
 story-introduction = A coordinator tracks a group's members and offsets. This page simulates kaas, a Kafka-compatible broker on a shared volume, and Apache Kafka.
 story-hint = Kill a broker to see its groups move, or select a group to see why it is there.
-story-copy-hint = This is a simulation that starts from your copy. Nothing here changes the real cluster.
+story-copy-hint = This is a simulation that starts from your snapshot. Nothing here changes the real cluster.
 story-copy-steps = Show the findings and steps
 story-hint-paused = Press Play, or select an action below.
 story-hint-empty = Add your group ids with + Groups to see where they go.

@@ -6,7 +6,7 @@ diagnose-drop = 在此粘贴文本或拖放文件
 diagnose-formats = Kafka、kaas 或 Java、librdkafka、kafkajs、Go 和 Python 客户端的日志；.properties 文件；Kafka 管理工具的输出；kaas 的卷或其 assignment.json
 diagnose-sample = 试用示例卷
 diagnose-secrets = 不会存储日志，也不会读取卷中的凭据。
-diagnose-copy-title = kaas：从 broker 复制卷
+diagnose-copy-title = kaas：获取卷的快照
 diagnose-copy-hint = 每条命令只读取集群，并生成一个归档，可直接拖放到此处。kaas-orrery 的安装方法见项目的 README。
 
 ## Tabs and actions
@@ -66,7 +66,7 @@ diagnose-no-file = 此快照中没有该组可读取的 Offset 文件。
 
 diagnose-settings = 分析设置
 diagnose-time = 快照时间
-diagnose-time-hint = 复制卷的时间，例如 2026-09-07T03:15:00Z。用于判断哪些事务已超时。
+diagnose-time-hint = 获取快照的时间，例如 2026-09-07T03:15:00Z。用于判断哪些事务已超时。
 diagnose-time-error = 请按示例输入日期、精确到秒的时间和时区。
 diagnose-slots = 事务槽位数
 diagnose-slots-hint = 即 broker 的 KAAS_TXN_NUM_SLOTS。留空则根据文件推断。

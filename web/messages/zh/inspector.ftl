@@ -46,9 +46,9 @@ inspector-previous-state = 上一个状态
 inspector-next-state = 下一个状态
 inspector-no-partitions = 未分配分区
 inspector-generation-reset = 第 { $generation } 代之后重新计数：kaas 只在内存中保存代数。
-inspector-stale-copy = { $broker } 持有一个过期副本（{ $state }，第 { $generation } 代，{ $count } 个成员）。
-inspector-stale-until-load = 它会在加载版本 { $version } 时丢弃该副本。
-inspector-stale-until-sweep = 下一次清理会丢弃该副本。
+inspector-stale-copy = { $broker } 仍将其作为残留组保留（{ $state }，第 { $generation } 代，{ $count } 个成员）。
+inspector-stale-until-load = 它会在加载版本 { $version } 时丢弃该组。
+inspector-stale-until-sweep = 下一次清理会丢弃该组。
 inspector-stale-stays = 没有待执行的清理会丢弃它。
 
 ## Consumers
@@ -129,8 +129,8 @@ inspector-manual = 手动
 inspector-wait = 等待 { $duration }
 inspector-load-now = 立即加载文件
 inspector-sweep-now = 立即清理
-inspector-will-load = { $broker } 加载版本 { $version } 并丢弃 { $count } 个过期副本
-inspector-will-sweep = { $broker } 清理并丢弃 { $count } 个过期副本
+inspector-will-load = { $broker } 加载版本 { $version } 并丢弃 { $count } 个残留组
+inspector-will-sweep = { $broker } 清理并丢弃 { $count } 个残留组
 
 ## Broker
 
@@ -146,7 +146,7 @@ inspector-fallback = 哈希到其槽位的组改由 { $broker } 协调。
 inspector-groups = 消费者组（{ $count }）
 inspector-pinned-groups = 固定的组（{ $count }）
 inspector-hashed-groups = 按哈希放置的组（{ $count }）
-inspector-stale-copies = 过期副本（{ $count }）
+inspector-stale-copies = 残留组（{ $count }）
 inspector-isolate = 与控制器隔离
 inspector-rejoin = 重新连接控制器
 inspector-cut-clients = 断开与消费者的连接

@@ -23,11 +23,11 @@ help-lang = en (default) or zh
 help-now = when the snapshot was taken, such as 2026-09-07T03:15:00Z, or "now" (default: its newest modification time)
 help-transaction-slots = the chart's broker.txnState.numSlots (default: inferred from the volume)
 
-help-copy = copy a cluster's groups and offsets to one archive
+help-copy = save a snapshot of a cluster's groups and offsets
 help-copy-details =
     Reads kaas through your kubectl, or Apache Kafka through its scripts, and changes nothing. The other commands and the page read the archive, which is also a backup of the offsets.
 
-    Exit codes: 0 success, 2 no copy was written.
+    Exit codes: 0 success, 2 no snapshot was written.
 
     Example:
       kaas-orrery copy --release prod -n kafka -o before.tar.gz
@@ -43,7 +43,7 @@ help-copy-timeout = the limit for each call of a program (default: 5m)
 
 help-guard = run a rollout step, and stop if it does harm
 help-guard-details =
-    Copies the cluster to learn what is normal, runs your command, waits for all brokers and replicas, and copies until it can tell whether anything got worse. It keeps every copy. Only your command changes the cluster.
+    Takes snapshots to learn what is normal, runs your command, waits for all brokers and replicas, and takes snapshots until it can tell whether anything got worse. It keeps every snapshot. Only your command changes the cluster.
 
     Exit codes: 0 passed, 1 the cluster was not ready, the command failed or something got worse, 2 it cannot tell.
 
@@ -52,13 +52,13 @@ help-guard-details =
         kubectl -n kafka delete pod prod-kaas-2
 help-guard-command = the step, which runs without a shell
 help-guard-timeout = the longest wait before, for and after the step, and for each pod of a rollout (default: 10m each)
-help-guard-output = where to create the directory of copies (default: .)
+help-guard-output = where to create the directory of snapshots (default: .)
 
 help-analyze = check a kaas or Kafka cluster for problems
 help-analyze-details =
     Says what is wrong and what to do first. With --fail-on, the first line says Passed, Failed or Cannot tell.
 
-    Exit codes: 0 success, 1 a condition of --fail-on is met, 2 bad input, damaged copy or table, or too little data for an explicit --fail-on.
+    Exit codes: 0 success, 1 a condition of --fail-on is met, 2 bad input, damaged snapshot or table, or too little data for an explicit --fail-on.
 
     Example:
       kaas-orrery copy --release prod -n kafka -o now.tar.gz
@@ -83,7 +83,7 @@ help-explain-path = the same as --volume
 help-explain-dead = which of --brokers are dead
 help-explain-draining = which of --brokers are draining
 
-help-diff = compare two copies: offsets, coordinators and lag
+help-diff = compare two snapshots: offsets, coordinators and lag
 help-diff-details =
     Lists the committed offsets that were lost or moved back, and the groups that moved. For two outputs of kafka-consumer-groups --describe or rpk group describe, also says whether each group is stalled, too slow or catching up. With --fail-on, the first line says Passed, Failed or Cannot tell.
 
@@ -95,9 +95,9 @@ help-ignore = exempt group=ID, topic=NAME, broker=ID or code=CODE; * matches any
 help-ignore-file = a file with one such entry per line
 help-diff-before = the earlier volume or tables: a file, a folder, an archive or - for stdin
 help-diff-after = the later volume or tables
-help-diff-now = when the later volume was copied: an RFC 3339 time, or now; tables have their own times
+help-diff-now = when the later snapshot of a volume was taken: an RFC 3339 time, or now; tables have their own times
 help-diff-restore = write a CSV file there for each group with lost or lower offsets, and a script that restores them
-help-diff-earlier = with --fail-on worse or --restore: a still earlier copy, which shows how fast each group was, and what was stopped or lost already
+help-diff-earlier = with --fail-on worse or --restore: a still earlier snapshot, which shows how fast each group was, and what was stopped or lost already
 help-diff-interval = time between the two tables, such as 90s or 5m (default: from the output of date or a log's time prefix above them)
 help-diff-fail-on = exit with 1 if anything got worse (worse), an offset is gone (lost) or lower (reset), or a group in tables is stalled or slow, and with 2 if that is unknown; repeatable
 
@@ -386,7 +386,7 @@ usage-both = broker "{ $name }" is in both --dead and --draining
 usage-finding = unknown finding "{ $id }". Did you mean { $closest }? The codes that only diff and guard report are explained in docs/CLI.md, under "What got worse". Known codes:{ $known }
 usage-claim = unknown claim "{ $id }". Did you mean { $closest }? kaas-orrery claims lists all claims.
 usage-explain = --explain cannot be used with a path ({ $path })
-usage-same-copy = --fail-on worse needs a copy from before the step and another from after it
+usage-same-copy = --fail-on worse needs a snapshot from before the step and another from after it
 usage-stdin = only one of the two volumes can be read from stdin
 usage-rule-twice = --rule gives { $rule } two values: { $first } and { $second }. A design has one value for each rule.
 usage-steps = a plan needs at least one step: { $known }
@@ -394,21 +394,21 @@ usage-assignors = --assignor takes one assignor, or two to compare
 usage-no-scenarios = { $path }: no .json files found
 usage-write = { $path }: cannot be written ({ $reason })
 diff-restore-written = Wrote the offsets and restore.sh to { $path }. Nothing is restored yet.
-diff-restore-nothing = --restore: no file was written, because the copies show no lost offset that can be restored.
+diff-restore-nothing = --restore: no file was written, because the snapshots show no lost offset that can be restored.
 diff-restore-exists = { $path } exists with other content. Give --restore another directory.
 usage-port = cannot serve on port { $port } ({ $reason }); choose another with --port
 usage-cluster = give --release for kaas, or --bootstrap-server for Apache Kafka
 usage-step = put the step's command after --
 
-## Copies of a running cluster
+## Snapshots of a running cluster
 
-copy-failed = no copy was written, because { $name } failed with status { $status }:
-copy-without-topics = This copy lacks the topics, because kafka-topics failed while the controllers do not answer. kaas-orrery analyze says what to do.
-copy-hidden-groups = This copy may lack groups. The login lacks the ACL Describe on the cluster, so Kafka lists only the groups that it may describe.
-copy-without-offsets = This copy lacks the committed offsets, because kafka-consumer-groups failed while a partition is offline. kaas-orrery analyze names that partition.
+copy-failed = no snapshot was written, because { $name } failed with status { $status }:
+copy-without-topics = This snapshot lacks the topics, because kafka-topics failed while the controllers do not answer. kaas-orrery analyze says what to do.
+copy-hidden-groups = This snapshot may lack groups. The login lacks the ACL Describe on the cluster, so Kafka lists only the groups that it may describe.
+copy-without-offsets = This snapshot lacks the committed offsets, because kafka-consumer-groups failed while a partition is offline. kaas-orrery analyze names that partition.
 copy-several-sets = the release has several StatefulSets of brokers: { $items }. Give the name of the one that runs kaas as --release.
-copy-timeout = no copy was written, because { $name } did not end within { $seconds } s
-copy-cut = no copy was written, because the output of { $name } was cut short or damaged
+copy-timeout = no snapshot was written, because { $name } did not end within { $seconds } s
+copy-cut = no snapshot was written, because the output of { $name } was cut short or damaged
 copy-cannot-start = { $name } cannot be started: { $reason ->
     [ENOENT] it was not found on PATH
    *[other] { $reason }
@@ -417,14 +417,14 @@ copy-no-scripts = kafka-topics.sh was not found. Add Kafka's bin directory to PA
 copy-no-remote-scripts = kafka-topics.sh was not found through --exec, on PATH or in /opt. Apache's native image has no scripts.
 copy-unwritten = { $path } cannot be written: { $reason ->
     [ENOSPC] the disk is full
-    [EEXIST] it exists, and a copy never replaces a file
+    [EEXIST] it exists, and a snapshot never replaces a file
     [ENOENT] its directory does not exist
    *[other] { $reason }
 }
 copy-interrupted = interrupted
 guard-kept = { $step ->
-    [started] The copies are in { $directory }
-   *[not-started] The step did not run. The copies are in { $directory }
+    [started] The snapshots are in { $directory }
+   *[not-started] The step did not run. The snapshots are in { $directory }
 }
 guard-until = { $waiting } The timeout is at { $time }.
 guard-step-failed = { $name } ended with status { $status }.
@@ -441,7 +441,7 @@ twin-snapshot = The scenario's snapshot is ignored, because Apache Kafka has no 
 unwritten = the output cannot be written ({ $reason })
 progress-reading = Reading { $path }: { $megabytes } MB
 progress-running = Running { $name }…
-progress-waiting = Waiting { $seconds } s for the next copy…
+progress-waiting = Waiting { $seconds } s for the next snapshot…
 progress-analyzing = Analyzing groups…
 progress-simulating = Simulating…
 deploy-long = This takes about { $runs } long simulations, and can need minutes.
@@ -616,8 +616,8 @@ column-source = line
 
 ## diff
 
-diff-unknown-before = Not found in the first copy, which is partial: { $count }
-diff-unknown-after = Not found in the second copy, which is partial: { $count }
+diff-unknown-before = Not found in the first snapshot, which is partial: { $count }
+diff-unknown-after = Not found in the second snapshot, which is partial: { $count }
 diff-tables-before = Groups only in the first tables: { $count }
 diff-tables-after = Groups only in the second tables: { $count }
 diff-coordinators = Changed coordinators

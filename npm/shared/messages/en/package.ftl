@@ -10,7 +10,7 @@ place-path = { $message } ({ $path })
 
 argument-type = { $name } must be { $expected }; got { $found }
 argument-path = { $name } must be content, but "{ $path }" is a path. In Node, pass it to { $reader }(), which reads from disk.
-diff-earlier-needs-worse = Only --fail-on worse and --restore (library: failOn, restore) read an earlier copy.
+diff-earlier-needs-worse = Only --fail-on worse and --restore (library: failOn, restore) read an earlier snapshot.
 diff-mixed = { $name } is output of Apache Kafka's admin tools, and the other input is not. Compare two kaas volumes or two sets of tables.
 diff-fail-on-volume = A kaas volume has no log end offsets, so it cannot show a stalled or slow group. Use the condition worse, lost or reset, or compare two outputs of kafka-consumer-groups --describe.
 argument-missing = { $name } is missing; it must be { $expected }

@@ -29,7 +29,7 @@ help-lang = en（默认）或 zh
 help-now = 快照时间，如 2026-09-07T03:15:00Z 或 "now" （默认：最新的文件修改时间）
 help-transaction-slots = chart 的 broker.txnState.numSlots （默认：根据卷推断）
 
-help-copy = 将集群的消费者组和 Offset 复制到一个归档
+help-copy = 保存集群的消费者组和 Offset 的快照
 help-copy-details =
     通过你的 kubectl 读取 kaas， 或通过 Apache Kafka 的脚本读取 Kafka，不做任何更改。 其他命令和页面都能读取该归档， 它也是 Offset 的备份。
 
@@ -49,7 +49,7 @@ help-copy-timeout = 每次调用程序的时限（默认：5m）
 
 help-guard = 运行发布中的一个步骤，造成损害则停止
 help-guard-details =
-    先复制集群以了解正常状态，再运行你的命令， 等待所有 broker 和分区副本恢复， 并持续复制直到能判断是否有情况变差。 每份快照都会保留。只有你的命令会更改集群。
+    先获取快照以了解正常状态，再运行你的命令， 等待所有 broker 和分区副本恢复， 并持续获取快照，直到能判断是否有情况变差。 每份快照都会保留。只有你的命令会更改集群。
 
     退出码：0 通过，1 集群未就绪、命令失败或有情况变差，2 无法判断。
 
@@ -101,7 +101,7 @@ help-ignore = 忽略 group=ID、topic=NAME、broker=ID 或 code=CODE； * 匹配
 help-ignore-file = 每行一个此类条目的文件
 help-diff-before = 较早的卷或表格：文件、目录、归档，或用 - 表示标准输入
 help-diff-after = 较晚的卷或表格
-help-diff-now = 较晚的卷的复制时间：RFC 3339 时间或 now；表格自带时间
+help-diff-now = 较晚的卷快照的时间：RFC 3339 时间或 now；表格自带时间
 help-diff-restore = 在该目录下为每个 Offset 丢失或回退的组写入一个 CSV 文件，并附带恢复脚本
 help-diff-earlier = 用于 --fail-on worse 或 --restore：一份更早的快照，用来了解各组原本的速度，以及哪些早已停止或丢失
 help-diff-interval = 两份表格之间的时间，如 90s 或 5m（默认：取自表格上方 date 的输出或日志的时间前缀）
@@ -447,7 +447,7 @@ twin-snapshot = Apache Kafka 没有对应的卷，因此忽略该场景的快照
 unwritten = 无法写入输出（{ $reason }）
 progress-reading = 正在读取 { $path }：{ $megabytes } MB
 progress-running = 正在运行 { $name }…
-progress-waiting = 等待 { $seconds } 秒后再次复制…
+progress-waiting = 等待 { $seconds } 秒后获取下一份快照…
 progress-analyzing = 正在分析消费者组…
 progress-simulating = 正在模拟…
 deploy-long = 这需要约 { $runs } 次较长的模拟，可能耗时数分钟。

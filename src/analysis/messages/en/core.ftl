@@ -223,10 +223,10 @@ step-variable = ${ $name } is { $name ->
     [OFFSETS_FILE] a CSV file without a header, with lines such as orders,0,42
     [REASSIGNMENT] a file with the new replicas, such as {"{"}"version":1,"partitions":[{"{"}"topic":"orders","partition":0,"replicas":[1,2,3]{"}"}]{"}"}
     [NEXT_BLOCK] that multiple, such as 1000000000
-    [COPY] the path of the copy
-    [EARLIER] the path of the earlier copy
-    [BEFORE] the path of the first copy
-    [AFTER] the path of the second copy
+    [COPY] the path of the snapshot
+    [EARLIER] the path of the earlier snapshot
+    [BEFORE] the path of the first snapshot
+    [AFTER] the path of the second snapshot
     [POD] the name of the broker's pod
     [PRINCIPAL] the consumer's user name
    *[LOGS] the path of the consumers' logs
@@ -254,10 +254,10 @@ field-label = { $name ->
     [OFFSETS_FILE] Offsets file
     [REASSIGNMENT] Reassignment file
     [NEXT_BLOCK] Next producer id block
-    [COPY] Path of the copy
-    [EARLIER] Path of the earlier copy
-    [BEFORE] Path of the first copy
-    [AFTER] Path of the second copy
+    [COPY] Path of the snapshot
+    [EARLIER] Path of the earlier snapshot
+    [BEFORE] Path of the first snapshot
+    [AFTER] Path of the second snapshot
    *[LOGS] Path of the logs
 }
 field-kubectl-default = If it is empty, kubectl uses its current one.
@@ -344,7 +344,7 @@ finding-fences-of-unknown-broker-advice = Keep the file: the other brokers still
 finding-fences-refused = Brokers cannot parse the producer fences of { $broker }: { $reason } They ignore the file, and { $broker } cannot add to it.
 finding-fences-refused-advice = { step-save-file } { step-correct-fences } { step-check-result }
 finding-file-unreadable = This tool could not read the file: { $reason }.
-finding-file-unreadable-advice = Copy the volume again. If that does not help, check this path's type and permissions on the volume.
+finding-file-unreadable-advice = Take a new snapshot. If that does not help, check this path's type and permissions on the volume.
 finding-folder-unreadable = This tool could not read all of { $folder }: { $reason }.
 finding-group-has-equal-entries = Group "{ $group }" has { $entries } entries in assignment.json. The first ({ $first }) and the last name the same broker.
 finding-group-has-equal-entries-advice = Find out what edited the file. The next assignment keeps one entry and does not move the group.
@@ -400,7 +400,7 @@ finding-marker-for-unknown-broker-advice = { step-save-marker } { step-check-stu
 finding-marker-refused = { $broker } cannot parse this transaction marker and retries every 2 s: { $reason }
 finding-marker-refused-advice = { step-keep-marker } { step-check-stuck }
 finding-marker-superseded = A queued marker of transaction "{ $transaction }" has producer epoch { $epoch }; the current epoch is { $present }.
-finding-marker-superseded-advice = If a second copy still has the file, look for marker watcher errors in the log of { $broker }.
+finding-marker-superseded-advice = If a second snapshot still has the file, look for marker watcher errors in the log of { $broker }.
 finding-metadata-without-offset = Group "{ $group }" has metadata but no offset for { $items }.
 finding-metadata-without-offset-advice = If the group reads these partitions, have a member seek to the first unprocessed record and commit; a later position skips records. Avoid --reset-offsets on an idle group: in kaas it can erase the offsets of other partitions.
 finding-nfs-tombstone = NFS keeps this deleted file because a process still has it open. It is not a group.
@@ -474,19 +474,19 @@ finding-transaction-ongoing = Transaction "{ $transaction }" on { $coordinator -
     [nobody] no broker
    *[other] { $coordinator }
 } { $age ->
-    [unknown] is open; its age cannot be determined from this copy
+    [unknown] is open; its age cannot be determined from this snapshot
    *[other] has been open for at least { $duration }
 }. Its timeout is { $timeout } s.
-finding-transaction-ongoing-advice = kaas normally aborts a transaction within 10 s after its timeout. If in doubt, analyze a new copy then.
+finding-transaction-ongoing-advice = kaas normally aborts a transaction within 10 s after its timeout. If in doubt, analyze a new snapshot then.
 finding-transaction-overdue = Transaction "{ $transaction }" on { $coordinator ->
     [nobody] no broker
    *[other] { $coordinator }
 } has been open for at least { $duration }. It should have been aborted within 10 s after its timeout of { $timeout } s.
-finding-transaction-overdue-advice = If a second copy shows the same, check that the coordinator is running and can write to the volume. In kaas, restarting the producer does not abort the transaction.
+finding-transaction-overdue-advice = If a second snapshot shows the same, check that the coordinator is running and can write to the volume. In kaas, restarting the producer does not abort the transaction.
 finding-transaction-owes-markers = Transaction "{ $transaction }" is in { $state }, with markers pending for { $items }.
 finding-transaction-owes-markers-advice = { step-await-retry } { step-read-marker-log }
 finding-transaction-stuck-prepared = Transaction "{ $transaction }" is in { $state } without partitions, a state that kaas does not complete by itself. Its producer gets CONCURRENT_TRANSACTIONS.
-finding-transaction-stuck-prepared-advice = If a second copy shows the same, stop the producer and start it with a new transactional.id. A restart with the same id does not clear the state.
+finding-transaction-stuck-prepared-advice = If a second snapshot shows the same, stop the producer and start it with a new transactional.id. A restart with the same id does not clear the state.
 finding-transaction-without-timeout = Transaction "{ $transaction }" is open without a { $missing ->
     [start] start time
    *[other] timeout
@@ -507,11 +507,11 @@ step-or-start = Or { $count ->
 }. That also reassigns all these groups.
 step-check-result = Check again after a minute, with consumers running.
 step-other-findings = Then resolve the other findings of this kind. The full list of findings has the steps for each.
-step-whole-copy = Take a complete copy, and analyze that.
+step-whole-copy = Take a complete snapshot, and analyze that.
 step-save-file = Save this file before you edit it.
 step-start-broker = Bring { $broker } back. The events of its pod show why it is down.
 step-find-assignment = Check whether the volume has the file. With storage.controlPlane.enabled it is in /cluster. Go on only if it is missing there too, and do not restart brokers.
-step-confirm-refused = Do not restart brokers. Go on only if a second copy shows the same error.
+step-confirm-refused = Do not restart brokers. Go on only if a second snapshot shows the same error.
 step-wait-for-rehash = Wait for low traffic, because most groups placed by hash will move.
 step-wait-for-rebalance = Wait for low traffic, because the group may rebalance once.
 step-unless-restarting = If { $broker } is restarting, check again in 90 s. Otherwise go on, to have its groups reassigned.
@@ -521,12 +521,12 @@ step-delete-pod = Delete the pod, without --force. The groups fail over when its
 step-start-when-ready = Wait until all pods are Ready, and then start the consumers again.
 step-stop-exposed = Stop the consumers of the broker's groups, and of the groups that are placed by hash. The restart can move these groups, and a move can erase the offsets of a running group.
 step-stop-named = Stop the consumers of { $whose }. The restart can move these groups, and a move can erase the offsets of a running group.
-step-confirm-fence = Take a second copy, in case the assignment changed during this one. Go on only if the error remains.
+step-confirm-fence = Take a second snapshot, in case the assignment changed during this one. Go on only if the error remains.
 step-remove-fence = Remove only the "fence" field from the file. No restart is needed.
 step-correct-fences = Correct the JSON at the finding's position. Brokers reread the file every 2 s.
 step-correct-slot = Correct the JSON at the finding's position. No restart is needed. Do not empty the file, which would leave its transactions open.
 step-stop-consumers = Check whether the group is consuming normally. If so, its next commit rewrites the file. Otherwise keep its consumers stopped, and go on.
-step-repair-offsets = Correct the file, or restore it from an earlier copy.
+step-repair-offsets = Correct the file, or restore it from an earlier snapshot.
 step-remove-byte-order-mark = Remove the byte order mark.
 advice-byte-order-mark = { step-stop-consumers } { step-save-file } { step-remove-byte-order-mark } { step-stop-exposed } { step-restart-coordinator } { plan-do-start-consumers } { step-check-result }
 step-wrap-offsets = Wrap the file's content in {"{"}"offsets":…{"}"}.
@@ -549,7 +549,7 @@ step-keep-marker = Save the file, and do not delete it yet: it may be the only r
 step-confirm-empty = Confirm that the file is still empty. It is named PRODUCER_ID-EPOCH, which identifies the transaction.
 step-check-stuck = Check whether read_committed consumers of the transaction's partitions are stuck.
 step-write-marker = If they are, have the producer write a new marker. The same producer must write to these partitions and { $which }, which also decides the earlier records.
-step-await-retry = Hold any rollout, and copy again in a minute. The coordinator retries every 10 s.
+step-await-retry = Hold any rollout, and take a new snapshot in a minute. The coordinator retries every 10 s.
 step-read-marker-log = If markers are still pending, read the log. Look for "txn marker" on the transaction's coordinator.
 step-print-slots = Print the real number of slots. Do not move entries or change the setting.
 step-analyze-slots = Analyze the volume again with that number (--transaction-slots, or the page's Snapshot tab).
@@ -568,13 +568,13 @@ verdict-unlisted-broker = Inconclusive: { verdict-unlisted-broker-fact }
 verdict-unlisted-broker-fact = a broker is not listed; it is restarting or was removed
 verdict-rolling-out = The rollout has not finished
 verdict-incomplete = No errors or warnings, but some checks could not run
-verdict-damaged = Incomplete copy: { $errors ->
+verdict-damaged = Incomplete snapshot: { $errors ->
     [one] 1 error
    *[other] { $errors } errors
 } and { $warnings ->
     [one] 1 warning
    *[other] { $warnings } warnings
-}, which may be due to the copy
+}, which may be due to the snapshot
 verdict-worst = { $problem ->
     [no-broker] No broker is alive{ $affected }
     [no-assignment] assignment.json is missing, so a restarted broker serves no group
@@ -692,7 +692,7 @@ verdict-assignment = Assignment v{ $version }, written by { $broker } at { $time
 verdict-no-assignment = Coordinators are unknown without a valid assignment.json.
 verdict-time = State as of { $time }. A failure in the minute before may not show yet.
 verdict-now-too-early = The given snapshot time was ignored, because the volume was written after it.
-verdict-no-offsets = Not checked: offsets. Groups are pinned, but none has an offsets file. Unless no group has committed yet, the copy is partial or the offsets are lost; list __consumer_offsets on a broker.
+verdict-no-offsets = Not checked: offsets. Groups are pinned, but none has an offsets file. Unless no group has committed yet, the snapshot is partial or the offsets are lost; list __consumer_offsets on a broker.
 verdict-no-writes = Not checked: frozen brokers. Nothing was written in the { $duration } before the snapshot time. Unless all groups are idle, check the pods and the shared volume.
 verdict-no-times = Not checked without file times: frozen brokers and recent transaction timeouts.
 verdict-no-file-times = Not checked without file times: frozen brokers.
@@ -930,7 +930,7 @@ plan-unknown-errors = Unknown: the volume has { $count ->
     [one] 1 error
    *[other] { $count } errors
 } that the plan does not simulate.
-plan-unknown-times = Unknown: this copy lacks the modification times that would show a frozen broker.
+plan-unknown-times = Unknown: this snapshot lacks the modification times that would show a frozen broker.
 plan-unknown-limit = Unknown: a limit cannot be checked.
 plan-verdict-none = No group changes coordinator
 plan-verdict-outage = Outage: no running coordinator for { $count } of { $groups ->
@@ -973,7 +973,7 @@ plan-corrupt-offsets = kaas cannot load the offsets file of { $count ->
    *[other] { $count } groups
 }. After a move or a coordinator restart, such a group starts from auto.offset.reset.
 plan-missing-volume = The input is only assignment.json, without offsets files, so unpinned groups and all partitions are unknown. Use the whole volume.
-plan-missing-files = The copy of the volume is incomplete, so groups may be missing. Run kaas-orrery analyze for the cause, and copy it again.
+plan-missing-files = The snapshot of the volume is incomplete, so groups may be missing. Run kaas-orrery analyze for the cause, and take a new snapshot.
 plan-missing-activity = { $count ->
     [one] 1 group is
    *[other] { $count } groups are
@@ -1023,7 +1023,7 @@ plan-metric = { $metric ->
 }
 plan-limit-invalid = Invalid --fail-on limit "{ $value }"; expected { $known }. Quote it in a shell.
 gate-frozen-brokers = First check that these brokers respond: { $items }.
-gate-no-offsets = The volume has no offsets files, so groups may be missing. Check that the copy includes the files in __consumer_offsets.
+gate-no-offsets = The volume has no offsets files, so groups may be missing. Check that the snapshot includes the files in __consumer_offsets.
 gate-no-listed-group = None of the groups listed as active is on the volume. Check the ids, and that the list is from this cluster.
 gate-unchecked = { $result } { $reason }
 coverage-groups = Groups: { $count }.
@@ -1059,8 +1059,8 @@ plan-gate-condition = Passed with a condition: { $rest }
 plan-unknown-hold = Unknown: { plan-gate-hold }.
 plan-missing-broker = assignment.json lists a broker as dead or draining.
 plan-unfinished-rollout = Kubernetes has not finished a change of the StatefulSet, so it may restart a pod at any time.
-plan-do-await-rollout = Wait until the StatefulSet has finished. Then plan again from a new copy.
-plan-do-resolve-hold = Resolve that first. Then plan again from a new copy.
+plan-do-await-rollout = Wait until the StatefulSet has finished. Then plan again from a new snapshot.
+plan-do-resolve-hold = Resolve that first. Then plan again from a new snapshot.
 # shared
 only-early-commit-tried = Under this proposal, only a commit before the first join was tried for lost offsets. Other orders of events can still lose some, and Verify or the command explore finds them.
 plan-recovery-omits = Times omit pod start-up and DNS. In tests, groups recovered in up to 25 s.
@@ -1112,7 +1112,7 @@ plan-reason-errors = The volume has { $count ->
     [one] 1 error
    *[other] { $count } errors
 } that the plan does not simulate.
-plan-reason-times = This copy lacks the modification times that would show a frozen broker.
+plan-reason-times = This snapshot lacks the modification times that would show a frozen broker.
 plan-cost-recovery = Longest failover and rejoin
 plan-cost-scope = If the consumers keep running
 plan-cost-touched = Groups that change coordinator
@@ -1121,9 +1121,9 @@ plan-do-accept-downtime = Choose a time at which all clients can wait for the br
 plan-do-repair-offsets = Repair or restore the offsets files of { $whose }. Skip groups that consume normally, which rewrite theirs. Stop the others until their coordinator has restarted.
 plan-do-repair-some = The command repairs only { $count } of the files.
 plan-do-repair-producer-ids = Repair the producer ids, or brokers can reuse them. Write {"{"}"nextBlock":N{"}"} to { $items }, with a multiple of 1000 far above any number that the broker has assigned.
-plan-do-resolve = Resolve the remaining errors ({ $count }). Then plan again from a new copy.
+plan-do-resolve = Resolve the remaining errors ({ $count }). Then plan again from a new snapshot.
 plan-do-find-broker = Check that the broker without recent commits responds. The findings name it.
-plan-do-check-brokers = Check that every broker responds, or copy the volume again with tar on a broker.
+plan-do-check-brokers = Check that every broker responds, or take a new snapshot with tar on a broker.
 plan-do-stop-consumers = Stop the consumers of { $whose }.
 step-load-offsets = Then run this for each group that uses assign(). It joins the group. Until a join, kaas gives such consumers no offsets.
 plan-do-start-consumers = Start the consumers again.
@@ -1141,7 +1141,7 @@ plan-do-scale = Scale to { $count ->
    *[other] { $count } brokers
 }. This line saves the offsets, waits for the brokers, and fails if anything got worse. Set broker.replicaCount in your Helm values too, or the next upgrade undoes it.
 plan-do-whole-input = Add what the input lacks, and plan again.
-plan-do-again = After the repairs, take a new copy, and plan again from that.
+plan-do-again = After the repairs, take a new snapshot, and plan again from that.
 plan-gate-passed = the plan is within its limits
 plan-gate-exceeded = the plan is over the limit on { $metric }: { $value }, at most { $limit } allowed
 plan-gate-unknown = the limit on { $metric } cannot be checked
@@ -1171,7 +1171,7 @@ plan-note-findings = The volume has { $errors ->
 }.
 plan-note-frozen = A broker may be frozen, but the plan counts it as running. Check it first.
 plan-note-no-commits = A broker has no recent commits. The plan assumes that it is not frozen.
-plan-note-files = The copy of the volume is incomplete, so groups may be missing. Copy it again.
+plan-note-files = The snapshot of the volume is incomplete, so groups may be missing. Take a new snapshot.
 
 # Invalid JSON arguments.
 

@@ -2,7 +2,7 @@
 # Used for docs/reference/FINDINGS.md, which `analyze --explain` prints.
 
 assignment-ignored = Brokers keep the assignment with the highest version that they have seen. They ignore the controller's new ones, so groups do not fail over.
-assignment-leftover = The copy was taken during a write, or the controller crashed during one. Brokers keep the previous version.
+assignment-leftover = The snapshot was taken during a write, or the controller crashed during one. Brokers keep the previous version.
 assignment-missing = Running brokers keep the assignment that they have loaded. In a new cluster, no consumer can join until a controller is elected.
 assignment-refused = Brokers log this only at debug level. The running controller has the assignment in memory; a new controller would lose all pins.
 assignment-unknown-field = The fields have no effect in the modelled release, whose controller drops them at its next write.
@@ -42,7 +42,7 @@ groups-in-all = A pinned group stays while its broker is alive. A group placed b
 groups-stopped-committing = Several groups of one broker stopped committing at the same time. The broker's pod is Ready, so its process is not frozen. The consumers were stopped or have no new records, or the broker cannot write to the volume.
 groups-look-alike = They are separate groups, so each processes every record. On a volume that normalizes names they also share one file.
 groups-on-fallback = These groups move back when the broker returns, unless an assignment pins them first. Consumption pauses for a few seconds.
-leftover-temporary-file = The copy was taken during a write, or a broker crashed during one. The real file is replaced atomically.
+leftover-temporary-file = The snapshot was taken during a write, or a broker crashed during one. The real file is replaced atomically.
 load-by-broker = When a broker fails, all its groups rebalance at once.
 marker-empty = Until a partition has the marker, `read_committed` consumers can be blocked at the first record of the transaction.
 marker-for-down-broker = Until a partition has the marker, `read_committed` consumers can be blocked at the first record of the transaction.

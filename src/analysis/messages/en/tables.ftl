@@ -90,7 +90,7 @@ unseen-controllers = Not checked: the controllers. { $why ->
 }
 unseen-groups-denied = Groups may be hidden. The login lacks the ACL Describe on the cluster, so Kafka lists only the groups that it may describe.
 unseen-groups-none = Groups may be hidden. The cluster has had groups, but lists none, and Kafka omits those that a login's ACLs do not let it describe.
-unseen-groups-login = Groups may be hidden, unless the login has the ACL Describe on the cluster. The copy does not show whether it has.
+unseen-groups-login = Groups may be hidden, unless the login has the ACL Describe on the cluster. The snapshot does not show whether it has.
 tables-needs-streams = The offsets or state of these Streams groups were not checked: { $items }. kaas-orrery copy includes them, but Kafka shows the offsets only while the application runs.
 tables-lag-total = Lag: { $unknown ->
     [0] {""}
@@ -239,7 +239,7 @@ tables-diff-headline = { $total ->
     [unknown] of unknown progress
    *[caught-up] caught up
 }
-tables-diff-reversed = The second tables are older than the first, or their topics were created again. Swap the copies
+tables-diff-reversed = The second tables are older than the first, or their topics were created again. Swap the snapshots
 tables-diff-no-offsets = No lag to compare: no group has offsets in both sets of tables
 tables-diff-interval = The tables are { $time } apart.
 tables-diff-no-interval = The tables have no times, so no time left is estimated, and the records that arrive between two commits can look like a slow group. Run date before each command, or give --interval (library: intervalMs).
@@ -316,7 +316,7 @@ gate-offsets-replaced = An offset that was lost or moved back, and that a later 
 coverage-offsets = Committed offsets: { $count }.
 coverage-controllers = Controllers: { $count }.
 
-## Offsets in two copies
+## Offsets in two snapshots
 
 offsets-diff-lost = { $groups ->
     [one] Group "{ $group }" has
@@ -342,8 +342,8 @@ offsets-diff-kept = { $count ->
    *[other] ; the offsets of { $unknown } groups are unknown
 }
 offsets-diff-reversed = Offsets were not compared, because the second volume is older than the first
-offsets-diff-not-compared = The offsets of { $items } could not be compared, because a copy lacks them or they cannot be read.
-offsets-diff-lost-advice-kaas = { diff-reason-lost } Unless the group or topic was deleted on purpose, keep the first copy and follow the steps of kaas-orrery diff --restore. Records since that copy are read again.
+offsets-diff-not-compared = The offsets of { $items } could not be compared, because a snapshot lacks them or they cannot be read.
+offsets-diff-lost-advice-kaas = { diff-reason-lost } Unless the group or topic was deleted on purpose, keep the first snapshot and follow the steps of kaas-orrery diff --restore. Records since that snapshot are read again.
 offsets-diff-lost-advice-kafka = { diff-reason-lost } Offsets are deleted with their group or topic, and expire after offsets.retention.minutes. Check that the second table is whole. To restore them, follow the steps of kaas-orrery diff --restore. Records since the first table are read again.
 offsets-diff-reset-advice = A group whose offset has moved back reads those records again, unless its topic was created again.
 
@@ -366,13 +366,13 @@ diff-answer-partial = Incomplete comparison: { $moved } of { $groups ->
 } changed coordinator
 diff-answer-none-known = Incomplete comparison: no group is known
 diff-answer-none-common = The two sides have no group in common
-diff-offsets-only = A copy has only the offsets files, so brokers and coordinators were not compared.
+diff-offsets-only = A snapshot has only the offsets files, so brokers and coordinators were not compared.
 diff-answer-unserved = { $count ->
     [one] 1 group is
    *[other] { $count } groups are
 } left without a running coordinator
 diff-reason-lost = Without an offset, a consumer starts from auto.offset.reset, and skips or repeats records.
-diff-reason-moved = Between the copies, "{ $group }" moved from { $from } to { $to }{ $count ->
+diff-reason-moved = Between the snapshots, "{ $group }" moved from { $from } to { $to }{ $count ->
     [0] {""}
    *[other] , and { $count } more of these groups moved too
 }. In kaas, a move can erase offsets.
@@ -388,7 +388,7 @@ diff-gap = { $which ->
     [after] After
    *[both] Before and after
 }: { $rest }
-diff-do-swap = Swap the two copies.
+diff-do-swap = Swap the two snapshots.
 diff-do-write = Write the older offsets to files, with a script that commits them.
 diff-do-stop = Stop the consumers of { $whose }.
 diff-heading-restore = Restore the offsets of { $count ->
@@ -415,16 +415,16 @@ diff-do-recreated = Reset each recreated topic to its start, because the old off
 diff-do-maybe-recreated = Reset these topics to their start: { $items }. Several of their partitions went back, so they may have been created again. All that was read from them is repeated.
 diff-or-recreated = Or, if these topics were deleted and created again, reset all their partitions: { $items }. The input has no topic ids, which would show that.
 diff-heading-restore-unnamed = Restore the offsets
-diff-steps-redacted = Steps that need real names are left out. Before you repair the cluster, compare the copies again without redaction.
+diff-steps-redacted = Steps that need real names are left out. Before you repair the cluster, compare the snapshots again without redaction.
 diff-do-start = If that succeeded, start the consumers. They repeat all records from those offsets on.
-diff-left-unknown = Records may stay unread where that copy has no offset: { $items }.
+diff-left-unknown = Records may stay unread where that snapshot has no offset: { $items }.
 diff-left-deleted = The offsets of deleted topics cannot be restored: { $items }.
 diff-do-restore = Restore all offsets of { $count ->
     [one] the group
    *[other] each group
 } to their older values, also those that look intact. Such an offset may have been lost too, and committed again after a skip. The script waits until the group is Empty.
 diff-do-edit = If a topic was created again, first set its offsets in the CSV files to 0.
-diff-do-check = Check the offsets files in a new copy. kaas can confirm a commit without storing it.
+diff-do-check = Check the offsets files in a new snapshot. kaas can confirm a commit without storing it.
 diff-gate-passed = --fail-on { $conditions } found nothing
 diff-gate-unknown = the input does not show all that --fail-on { $conditions } needs
 diff-gate-failed = { $trend ->
@@ -518,7 +518,7 @@ tables-plan-reason-unwritable = The groups on those partitions cannot commit or 
 tables-plan-do-replicas = Reassign the failing partitions to more replicas than min.insync.replicas.
 tables-plan-do-unless = If clients cannot tolerate the downtime, reassign these topics to more replicas than min.insync.replicas.
 tables-plan-do-move = Reassign all replicas to brokers that stay, while the others still run.
-tables-plan-copying = This copies their records without a throttle. When it has finished, plan again from a new copy.
+tables-plan-copying = This copies their records without a throttle. When it has finished, plan again from a new snapshot.
 tables-plan-topics = Partitions of { $topics } will be offline or refuse writes
 tables-plan-no-go-topics = No-go: a step leaves partitions of { tables-topics } offline or below min.insync.replicas.
 tables-plan-loss = { tables-topics } will lose the last replica of a partition, and its records: { $items }
@@ -601,8 +601,8 @@ worse-passed = { $count ->
    *[other] , and all replicas are in sync
 }
 worse-follower = Broker { $broker } awaits the preferred leader election.
-worse-unknown = the copies do not show whether something got worse
-worse-known = Already in the first copy: { $items }.
+worse-unknown = the snapshots do not show whether something got worse
+worse-known = Already in the first snapshot: { $items }.
 worse-offsets = { $count ->
     [one] 1 committed offset of "{ $group }" in { $topic } has
    *[other] { $count } committed offsets of "{ $group }" in { $topic } have
@@ -633,8 +633,8 @@ worse-rollout-scaling = The StatefulSet has { $count ->
     [one] 1 pod
    *[other] { $count } pods
 }, and should have { $total }.
-worse-rollout-unread = The second copy does not show the StatefulSet, so a rollout may still be running.
-worse-rollout-unseen = Not checked: pods that Kubernetes restarts later, as after helm upgrade. The copies do not show the StatefulSet. kaas-orrery copy saves it if your login may list StatefulSets.
+worse-rollout-unread = The second snapshot does not show the StatefulSet, so a rollout may still be running.
+worse-rollout-unseen = Not checked: pods that Kubernetes restarts later, as after helm upgrade. The snapshots do not show the StatefulSet. kaas-orrery copy saves it if your login may list StatefulSets.
 worse-rollout-held = { $count ->
     [one] 1 pod still has
    *[other] { $count } pods still have
@@ -648,7 +648,7 @@ worse-do-start = Check that { $count ->
     [one] broker { $items } runs
    *[other] brokers { $items } run
 }, and stop no other. If a running broker stays out of sync, look for fetch errors in its log. Wait until no partition is under-replicated.
-worse-do-others = Then repair the other problems of this kind in the same way, and compare a new copy.
+worse-do-others = Then repair the other problems of this kind in the same way, and compare a new snapshot.
 worse-do-elect = Elect the preferred leaders of all topics. By default, Kafka does so itself within 5 minutes. Then save the tables again.
 worse-frozen = { $broker } may be frozen
 worse-no-commits = the groups of { $broker } have stopped committing
@@ -671,7 +671,7 @@ worse-no-owner = No member of "{ $group }" owns a partition of { $topic } any mo
     [0] Records wait in partitions without a committed offset.
    *[other] Its lag went from { $before } to { $after }.
 }
-worse-crawl = In { $items }, "{ $group }" consumed only { $consumed } of { $produced } new records. It was already behind, and two copies from before the step would show whether it was as slow then.
+worse-crawl = In { $items }, "{ $group }" consumed only { $consumed } of { $produced } new records. It was already behind, and two snapshots from before the step would show whether it was as slow then.
 worse-lag = In { $items }, "{ $group }" consumed { $consumed } records while { $produced } arrived. The lag went from { $before } to { $after }.
 worse-old-lag = In { $items }, the lag of "{ $group }" grew from { $before } to { $after } records, so it is over { $time } behind. It consumed { $consumed } while { $produced } arrived.
 worse-finished = Not counted, because no record waits: the members of { $items } have left.
@@ -704,7 +704,7 @@ worse-topics-reason = { $which ->
 }
 worse-do-disks = Check that the address and the ACLs are unchanged, and that log.dirs leads to the brokers' old data. Restoring offsets does not bring records back.
 worse-unless-deleted = Skip this if the topics were deleted on purpose.
-worse-do-resources = Check whether the KafkaTopic resources still exist, with all their partitions. If they do, take a new copy of the cluster and compare again.
+worse-do-resources = Check whether the KafkaTopic resources still exist, with all their partitions. If they do, take a new snapshot of the cluster and compare again.
 worse-do-create = Otherwise create the topics or their missing partitions, and have the producers send the records again. The groups' old offsets do not fit the new topics, so have their consumers seek to the beginning.
 worse-do-truncated = Find out why the log is shorter. Check the brokers' logs for an unclean leader election, and that log.dirs leads to their old data.
 worse-do-resend = If no broker has the records any more, have the producers send them again. No offset brings them back.
@@ -713,10 +713,10 @@ worse-jumped = { $items } may have skipped records: the backlog shrank over ten 
 worse-changed = Changed: { $rest }
 worse-more-changes = Also changed: { $items }.
 worse-slower = In { $items }, "{ $group }" consumed { $consumed } records while { $produced } arrived, which is under two thirds of its pace before the step. The lag went from { $before } to { $after }.
-worse-uncommitted = "{ $group }" has committed no offset in { $items }, where { $after } records have arrived since the first copy.
+worse-uncommitted = "{ $group }" has committed no offset in { $items }, where { $after } records have arrived since the first snapshot.
 worse-replicas = Broker { $broker } is not in sync for { $items }.
 worse-do-avoid-outage = Stop one broker at a time, and only when this prints none of its partitions.
-guard-exposed-unseen = Not checked: a short outage between two copies, if the step stopped one of these nodes: { $items }.
+guard-exposed-unseen = Not checked: a short outage between two snapshots, if the step stopped one of these nodes: { $items }.
 worse-fewer-replicas = topic { $topic } has fewer replicas than before
 worse-fewer-replicas-reason = Partitions of { $topic } went from { $before } replicas to { $after }.{ $after ->
     [1] {" "}The next restart of their broker takes them offline.
@@ -751,32 +751,32 @@ worse-idle-moves = { $items } moved to another coordinator without a commit. Unt
 worse-added-partitions = { $items } began to commit in further partitions, and with auto.offset.reset=latest may have skipped their first records. See kaas-orrery runbook added-partitions.
 worse-streams-stopped = Streams application "{ $group }" has stopped
 worse-streams-empty = "{ $group }" has no members any more, and the tool shows no offsets for an empty Streams group.
-worse-stopped-before = Taken as stopped before the step, with no commit since the earlier copy: { $items }.
+worse-stopped-before = Taken as stopped before the step, with no commit since the earlier snapshot: { $items }.
 worse-unseen = Not checked: { $what ->
     [replicas] the replicas of other topics
     [streams] Streams groups (group.protocol=streams)
    *[both] the replicas of other topics, and Streams groups (group.protocol=streams)
 }. kaas-orrery copy saves them.
-worse-not-earlier = The earlier copy must be from the same cluster and older than the other two, and all must show their time.
-worse-same-files = Both copies have identical files: no broker has written anything, or they are the same copy.
+worse-not-earlier = The earlier snapshot must be from the same cluster and older than the other two, and all must show their time.
+worse-same-files = Both snapshots have identical files: no broker has written anything, or they are the same snapshot.
 worse-same-time = Both tables have the same time. Check that they are not the same output.
-worse-too-close = "{ $group }" committed nothing in { $items }, but may commit only once a minute. Copies that are { $time } apart show whether it has stopped.
+worse-too-close = "{ $group }" committed nothing in { $items }, but may commit only once a minute. Snapshots that are { $time } apart show whether it has stopped.
 worse-no-times = The lag of "{ $group }" in { $topic } went from { $before } to { $after }, and the tables have no times to judge that by.
 worse-no-interval = { worse-no-times } Give --interval (library: intervalMs).
 worse-short-interval = The tables are only { $time } apart. A group that stopped in between shows after 75 s.
-worse-not-compared = "{ $group }" may have lost offsets: a copy has none or only some of them, or they cannot be read.
-worse-needs-topic = Only kafka-topics --describe --topic __consumer_offsets shows whether its brokers are back. A copy lacks that output.
-worse-do-copy = Take a complete copy. It shows the brokers now, and can be compared with the next one.
-worse-do-compare = Once all brokers are back, compare a new copy and follow its steps too. Until then, more offsets can be lost.
-worse-do-later = Wait 90 s. Then take a new copy, and compare it with the first one.
-worse-do-interval = Enter how far apart the copies were taken.
+worse-not-compared = "{ $group }" may have lost offsets: a snapshot has none or only some of them, or they cannot be read.
+worse-needs-topic = Only kafka-topics --describe --topic __consumer_offsets shows whether its brokers are back. A snapshot lacks that output.
+worse-do-copy = Take a complete snapshot. It shows the brokers now, and can be compared with the next one.
+worse-do-compare = Once all brokers are back, compare a new snapshot and follow its steps too. Until then, more offsets can be lost.
+worse-do-later = Wait 90 s. Then take a new snapshot, and compare it with the first one.
+worse-do-interval = Enter how far apart the snapshots were taken.
 worse-idle = Not checked: whether brokers are frozen. No group is committing, and without the times that kaas-orrery copy records, an idle cluster looks the same.
 worse-no-now = Not checked without { $asks ->
     [0] --now
-   *[other] the time of the second copy
+   *[other] the time of the second snapshot
 }: whether all brokers have stopped writing.
 
-## The overview of two copies
+## The overview of two snapshots
 
 copies-time = { $kind ->
     [written] last write { $time }
@@ -786,7 +786,7 @@ copies-no-time = time unknown
 copies-worse = Further problems that stop the rollout: { $count }
 copies-unknown = Checks without a result: { $count }
 copies-changed = Changes that do not stop the rollout: { $count }
-copies-known = Problems that both copies have: { $count }
+copies-known = Problems that both snapshots have: { $count }
 copies-kept = Offsets that stayed or advanced: { $count }
 copies-running = Brokers listed as up: { $count } of { $total }
 
@@ -795,15 +795,15 @@ copies-running = Brokers listed as up: { $count } of { $total }
 guard-waiting = Waiting for { $rest }.
 guard-awaited = { $what ->
     [step] the command to end
-    [copy] a complete copy
+    [copy] a complete snapshot
     [readiness] the cluster to be ready
-    [pace] a second copy, to learn each group's pace
+    [pace] a second snapshot, to learn each group's pace
     [habits] commits of { $items }, to learn what is normal
     [brokers] the cluster to be back and in sync
     [recovery] the cluster to recover
     [groups] { $items } to consume as before
     [rollout] the StatefulSet to finish
-   *[stability] more copies to confirm that the cluster stays up
+   *[stability] more snapshots to confirm that the cluster stays up
 }
 guard-stopped-groups = If you have stopped their consumers, leave them stopped: a group counts as stopped after 75 s without a commit.
 guard-timeout = timed out after { $time } while waiting for { $rest }{ $steps ->
@@ -817,10 +817,10 @@ guard-seen = { $restarts ->
         [0] Brokers
        *[other] Nodes
     } with signs of a restart: { $items }.
-} The copies are at most { $time } apart.
+} The snapshots are at most { $time } apart.
 guard-one-broker = If the step stops the broker { $exec ->
-    [0] at the only bootstrap address, no copy can be taken until it returns. Give --bootstrap-server several brokers
-   *[other] that --exec or the only bootstrap address leads to, no copy can be taken until it returns. Use another host, and several addresses
+    [0] at the only bootstrap address, no snapshot can be taken until it returns. Give --bootstrap-server several brokers
+   *[other] that --exec or the only bootstrap address leads to, no snapshot can be taken until it returns. Use another host, and several addresses
 }.
 guard-running-groups = A restart can erase offsets of these running groups: { $items }.
 guard-no-stateful-set = The StatefulSet cannot be read, so pods that restart after your command has exited may be missed. Use a login that may list StatefulSets.
@@ -833,11 +833,11 @@ guard-heading-check = Check the result
 guard-heading-finish = Finish the rollout
 guard-unsettled = There may be more harm: { $rest }.
 guard-aborted = the command was started, but not checked to the end ({ $reason })
-guard-harmed = the copies from before the step show a loss, so the command was not run
+guard-harmed = the snapshots from before the step show a loss, so the command was not run
 guard-do-continue = Once that is resolved, continue with the next step of the rollout. Do not repeat this command, because it has run.
 guard-command-failed = the command did not succeed
-guard-no-harm-yet = The last copy shows nothing worse so far.
-guard-no-copy = There is no new copy of the cluster, so its state is unknown.
+guard-no-harm-yet = The last snapshot shows nothing worse so far.
+guard-no-copy = There is no new snapshot of the cluster, so its state is unknown.
 guard-no-commits = Not checked: whether consumers work. No group committed after the step.
 guard-needs-time = A group that is stuck already would be blamed on the step. It takes 75 s to tell, so raise --timeout.
 guard-remainder = { $items } left a few records uncommitted in partitions that get no more. They may belong to aborted transactions.

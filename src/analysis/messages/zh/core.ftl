@@ -326,7 +326,7 @@ finding-fences-of-unknown-broker-advice = 请保留该文件：其他 broker 仍
 finding-fences-refused = broker 无法解析 { $broker } 的生产者 fence：{ $reason }该文件被忽略，{ $broker } 也无法向其追加。
 finding-fences-refused-advice = { step-save-file }{ step-correct-fences }{ step-check-result }
 finding-file-unreadable = 本工具无法读取该文件：{ $reason }。
-finding-file-unreadable-advice = 请重新复制卷。如果仍不行，检查该路径在卷上的类型和权限。
+finding-file-unreadable-advice = 请重新获取快照。如果仍不行，检查该路径在卷上的类型和权限。
 finding-folder-unreadable = 本工具未能完整读取 { $folder }：{ $reason }。
 finding-group-has-equal-entries = 消费者组 "{ $group }" 在 assignment.json 中有 { $entries } 个条目。第一个（{ $first }）和最后一个指向同一 broker。
 finding-group-has-equal-entries-advice = 查明是什么修改了该文件。下一份分配只保留一个条目，不会迁移该组。
@@ -378,7 +378,7 @@ finding-marker-for-unknown-broker-advice = { step-save-marker }{ step-check-stuc
 finding-marker-refused = { $broker } 无法解析该事务标记，每 2 秒重试一次：{ $reason }
 finding-marker-refused-advice = { step-keep-marker }{ step-check-stuck }
 finding-marker-superseded = 事务 "{ $transaction }" 的排队标记的生产者 epoch 为 { $epoch }，而当前 epoch 为 { $present }。
-finding-marker-superseded-advice = 如果再次复制时该文件仍在，请在 { $broker } 的日志中查找 marker watcher 错误。
+finding-marker-superseded-advice = 如果第二份快照中该文件仍在，请在 { $broker } 的日志中查找 marker watcher 错误。
 finding-metadata-without-offset = 消费者组 "{ $group }" 的 { $items } 有元数据但没有 Offset。
 finding-metadata-without-offset-advice = 如果该组消费这些分区，请让一个成员 seek 到第一条未处理的记录并提交；位置偏后会跳过记录。避免对空闲组使用 --reset-offsets：在 kaas 中它可能抹掉其他分区的 Offset。
 finding-nfs-tombstone = 该文件已删除，但仍被某进程打开，因此被 NFS 保留。它不是消费者组。
@@ -457,11 +457,11 @@ finding-transaction-overdue = { $coordinator ->
     [nobody] （无）
    *[other] { $coordinator }
 } 上的事务 "{ $transaction }" 已持续至少 { $duration }。它本应在 { $timeout } 秒超时后的 10 秒内被中止。
-finding-transaction-overdue-advice = 如果再次复制结果相同，请检查协调器是否在运行、能否写入卷。在 kaas 中，重启生产者不会中止该事务。
+finding-transaction-overdue-advice = 如果第二份快照结果相同，请检查协调器是否在运行、能否写入卷。在 kaas 中，重启生产者不会中止该事务。
 finding-transaction-owes-markers = 事务 "{ $transaction }" 处于 { $state }，{ $items } 的标记尚待写入。
 finding-transaction-owes-markers-advice = { step-await-retry }{ step-read-marker-log }
 finding-transaction-stuck-prepared = 事务 "{ $transaction }" 处于 { $state } 且没有分区，kaas 不会自行完成这种事务。其生产者会收到 CONCURRENT_TRANSACTIONS。
-finding-transaction-stuck-prepared-advice = 如果再次复制结果相同，请停止该生产者，并用新的 transactional.id 启动。用原 id 重启不会清除该状态。
+finding-transaction-stuck-prepared-advice = 如果第二份快照结果相同，请停止该生产者，并用新的 transactional.id 启动。用原 id 重启不会清除该状态。
 finding-transaction-without-timeout = 事务 "{ $transaction }" 尚未结束且没有{ $missing ->
     [start] 开始时间
    *[other] 超时设置
@@ -486,7 +486,7 @@ step-whole-copy = 获取完整的快照，再分析它。
 step-save-file = 修改之前先备份该文件。
 step-start-broker = 恢复 { $broker }。其 Pod 的事件会说明它为何停止。
 step-find-assignment = 检查卷上是否有该文件；启用 storage.controlPlane.enabled 时它位于 /cluster。只有卷上也没有时才继续，并且不要重启 broker。
-step-confirm-refused = 不要重启 broker。只有再次复制仍有此错误时才继续。
+step-confirm-refused = 不要重启 broker。只有第二份快照仍有此错误时才继续。
 step-wait-for-rehash = 选择低峰时段，因为大多数按哈希放置的组会迁移。
 step-wait-for-rebalance = 选择低峰时段，因为该组可能重平衡一次。
 step-unless-restarting = 如果 { $broker } 正在重启，请在 90 秒后再次检查。否则请继续，让其上的组重新分配。
@@ -496,7 +496,7 @@ step-delete-pod = 删除该 Pod（不要加 --force）。进程结束后这些�
 step-start-when-ready = 等到所有 Pod 就绪，然后重新启动消费者。
 step-stop-exposed = 停止该 broker 所协调的组以及按哈希放置的组的消费者。重启可能迁移这些组，而迁移可能抹掉运行中的组的 Offset。
 step-stop-named = 停止 { $whose } 的消费者。重启可能迁移这些组，而迁移可能抹掉运行中的组的 Offset。
-step-confirm-fence = 分配可能在复制期间发生了变化，请再复制一次。只有错误仍在时才继续。
+step-confirm-fence = 分配可能在获取快照期间发生了变化，请再获取一份。只有错误仍在时才继续。
 step-remove-fence = 只删除文件中的 "fence" 字段，无需重启。
 step-correct-fences = 修正该位置的 JSON。broker 每 2 秒重新读取该文件。
 step-correct-slot = 修正该位置的 JSON，无需重启。不要清空该文件，否则其中的事务将无法结束。
@@ -817,7 +817,7 @@ plan-frozen-broker = 有 broker 可能已卡死，但计划仍按运行中计。
 plan-inactive-broker = 有 broker 近期没有提交。计划假设它没有卡死；kaas-orrery analyze 会指出该 broker。
 plan-corrupt-offsets = kaas 无法加载 { $count } 个消费者组的 Offset 文件。迁移或协调器重启后，这些组将按 auto.offset.reset 开始消费。
 plan-missing-volume = 输入只有 assignment.json，没有 Offset 文件，因此未固定的消费者组和所有分区均未知。请使用完整的卷。
-plan-missing-files = 卷的快照不完整，可能缺少消费者组。请运行 kaas-orrery analyze 查看原因，并重新复制。
+plan-missing-files = 卷的快照不完整，可能缺少消费者组。请运行 kaas-orrery analyze 查看原因，并重新获取快照。
 plan-missing-activity = { $count } 个消费者组按不活跃计，但可能仍有消费者：kaas 不保存 Offset 未变的提交。请使用 --active all 或 --active FILE。
 plan-excluded-activity = --active 排除了 { $count } 个可能有消费者的组。请去掉该选项，或在文件中列出活跃的组。
 plan-missing-partitions = { $count } 次重平衡的未消费时间未知，因为相应的消费者组没有可用于统计分区的 Offset。可用 --partitions N 指定分区数。
@@ -888,7 +888,7 @@ plan-do-repair-some = 此命令只修复其中 { $count } 个文件。
 plan-do-repair-producer-ids = 在重启之前修复生产者 id。向 { $items } 写入 {"{"}"nextBlock":N{"}"}，N 为 1000 的倍数，且远大于该 broker 分配过的所有编号，否则它可能重复分配。
 plan-do-resolve = 解决剩余的 { $count } 个错误，再用新的快照重新制定计划。
 plan-do-find-broker = 确认近期没有提交的 broker 能够响应。检查结果会指出该 broker。
-plan-do-check-brokers = 确认每个 broker 都能响应，或在 broker 上用 tar 重新复制该卷。
+plan-do-check-brokers = 确认每个 broker 都能响应，或在 broker 上用 tar 重新获取快照。
 plan-do-stop-consumers = 停止 { $whose } 的消费者。
 step-load-offsets = 然后对每个使用 assign() 的组运行此命令，它会加入该组一次。在有成员加入之前，kaas 不会向这类消费者返回 Offset。
 plan-do-start-consumers = 重新启动消费者。
@@ -915,7 +915,7 @@ plan-note-partitions = { $count } 次重平衡的未消费时间未知，因为�
 plan-note-findings = 该卷有 { $errors } 个错误和 { $warnings } 个警告。
 plan-note-frozen = 有 broker 可能已卡死，但计划仍按运行中计。请先检查该 broker。
 plan-note-no-commits = 有 broker 近期没有提交。计划假设它没有卡死。
-plan-note-files = 卷的快照不完整，可能缺少消费者组。请重新复制。
+plan-note-files = 卷的快照不完整，可能缺少消费者组。请重新获取快照。
 plan-consumers-range = { $field ->
     [count] 消费者数
     [heartbeatIntervalMs] heartbeat.interval.ms

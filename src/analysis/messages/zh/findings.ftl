@@ -1,7 +1,7 @@
 # 每条发现为何重要。内容和处理办法在 core.ftl。
 
 assignment-ignored = broker 会保留其见过的版本最高的分配，并忽略控制器写入的新分配，因此消费者组无法故障转移。
-assignment-leftover = 快照是在写入过程中复制的，或控制器在写入时崩溃。broker 继续使用上一个版本。
+assignment-leftover = 快照是在写入过程中获取的，或控制器在写入时崩溃。broker 继续使用上一个版本。
 assignment-missing = 运行中的 broker 继续使用已加载的分配。在新集群中，选出控制器之前消费者无法加入。
 assignment-refused = broker 只在 debug 级别记录此错误。运行中的控制器内存里仍有分配；新控制器则会丢失所有固定条目。
 assignment-unknown-field = 在所建模的版本中这些字段不起作用，控制器下次写入时会丢弃它们。
@@ -41,7 +41,7 @@ groups-in-all = 已固定的组在其 broker 存活期间不会迁移。按哈�
 groups-stopped-committing = 同一个 broker 上的多个消费者组同时停止了提交。该 broker 的 Pod 处于 Ready 状态，所以进程没有卡死。可能是消费者被停止或没有新记录，也可能是 broker 无法写入卷。
 groups-look-alike = 它们是不同的组，各自处理全部消息。在会规范化文件名的卷上，它们还共用一个文件。
 groups-on-fallback = 除非先被新的分配固定，这些组会在该 broker 恢复时迁回，消费会暂停几秒。
-leftover-temporary-file = 快照是在写入过程中复制的，或 broker 在写入时崩溃。正式文件的替换是原子的。
+leftover-temporary-file = 快照是在写入过程中获取的，或 broker 在写入时崩溃。正式文件的替换是原子的。
 load-by-broker = broker 故障时，其上所有组会同时重平衡。
 marker-empty = 在分区得到标记之前，`read_committed` 消费者可能停在该事务的第一条消息处。
 marker-for-down-broker = 在分区得到标记之前，`read_committed` 消费者可能停在该事务的第一条消息处。

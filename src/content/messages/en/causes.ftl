@@ -20,7 +20,7 @@ replay-group-from-start = Kafka: or replay all records that the topic still has.
 replay-group-from-offset = Kafka: or move one partition to the next offset that the group should read. `{ $command }`
 replay-group-on-kaas = kaas: a reset can erase the offsets of the partitions that it leaves out. So list every partition of every topic of the group in `OFFSETS_FILE`, in lines such as `orders,0,42`. `{ $command }`
 replay-group-start = Start the consumers only if the command has succeeded.
-replay-group-check = Before you start the consumers, check that CURRENT-OFFSET has the new offsets: `{ $command }`. On kaas, read the group's offsets file in a new copy instead, because kaas can confirm a commit without storing it.
+replay-group-check = Before you start the consumers, check that CURRENT-OFFSET has the new offsets: `{ $command }`. On kaas, read the group's offsets file in a new snapshot instead, because kaas can confirm a commit without storing it.
 
 ## Drills
 

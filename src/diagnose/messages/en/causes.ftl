@@ -80,8 +80,8 @@ coordinator-moved-confirmation = The previous coordinator's log shows why it sto
     [yes] A Java consumer's log names both brokers in `Discovered group coordinator`.
    *[any] The consumer's log names both brokers in `Discovered group coordinator` (Java) or `changing coordinator` (librdkafka with `debug=cgrp`).
 }
-coordinator-moved-advice-offsets = Check for lost offsets. Look for `Found no committed offset` (Java), or compare the group's file in `/data/__cluster/__consumer_offsets` with an earlier copy. An affected partition restarts where { $start } says, and skips or repeats records.
-coordinator-moved-advice-restore = If offsets are lost, restore them. For the steps, compare an earlier copy with a new one, in the page or with `kaas-orrery diff --restore`.
+coordinator-moved-advice-offsets = Check for lost offsets. Look for `Found no committed offset` (Java), or compare the group's file in `/data/__cluster/__consumer_offsets` with an earlier snapshot. An affected partition restarts where { $start } says, and skips or repeats records.
+coordinator-moved-advice-restore = If offsets are lost, restore them. For the steps, compare an earlier snapshot with a new one, in the page or with `kaas-orrery diff --restore`.
 coordinator-moved-advice-wait = Check that consumers reconnect within a minute.
 coordinator-moved-advice-reconnect = If one does not, restart the client, which repeats uncommitted records, and upgrade it.
 coordinator-moved-advice-progress = Check that the committed offsets advance.
@@ -89,7 +89,7 @@ coordinator-moved-advice-restart = If they stay for a minute while there is lag,
 coordinator-moved-advice-stopped = If the move was unplanned, find out why the previous coordinator stopped.
 coordinator-moved-advice-silent = If requests to the former coordinator timed out, check that broker for a long GC pause, a stalled disk, or a host or network failure.
 coordinator-moved-advice-kafka = In future restarts, allow a controlled shutdown. Stop brokers with SIGTERM and give them time. After a kill, the failover takes up to `broker.session.timeout.ms`, 9 s by default.
-coordinator-moved-advice-kaas = Before restarting the next broker, save the offsets files under a new name. Keep the earlier copies: if a move has erased offsets, only they still have them.
+coordinator-moved-advice-kaas = Before restarting the next broker, save the offsets files under a new name. Keep the earlier snapshots: if a move has erased offsets, only they still have them.
 coordinator-moved-advice-stable = Before that restart, also check that the group is Stable with one member per consumer: `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --state`.
 coordinator-moved-advice-check = Afterwards, check that every partition still has its committed offset. One without it skips or repeats records.
 
@@ -98,7 +98,7 @@ coordinator-unavailable-repair = Give the group a working coordinator
 coordinator-unavailable-explanation = Consumers can neither join nor commit. In Kafka, the group's partition of `__consumer_offsets` has no leader or too few in-sync replicas. In both systems, the coordinator may also be frozen or unreachable.
 coordinator-unavailable-confirmation = On Kafka, save the output of `{ $bin }kafka-topics{ $sh } { $connection } --describe --topic __consumer_offsets` and diagnose it together with the logs.{ $system ->
     [kafka] {""}
-   *[any] {" "}On kaas, analyze a copy of `/data/__cluster`.
+   *[any] {" "}On kaas, analyze a snapshot of `/data/__cluster`.
 }
 coordinator-unavailable-confirmation-stuck = If `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --state` answers, the coordinator works, and only this client has not found it.
 coordinator-unavailable-confirmation-silent = Run `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --state` on the consumer's host and on another. If both fail, suspect the broker; if one does, the network. If both answer, restart no broker, and look for a pause or a restart in the coordinator's log.
@@ -120,13 +120,13 @@ coordinator-unavailable-advice-stuck = If one client is still refused minutes af
 coordinator-unavailable-advice-listeners = If the new process is refused too, check the coordinator's `advertised.listeners` and its log.
 coordinator-unavailable-advice-load = If the coordinator cannot load its offsets partition, read the exception in its log.
 coordinator-unavailable-advice-take-over = If another replica is in sync, stop this broker so that the replica takes over. Do not delete the partition's files: without another replica, all of its groups lose their offsets.
-coordinator-unavailable-advice-refuses-kaas = If the named coordinator keeps answering `NOT_COORDINATOR`, the brokers may hold different versions of assignment.json. Analyze a copy of `/data/__cluster`.
+coordinator-unavailable-advice-refuses-kaas = If the named coordinator keeps answering `NOT_COORDINATOR`, the brokers may hold different versions of assignment.json. Analyze a snapshot of `/data/__cluster`.
 coordinator-unavailable-advice-kaas = The controller does not replace a frozen broker: if the coordinator does not respond, stop the consumers of its groups, and run `kaas-orrery guard --release "${"{RELEASE:?}"}"{ $scope } --ignore code=broker-not-back -- kubectl{ $scope } delete pod "${"{POD:?}"}"`.{ $saved ->
     [yes] {" "}$POD is its pod.
    *[no] {" "}Save the offsets files first, because a failover can lose offsets.
 }
 coordinator-unavailable-advice-lease = Check that `kubectl{ $scope } get lease kaas-controller` names a running broker.
-coordinator-unavailable-advice-analyze = Analyze the copy of the kaas volume if its assignment.json gives the group no live broker. The analysis has the steps that give the group a coordinator.
+coordinator-unavailable-advice-analyze = Analyze the snapshot of the kaas volume if its assignment.json gives the group no live broker. The analysis has the steps that give the group a coordinator.
 
 rebalance-timeout-title = A consumer held up a rebalance
 rebalance-timeout-repair = Make the consumer rejoin in time
@@ -453,7 +453,7 @@ advice-own-offsets = { $keeper ->
 }
 advice-reset-to-first = To read the skipped records, reset the affected partitions to their first offsets. All records already read from them are repeated.
 advice-reset-on-kaas = A reset on kaas can erase the offsets of the partitions that it leaves out. Save the group's offsets file, and list every partition in a file as `TOPIC,PARTITION,OFFSET`.
-advice-reset-save = Before a reset, save the offsets of all partitions with `kaas-orrery copy`. Afterwards, compare a new copy with `kaas-orrery diff`, which shows how to restore any that are gone.
+advice-reset-save = Before a reset, save the offsets of all partitions with `kaas-orrery copy`. Afterwards, compare a new snapshot with `kaas-orrery diff`, which shows how to restore any that are gone.
 advice-reset-how = Stop the consumers first, and start them only if this command succeeds; it waits until the group is Empty.
 advice-reset-inline = { advice-reset-how } `{ $command }`
 advice-restart-save = If the cluster runs kaas, save the offsets files before you restart a broker: its groups move, and a move can erase their offsets.

@@ -126,7 +126,7 @@ coordinator-unavailable-advice-kaas = 控制器不会替换被冻结的 broker�
    *[no] 故障切换可能丢失 Offset，请先备份 Offset 文件。
 }
 coordinator-unavailable-advice-lease = 确认 `kubectl{ $scope } get lease kaas-controller` 给出的是运行中的 broker。
-coordinator-unavailable-advice-analyze = 如果 assignment.json 没有为该消费者组指定存活的 broker，请分析 kaas 卷的副本。分析结果会给出让该组重新获得协调器的步骤。
+coordinator-unavailable-advice-analyze = 如果 assignment.json 没有为该消费者组指定存活的 broker，请分析 kaas 卷的快照。分析结果会给出让该组重新获得协调器的步骤。
 
 rebalance-timeout-title = 某个消费者拖延了重平衡
 rebalance-timeout-repair = 让消费者及时重新加入

@@ -10,7 +10,7 @@ figure-mark-off-hash = pinned, differs from the hash
 figure-mark-moved = moved
 figure-mark-needless = needless move from a healthy broker
 figure-mark-left = previous place
-figure-mark-stale = stale copy
+figure-mark-stale = stale group
 figure-mark-two-owners = accepted by two brokers
 figure-mark-unconsumed = no consumer
 figure-mark-not-processed = owned but not processed
@@ -20,7 +20,7 @@ figure-mark-unprocessed = lag not yet processed
 figure-mark-uncommitted = processed, not yet committed
 figure-mark-committed = assumed commit
 
-## Two copies
+## Two snapshots
 
 figure-copies = Before and after
 figure-copies-before = Before: { $name }
@@ -42,7 +42,7 @@ figure-copies-state = { $state ->
     [frozen] may be frozen
     [insync] in sync
     [outofsync] not in sync
-   *[unknown] not in this copy
+   *[unknown] not in this snapshot
 }
 
 ## Route
@@ -223,8 +223,8 @@ figure-unpinned-from = from { $broker }, pin removed
 figure-left = { $count } moved away
 figure-left-to = { $count } moved to { $broker }
 figure-stale-count = { $count ->
-    [one] { $count } stale copy in memory
-   *[other] { $count } stale copies in memory
+    [one] { $count } stale group in memory
+   *[other] { $count } stale groups in memory
 }
 figure-swept = { $count } swept from memory
 figure-copy = { $group }, now on { $broker }, { $kind }
@@ -380,8 +380,8 @@ figure-run-moves = { $count ->
    *[other] , { $needless } needless
 }{ $stale ->
     [0] {""}
-    [one] , 1 stale copy
-   *[other] , { $stale } stale copies
+    [one] , 1 stale group
+   *[other] , { $stale } stale groups
 }
 figure-chart = Who consumes each partition
 
@@ -590,7 +590,7 @@ slide-group = { $broker } coordinates { $group }
 slide-coordinator = A consumer group's coordinator is the broker that tracks its members and stores its offsets.
 slide-hash = Each group has one coordinating broker: the one pinned in assignment.json, or else the hash of its id modulo the number of brokers.
 slide-offsets = A coordinator caches the offsets of its groups, and each commit rewrites the group's whole file from that cache.
-slide-sweep = Each group has one coordinating broker. After a group moves, the sweep drops its copy from the former broker's memory.
+slide-sweep = Each group has one coordinating broker. After a group moves, the sweep drops it from the former broker's memory.
 slide-setup = The cluster starts with { $groups ->
     [one] 1 group
    *[other] { $groups } groups
@@ -609,7 +609,7 @@ slide-run = { $action } ({ $run })
 slide-for-group = { $action }, for { $group }
 slide-after = { $title } (after “{ $action }”)
 slide-at-risk = Groups that can lose offsets
-slide-stale = Stale copies in memory
+slide-stale = Stale groups in memory
 slide-restart = Rolling restart
 slide-rebalance = The group rebalances to assign the partitions again
 slide-difference = Difference

@@ -10,7 +10,7 @@ figure-mark-off-hash = 已固定，与哈希结果不同
 figure-mark-moved = 已迁移
 figure-mark-needless = 不必要的迁移：原 broker 正常
 figure-mark-left = 原位置
-figure-mark-stale = 过期副本
+figure-mark-stale = 残留组
 figure-mark-two-owners = 被两个 broker 接受
 figure-mark-unconsumed = 没有消费者
 figure-mark-not-processed = 已分配但未处理
@@ -222,7 +222,7 @@ figure-needless-from = 来自 { $broker }，不必要
 figure-unpinned-from = 来自 { $broker }，固定项已移除
 figure-left = 迁出 { $count } 个
 figure-left-to = { $count } 个组迁往 { $broker }
-figure-stale-count = 内存中有 { $count } 个过期副本
+figure-stale-count = 内存中有 { $count } 个残留组
 figure-swept = 已从内存清理 { $count } 个
 figure-copy = { $group }，现位于 { $broker }，{ $kind }
 figure-state = { $state ->
@@ -367,7 +367,7 @@ figure-run-moves = 本步 { $count } 次迁移{ $needless ->
    *[other] ，其中 { $needless } 次不必要
 }{ $stale ->
     [0] {""}
-   *[other] ，{ $stale } 个过期副本
+   *[other] ，{ $stale } 个残留组
 }
 figure-chart = 每个分区由谁消费
 
@@ -558,7 +558,7 @@ slide-group = { $broker } 协调 { $group }
 slide-coordinator = 消费者组的协调器是管理其成员并保存其 Offset 的 broker。
 slide-hash = 每个组由一个 broker 协调：取 assignment.json 中的固定项，没有则用组 ID 的哈希对 broker 数量取模。
 slide-offsets = 协调器缓存其各组的 Offset，每次提交都用该缓存重写组的整个文件。
-slide-sweep = 每个组由一个 broker 协调。组迁走后，清理会从原 broker 的内存中删除它的副本。
+slide-sweep = 每个组由一个 broker 协调。组迁走后，清理会从原 broker 的内存中删除它。
 slide-setup = 集群最初有 { $brokers } 个 broker 和 { $groups } 个消费者组
 slide-no-group = 集群中还没有消费者组
 slide-total = { $count ->
@@ -571,7 +571,7 @@ slide-run = { $action }（{ $run }）
 slide-for-group = { $action }，对 { $group } 的影响
 slide-after = { $title }（“{ $action }”之后）
 slide-at-risk = 可能丢失 Offset 的组
-slide-stale = 内存中的过期副本
+slide-stale = 内存中的残留组
 slide-restart = 滚动重启
 slide-rebalance = 消费者组进行重平衡，重新分配分区
 slide-difference = 差异

@@ -5,7 +5,7 @@ volume-secret = { $path }: credentials and ACLs are never read.
 volume-no-archive = { $path }: not a readable archive. { $reason }
 volume-no-volume = { $path }: no kaas coordination state found, and no tables of Apache Kafka. Use kaas-orrery copy, which finds the state in /data/__cluster or in /cluster.
 volume-unread = { $path }: cannot be read: { $reason }.
-volume-several = { $path }: found several copies (such as { $folders }). Give one at a time, or compare two with kaas-orrery diff.
+volume-several = { $path }: found several snapshots (such as { $folders }). Give one at a time, or compare two with kaas-orrery diff.
 volume-pipe = { $path }: a piped zip archive must fit into memory and have at most { $limit } bytes. Save it as a file, or use tar.
 volume-foreign = { $path }: not a kaas volume. { $reason } Expected an archive from kaas-orrery copy, the __cluster directory, an archive of it, or assignment.json. For Apache Kafka, pass the output of kafka-topics or kafka-consumer-groups.
 volume-other-table = { $path }: this table of lag is from a tool whose output is not read. Use kafka-consumer-groups --describe --all-groups, or rpk group describe.
@@ -13,7 +13,7 @@ input-unknown = Supported formats are .tar, .tar.gz, .tar.zst and .zip.
 input-unsupported = The { $format } format is not supported. Unpack it first, or use .tar, .tar.gz, .tar.zst or .zip.
 input-long-window = Its zstd window is above the limit of 128 MiB. Compress it without --long, or unpack it with zstd -d --long=31.
 input-nested = It holds more than 8 archives, or more than one level of them. Unpack it first.
-input-reencoded = It was converted to UTF-16 or UTF-8 text, as ">" does in Windows PowerShell, and that destroys binary data. Copy it again in cmd.exe or PowerShell 7.4 or newer.
+input-reencoded = It was converted to UTF-16 or UTF-8 text, as ">" does in Windows PowerShell, and that destroys binary data. Save it again in cmd.exe or PowerShell 7.4 or newer.
 input-encoding = { $path }: line { $line } is not UTF-8 or UTF-16. Save the file as UTF-8.
 input-not-text = { $path }: expected a text file, found binary data such as an archive or a spreadsheet.
 input-is-scenario = It is a scenario, which "kaas-orrery run" plays.
@@ -26,10 +26,10 @@ repair-byte-order-mark = A byte order mark was ignored. If the file on the volum
 repair-notice = Messages from kubectl, tar or the shell around the data were ignored.
 repair-unsafe-paths = Archive entries with an absolute path or ".." were ignored.
 gap-assignment-only = Only assignment.json was given, so offsets, transactions and unpinned groups are unknown. kaas-orrery copy takes the whole volume.
-gap-assignment-cut = This copy of assignment.json is empty or truncated. kaas replaces the file atomically, so the copy probably failed. Copy the whole volume to confirm.
-gap-no-offsets = There is no __consumer_offsets directory: either no group has committed yet, or the copy lacks it.
+gap-assignment-cut = This assignment.json is empty or truncated. kaas replaces the file atomically, so the snapshot probably failed. Take a snapshot of the whole volume to confirm.
+gap-no-offsets = There is no __consumer_offsets directory: either no group has committed yet, or the snapshot lacks it.
 input-unread-archive = Not read: the archive { $items }, which is packed beside the volume.
-gap-incomplete = The copy of { $path } is incomplete: { $reason }.
+gap-incomplete = The snapshot of { $path } is incomplete: { $reason }.
 gap-unread-files = { $count ->
         [one] { $path } was not read: { $reason }
        *[other] { $count } files were not read. The first is { $path }: { $reason }
@@ -52,15 +52,15 @@ problem-unpacked = the archive unpacks to more than the limit of { $limit } byte
 problem-broken = the archive is cut off or damaged{ $at ->
     [0] {""}
    *[other] {" "}after byte { $at }
-}; copy it again, without kubectl's -t option
-problem-utf16 = the file is UTF-16, as PowerShell's ">" writes it; kaas reads only UTF-8, so copy it again with kaas-orrery copy
+}; save it again, without kubectl's -t option
+problem-utf16 = the file is UTF-16, as PowerShell's ">" writes it; kaas reads only UTF-8, so save it again with kaas-orrery copy
 problem-name = the name is not UTF-8; it is shown with replacement characters
-manifest-invalid = kaas-orrery.json is cut off or invalid at line { $line }, column { $column }; take the copy again
+manifest-invalid = kaas-orrery.json is cut off or invalid at line { $line }, column { $column }; take the snapshot again
 manifest-format = kaas-orrery.json has format { $format }, which this version does not read; upgrade kaas-orrery
-manifest-other-cluster = The copies are from two clusters: their manifests differ in release or namespace.
-manifest-no-volume = the files are not those that kaas-orrery.json lists; take the copy again
-manifest-no-part = It lists { $name }, which the copy lacks. Take the copy again with kaas-orrery copy.
-manifest-no-error = It says that a tool has failed, but no table has the error. Take the copy again with kaas-orrery copy.
+manifest-other-cluster = The snapshots are from two clusters: their manifests differ in release or namespace.
+manifest-no-volume = the files are not those that kaas-orrery.json lists; take the snapshot again
+manifest-no-part = It lists { $name }, which the snapshot lacks. Take the snapshot again with kaas-orrery copy.
+manifest-no-error = It says that a tool has failed, but no table has the error. Take the snapshot again with kaas-orrery copy.
 list-header = The list has a header; group ids were read from the column { $column }.
 list-first-column = The list is a table; group ids were read from its first column.
 list-separated = Lines were split into several group ids. For ids that contain separators, use a JSON array.

@@ -13,7 +13,7 @@ input-unknown = 支持的格式为 .tar、.tar.gz、.tar.zst 和 .zip。
 input-unsupported = 不支持 { $format } 格式。请先解压，或使用 .tar、.tar.gz、.tar.zst 或 .zip。
 input-long-window = 其 zstd 窗口超过 128 MiB 的上限。请不带 --long 重新压缩，或先用 zstd -d --long=31 解压。
 input-nested = 其中的归档超过 8 个，或嵌套超过一层。请先解包。
-input-reencoded = 它被转换成了 UTF-16 或 UTF-8 文本（Windows PowerShell 的 ">" 会这样做），二进制数据已损坏。请在 cmd.exe 或 PowerShell 7.4 及以上版本中重新复制。
+input-reencoded = 它被转换成了 UTF-16 或 UTF-8 文本（Windows PowerShell 的 ">" 会这样做），二进制数据已损坏。请在 cmd.exe 或 PowerShell 7.4 及以上版本中重新保存。
 input-encoding = { $path }：第 { $line } 行不是 UTF-8 或 UTF-16。请将文件保存为 UTF-8。
 input-not-text = { $path }：需要文本文件，但这是归档、电子表格等二进制数据。
 input-is-scenario = 这是一个场景，可用 "kaas-orrery run" 运行。
@@ -25,8 +25,8 @@ repair-encoding = 文件是 { $encoding } 编码（PowerShell 保存文本的方
 repair-byte-order-mark = 已忽略字节顺序标记（BOM）。如果卷上的文件也带有它，kaas 会拒绝该文件。
 repair-notice = 已忽略数据前后由 kubectl、tar 或 shell 输出的消息。
 repair-unsafe-paths = 已忽略带绝对路径或 ".." 的归档条目。
-gap-assignment-only = 只提供了 assignment.json，因此 Offset、事务和未固定的消费者组均未知。kaas-orrery copy 可复制整个卷。
-gap-assignment-cut = 这份 assignment.json 快照为空或被截断。kaas 以原子方式替换该文件，因此很可能是复制失败。请复制整个卷来确认。
+gap-assignment-only = 只提供了 assignment.json，因此 Offset、事务和未固定的消费者组均未知。kaas-orrery copy 可保存整个卷。
+gap-assignment-cut = 这份 assignment.json 快照为空或被截断。kaas 以原子方式替换该文件，因此很可能是获取快照失败。请获取整个卷的快照来确认。
 gap-no-offsets = 没有 __consumer_offsets 目录：可能还没有消费者组提交过 Offset，也可能是快照缺少该目录。
 input-unread-archive = 未读取：与卷打包在一起的归档 { $items }。
 gap-incomplete = { $path } 的快照不完整：{ $reason }。
@@ -49,14 +49,14 @@ problem-unpacked = 归档解压后超过了 { $limit } 字节的上限
 problem-broken = 归档{ $at ->
     [0] {""}
    *[other] 在第 { $at } 字节之后
-}被截断或已损坏；请重新复制，不要使用 kubectl 的 -t 选项
-problem-utf16 = 文件是 UTF-16 编码（PowerShell 的 ">" 会这样写入）；kaas 只读取 UTF-8，请用 kaas-orrery copy 重新复制
+}被截断或已损坏；请重新获取快照，不要使用 kubectl 的 -t 选项
+problem-utf16 = 文件是 UTF-16 编码（PowerShell 的 ">" 会这样写入）；kaas 只读取 UTF-8，请用 kaas-orrery copy 重新获取快照
 problem-name = 名称不是 UTF-8，显示时使用了替换字符
-manifest-invalid = kaas-orrery.json 在第 { $line } 行第 { $column } 列被截断或无效；请重新复制
+manifest-invalid = kaas-orrery.json 在第 { $line } 行第 { $column } 列被截断或无效；请重新获取快照
 manifest-format = kaas-orrery.json 的格式为 { $format }，此版本无法读取；请升级 kaas-orrery
 manifest-other-cluster = 这些快照来自两个集群：其清单中的 release 或命名空间不同。
-manifest-no-volume = 这些文件与 kaas-orrery.json 所列的不符；请重新复制
-manifest-no-part = 其中列出了 { $name }，但快照中没有。请用 kaas-orrery copy 重新复制。
+manifest-no-volume = 这些文件与 kaas-orrery.json 所列的不符；请重新获取快照
+manifest-no-part = 其中列出了 { $name }，但快照中没有。请用 kaas-orrery copy 重新获取快照。
 manifest-no-error = 它记录了某个工具执行失败，但没有任何表格包含该错误。请用 kaas-orrery copy 重新获取快照。
 list-header = 列表带有表头；已从 { $column } 列读取消费者组 ID。
 list-first-column = 列表是一张表；已从第一列读取消费者组 ID。

@@ -52,7 +52,7 @@ phase-title = { $kind ->
     [load] Brokers load v{ $version }
     [leaders] Leaders change
     [preferred] Preferred leaders return
-    [sweep] Stale copies are swept
+    [sweep] Stale groups are swept
     [restore] Groups are loaded
     [loss] Offsets are lost
     [reconnect] Consumers reconnect
@@ -237,16 +237,16 @@ contrast-moves = { $count ->
    *[other] { $count } moves
 } in the whole run
 contrast-stale = { $count ->
-    [one] 1 stale copy
-   *[other] { $count } stale copies
+    [one] 1 stale group
+   *[other] { $count } stale groups
 }
 contrast-dropped = { $count ->
     [one] 1 group dropped by its
    *[other] { $count } groups dropped by their
 } own coordinator
 contrast-listed = { $count ->
-    [one] 1 stale copy
-   *[other] { $count } stale copies
+    [one] 1 stale group
+   *[other] { $count } stale groups
 } listed
 contrast-not-joined = { $count ->
     [one] 1 consumer
@@ -270,7 +270,7 @@ contrast-why = { $variant ->
     [retireEntry-group-quiet] A group that no broker reports loses its pin, and the hash places it again. kaas keeps a pin while its broker is alive.
     [ownershipCheck-explicit-only] The sweep drops every group without a pin, and its consumers must rejoin. kaas checks the pin and then the hash.
     [ownershipCheck-explicit-everywhere] Brokers serve only pinned groups, and the controller pins only served ones. kaas places an unpinned group by hash.
-    [sweep-owned] This sweep never finds a group that the hash has moved away, so a deleted group can reappear from its copy. kaas checks every group in memory.
+    [sweep-owned] This sweep never finds a group that the hash has moved away, so a deleted group can reappear from memory. kaas checks every group in memory.
     [sweep-none] A running broker keeps every group that moves away in memory. kaas sweeps them after loading each assignment.
     [readFilter-off] Until it sweeps, a broker lists groups that have moved away. kaas lists only the groups that the broker coordinates.
    *[bootstrap-none] No consumer can join until the first assignment.json is loaded. Until then, a kaas broker accepts every group.
@@ -331,7 +331,7 @@ action-automatic = Switch to automatic mode
 action-recompute = Recompute the assignment
 action-read = Read assignment.json
 action-read-on = Read assignment.json on { $id }
-action-sweep = Sweep stale copies
+action-sweep = Sweep stale groups
 action-request = Send { $id }
 action-wait = Wait
 action-command-on = { $command ->
@@ -442,9 +442,9 @@ outcome-not-moved = no group moved
 outcome-not-moved-yet = no group has moved yet
 outcome-skipped = not applied
 outcome-stale-remain = { $count ->
-     [0] no stale copy remains
-     [one] 1 stale copy remains
-    *[other] { $count } stale copies remain
+     [0] no stale group remains
+     [one] 1 stale group remains
+    *[other] { $count } stale groups remain
     }
 outcome-would-move = { $count ->
      [0] No group would move.
@@ -527,8 +527,8 @@ outcome-carried-on = { $count ->
     *[other] { $count } consumers carried on without a rebalance.
     }
 outcome-stale = { $count ->
-     [one] { $count } stale copy is still in the memory of { $brokers }.
-    *[other] { $count } stale copies are still in the memory of { $brokers }.
+     [one] { $count } stale group is still in the memory of { $brokers }.
+    *[other] { $count } stale groups are still in the memory of { $brokers }.
     }
 outcome-swept = { $brokers } swept { $groups } from memory.
 outcome-pins-removed = { $count ->

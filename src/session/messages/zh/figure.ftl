@@ -48,7 +48,7 @@ phase-title = { $kind ->
     [load] Broker 加载 v{ $version }
     [leaders] Leader 变更
     [preferred] 首选 leader 回归
-    [sweep] 清理过期副本
+    [sweep] 清理残留组
     [restore] 加载消费者组
     [loss] Offset 丢失
     [reconnect] 消费者重新连接
@@ -212,9 +212,9 @@ contrast-cost = { $name } · { $cost }
 contrast-unknown = 部分代价未知，其余相同
 contrast-moved = 迁移的组数为 { $count }
 contrast-moves = 整个运行的迁移次数为 { $count }
-contrast-stale = 过期副本数为 { $count }
+contrast-stale = 残留组数为 { $count }
 contrast-dropped = 被自己的协调器丢弃的组数为 { $count }
-contrast-listed = 被列出的过期副本数为 { $count }
+contrast-listed = 被列出的残留组数为 { $count }
 contrast-not-joined = 等待加入的消费者数为 { $count }
 contrast-at-risk = { $count } 个组可能丢失 Offset
 contrast-why = { $variant ->
@@ -231,7 +231,7 @@ contrast-why = { $variant ->
     [retireEntry-group-quiet] 未被任何 broker 报告的组会失去固定项，重新按哈希放置。只要 broker 存活，kaas 就保留固定项。
     [ownershipCheck-explicit-only] 清理会丢弃所有没有固定项的组，其消费者必须重新加入。kaas 先检查固定项，再检查哈希。
     [ownershipCheck-explicit-everywhere] broker 只服务已固定的组，而控制器只固定已被服务的组。kaas 按哈希放置未固定的组。
-    [sweep-owned] 这种清理永远检查不到被哈希迁走的组，已删除的组可能因过期副本而重新出现。kaas 检查内存中的所有组。
+    [sweep-owned] 这种清理永远检查不到被哈希迁走的组，已删除的组可能因残留组而重新出现。kaas 检查内存中的所有组。
     [sweep-none] 运行中的 broker 会把迁走的组一直留在内存中。kaas 每次加载 assignment 后都会清理。
     [readFilter-off] 清理之前，broker 仍会列出已迁走的组。kaas 只列出该 broker 协调的组。
    *[bootstrap-none] 加载首个 assignment.json 之前，任何消费者都无法加入。kaas 的 broker 在此之前接受所有组。
@@ -283,7 +283,7 @@ action-automatic = 切换到自动模式
 action-recompute = 重新计算分配
 action-read = 读取 assignment.json
 action-read-on = 在 { $id } 上读取 assignment.json
-action-sweep = 清理过期副本
+action-sweep = 清理残留组
 action-request = 发送 { $id }
 action-wait = 等待
 action-command-on = { $command ->
@@ -367,8 +367,8 @@ outcome-not-moved = 没有组迁移
 outcome-not-moved-yet = 尚无组迁移
 outcome-skipped = 未执行
 outcome-stale-remain = { $count ->
-     [0] 已无过期副本
-    *[other] 仍有 { $count } 个过期副本
+     [0] 已无残留组
+    *[other] 仍有 { $count } 个残留组
     }
 outcome-would-move = { $count ->
      [0] 不会有组迁移。
@@ -416,7 +416,7 @@ outcome-joined = { $count } 个消费者完成了重平衡。
 outcome-rejoining = { $count } 个消费者正在重连或重新加入。
 outcome-rejoined = { $count } 个消费者已重新加入。
 outcome-carried-on = { $count } 个消费者继续消费，没有发生重平衡。
-outcome-stale = { $brokers } 的内存中仍有 { $count } 个过期副本。
+outcome-stale = { $brokers } 的内存中仍有 { $count } 个残留组。
 outcome-swept = { $brokers } 已从内存中清理 { $groups }。
 outcome-pins-removed = { $count } 个组的固定被移除，改按哈希放置。
 outcome-pins-added = 控制器还固定了 { $count } 个活跃的组。
@@ -674,7 +674,7 @@ review-gain = { $event ->
     [idle-brokers] 之后没有组的 broker 更少
     [busiest-afterwards] 之后各 broker 更均衡
     [moves] 迁移的组更少
-    [stale-groups] 留下的过期副本更少
+    [stale-groups] 留下的残留组更少
     [busiest] 时组的分布更均匀
     [longest-pause] 使消费者暂停的时间更短
     [longest-outage] 使组没有协调器的时间更短
@@ -694,7 +694,7 @@ review-loss = { $event ->
     [idle-brokers] 之后有 broker 没有任何组
     [busiest-afterwards] 之后各 broker 不再均衡
     [moves] 迁移的组更多
-    [stale-groups] 之后内存中留有过期副本
+    [stale-groups] 之后内存中留有残留组
     [busiest] 时单个 broker 上的组更多
     [longest-pause] 使消费者暂停的时间更长
     [longest-outage] 使组没有协调器的时间更长
@@ -729,7 +729,7 @@ review-measure = { $measure ->
     [idle-brokers] 最终没有组的 broker
     [busiest-afterwards] 之后最忙的 broker 上的组
     [moves] 迁移次数
-    [stale-groups] 内存中留下的过期副本
+    [stale-groups] 内存中留下的残留组
     [busiest] 单个 broker 上最多的组数
     [longest-pause] 分区的最长暂停
     [longest-outage] 没有协调器的最长时间
