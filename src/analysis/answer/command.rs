@@ -54,6 +54,8 @@ pub enum Command {
     /// Lists the `KafkaTopic` resources of kaas.
     ListTopicResources,
     DescribePod(Name),
+    /// Waits until the pod is Ready. `rollout status` would refuse a `StatefulSet` with the strategy `OnDelete`.
+    AwaitPod(Name),
     PodLog(Name),
     PrintSlots,
     ListFile(Name),
@@ -246,6 +248,10 @@ impl Command {
             }
             Self::ListTopicResources => kubectl("get kafkatopics.kaas.rs".to_owned()),
             Self::DescribePod(id) => kubectl(format!("describe pod {}", shell.pod(id.as_deref()))),
+            Self::AwaitPod(id) => kubectl(format!(
+                "wait --for=condition=Ready --timeout=10m pod {}",
+                shell.pod(id.as_deref())
+            )),
             Self::PodLog(id) => kubectl(format!(
                 "logs {} -c broker --since=1h",
                 shell.pod(id.as_deref())

@@ -20,7 +20,8 @@ pub struct VolumeHealth {
     has_old_offsets: bool,
     /// A restarted broker would assign producer ids that are in use.
     reuses_producer_ids: bool,
-    pub(super) has_frozen_broker: bool,
+    /// The kind of finding that shows a frozen broker.
+    pub(super) frozen: Option<&'static FindingKind>,
     has_inactive_broker: bool,
     /// A kind of finding that holds a restart.
     pub(super) hold: Option<&'static FindingKind>,
@@ -91,7 +92,12 @@ impl VolumeHealth {
                 .filter(|kind| !kind.has_unloadable_offsets() && !kind.reuses_producer_ids())
                 .min_by_key(|kind| kind.rank()),
             reuses_producer_ids: kinds.any(FindingKind::reuses_producer_ids),
-            has_frozen_broker: found.iter().any(|kind| kind.suspects_freeze()),
+            frozen: [
+                catalog::BROKER_NOT_READY,
+                catalog::BROKER_STOPPED_COMMITTING,
+            ]
+            .into_iter()
+            .find(|kind| found.contains(kind)),
             has_inactive_broker: has(catalog::BROKER_WITHOUT_RECENT_COMMITS),
             accepts_outage: false,
             is_rolling_out: false,
@@ -99,7 +105,7 @@ impl VolumeHealth {
     }
 
     pub(super) fn frozen_or_inactive_broker(self) -> Option<Warning> {
-        if self.has_frozen_broker {
+        if self.frozen.is_some() {
             return Some(Warning::FrozenBroker);
         }
         self.has_inactive_broker.then_some(Warning::InactiveBroker)
@@ -117,7 +123,7 @@ impl VolumeHealth {
 
     /// Why the plan may not describe the cluster.
     pub(super) fn uncertainty(self) -> Option<Uncertainty> {
-        if self.has_frozen_broker || self.has_inactive_broker {
+        if self.frozen.is_some() || self.has_inactive_broker {
             return Some(Uncertainty::FrozenBroker);
         }
         (self.errors > 0).then_some(Uncertainty::Errors(self.errors))

@@ -115,7 +115,7 @@ fn headline(plan: &Plan, start: &PlanStart) -> Effect {
 fn effects(plan: &Plan, health: VolumeHealth, has_exposed: bool) -> Vec<Effect> {
     let impact = &plan.bill;
     let (has_outage, has_moves) = (plan.unserved() > 0, plan.moves > 0);
-    let is_exact = !has_outage && !health.has_frozen_broker;
+    let is_exact = !has_outage && health.frozen.is_none();
     let mut effects = Vec::new();
     if has_outage && has_moves {
         effects.push(Effect::Moves);

@@ -132,7 +132,8 @@ impl PlanStart {
         let clock = Clock::of(volume, None);
         // Scan the groups again only if there is a broker to name.
         let frozen = health
-            .has_frozen_broker
+            .frozen
+            .is_some()
             .then(|| frozen_brokers(volume, &clock, extras));
         Some(Self {
             assignment: assignment.clone(),

@@ -92,7 +92,7 @@ harm-repair = { $variant ->
     [producer-ids] Keep producer ids unique
     [shared-producer-id] Give each producer its own id
     [unread-folder] Make the folder readable
-    [not-ready] Replace the broker's pod
+    [not-ready] Stop the consumers, and then replace the broker's pod
     [frozen] Check the broker that stores no commits
     [unstored-commits] Make kaas store the commits
     [offsets-directory] Move the directory out of the way
@@ -120,7 +120,7 @@ harm-repair = { $variant ->
     [rebalancing] Check that the rebalance ends
     [skewed] Spread the coordinators
     [idle] Check the idle members
-    [topic-lost] Bring the data back
+    [topic-lost] Find out what happened to the topic
     [log-truncated] Recover the lost records
     [offset-lost] Restore the lost offsets
     [offset-reset] Restore the offsets that moved back
@@ -211,7 +211,7 @@ step-variable = ${ $name } is { $name ->
     [BOOTSTRAP] a broker's host:port
     [KAFKA_EXEC] the prefix of --exec, such as 'kubectl exec -i kafka-0 --'
     [RESTART] your command that restarts broker $1 (a batch is "$@"), such as 'ssh kafka-$1 sudo systemctl restart kafka'
-    [CHANGE] your command that makes the change, such as 'ssh kafka-3 sudo systemctl stop kafka'
+    [CHANGE] your command that makes the change
     [BROKER] the broker's id
     [FILE] the file's path in the state directory
     [GROUP] a group id
@@ -518,7 +518,7 @@ step-unless-restarting = If { $broker } is restarting, check again in 90 s. Othe
 step-check-frozen = Check the pod. Go on only if it is not Ready and these groups should be consuming.
 step-check-not-ready = Check the pod. Go on only if it is still not Ready, and is not just starting or stopping.
 step-delete-pod = Delete the pod, without --force. The groups fail over when its process ends. This line saves the offsets, and fails if any are lost.
-step-start-when-ready = Wait until all pods are Ready, and then start the consumers again.
+step-start-when-ready = If that passed, wait until the new pod is Ready, and then start the consumers again.
 step-stop-exposed = Stop the consumers of the broker's groups, and of the groups that are placed by hash. The restart can move these groups, and a move can erase the offsets of a running group.
 step-stop-named = Stop the consumers of { $whose }. The restart can move these groups, and a move can erase the offsets of a running group.
 step-confirm-fence = Take a second snapshot, in case the assignment changed during this one. Go on only if the error remains.
@@ -1060,7 +1060,7 @@ plan-unknown-hold = Unknown: { plan-gate-hold }.
 plan-missing-broker = assignment.json lists a broker as dead or draining.
 plan-unfinished-rollout = Kubernetes has not finished a change of the StatefulSet, so it may restart a pod at any time.
 plan-do-await-rollout = Wait until the StatefulSet has finished. Then plan again from a new snapshot.
-plan-do-resolve-hold = Resolve that first. Then plan again from a new snapshot.
+plan-do-resolve-hold = Follow the steps that this command prints. Then plan again from a new snapshot.
 # shared
 only-early-commit-tried = Under this proposal, only a commit before the first join was tried for lost offsets. Other orders of events can still lose some, and Verify or the command explore finds them.
 plan-recovery-omits = Times omit pod start-up and DNS. In tests, groups recovered in up to 25 s.
@@ -1101,11 +1101,16 @@ plan-harm-outage = { $count } of { $groups ->
 plan-harm-damaged = A new coordinator cannot load the files of { verdict-groups }: { $items }.
 plan-harm-producer-ids = { $items } can assign producer ids that are in use.
 plan-harm-existing = The cluster has this before the first step.
+plan-harm-brokers = { $count ->
+    [one] Broker { $items } has
+   *[other] Brokers { $items } have
+} this before the first step.
 plan-harm-exposed = { verdict-groups } can lose offsets in a move unless the consumers are stopped: { $items }.
 plan-heading-change = Change the plan
-plan-heading-repair = Repair the damaged files first
-plan-heading-replicas = Prepare the replicas first
-plan-heading-check = Check the cluster first
+plan-heading-repair = Repair the damaged files
+plan-heading-replicas = Prepare the replicas
+plan-heading-check = Check the cluster
+plan-heading-again = Plan again
 plan-heading-run = Carry out the plan
 plan-reason-producer-ids = A broker that starts takes its next id from its file in producer_ids, which is missing, damaged or too low.
 plan-reason-errors = The volume has { $count ->
@@ -1126,7 +1131,7 @@ plan-do-find-broker = Check that the broker without recent commits responds. The
 plan-do-check-brokers = Check that every broker responds, or take a new snapshot with tar on a broker.
 plan-do-stop-consumers = Stop the consumers of { $whose }.
 step-load-offsets = Then run this for each group that uses assign(). It joins the group. Until a join, kaas gives such consumers no offsets.
-plan-do-start-consumers = Start the consumers again.
+plan-do-start-consumers = If no check has failed, start the consumers again.
 plan-do-restart = Restart { $count ->
     [one] broker { $brokers }.
    *[other] the brokers { $batch } at a time: { $brokers }.

@@ -79,7 +79,7 @@ finding-controller-behind = { $count ->
    *[other] Controllers { $items } are
 } down or behind. The quorum has { $working } of { $total } controllers left, and needs { $needed }.
 finding-controller-behind-advice = Start each controller that is down, and stop no other. Wait until kafka-metadata-quorum shows a Lag near 0 for every Follower.
-finding-quorum-lost = No majority of the controllers answers. Until one does, Kafka cannot replace the leader of a partition, or create a topic.
+finding-quorum-lost = No majority of the controllers answers. Until a majority does, Kafka cannot replace the leader of a partition, or create a topic.
 finding-quorum-lost-advice = Start the controllers that are down, and stop no broker. Wait until kafka-metadata-quorum shows a Lag near 0 for a majority of the controllers.
 unseen-controllers = Not checked: the controllers. { $why ->
     [no-tool] The script kafka-metadata-quorum was not found.
@@ -566,7 +566,7 @@ tables-plan-cause = { $cause ->
    *[too-few-replicas] Partitions have too few replicas to spare one.
 }
 tables-plan-do-guard = Each line waits for the replicas of all topics, and fails if offsets were lost or a group stalls.
-tables-plan-do-elect = The preferred leader election after it gives the broker its partitions back, as the plan assumes.
+tables-plan-do-elect = After each restart, a preferred leader election gives the broker its partitions back, as the plan assumes.
 tables-plan-do-leader-last = The active controller is last, so that the controllers elect a leader only once.
 
 ## Exemptions
@@ -702,7 +702,7 @@ worse-topics-reason = { $which ->
        *[other] are gone, or were
     } created again with a new id.
 }
-worse-do-disks = Check that the address and the ACLs are unchanged, and that log.dirs leads to the brokers' old data. Restoring offsets does not bring records back.
+worse-do-disks = Check that the bootstrap address and the ACLs are unchanged, and that log.dirs leads to the brokers' old data. Restoring offsets does not bring records back.
 worse-unless-deleted = Skip this if the topics were deleted on purpose.
 worse-do-resources = Check whether the KafkaTopic resources still exist, with all their partitions. If they do, take a new snapshot of the cluster and compare again.
 worse-do-create = Otherwise create the topics or their missing partitions, and have the producers send the records again. The groups' old offsets do not fit the new topics, so have their consumers seek to the beginning.
@@ -717,7 +717,7 @@ worse-uncommitted = "{ $group }" has committed no offset in { $items }, where { 
 worse-replicas = Broker { $broker } is not in sync for { $items }.
 worse-do-avoid-outage = Stop one broker at a time, and only when this prints none of its partitions.
 guard-exposed-unseen = Not checked: a short outage between two snapshots, if the step stopped one of these nodes: { $items }.
-worse-fewer-replicas = topic { $topic } has fewer replicas than before
+worse-fewer-replicas = Topic { $topic } has fewer replicas than before
 worse-fewer-replicas-reason = Partitions of { $topic } went from { $before } replicas to { $after }.{ $after ->
     [1] {" "}The next restart of their broker takes them offline.
    *[other] {""}
@@ -760,7 +760,7 @@ worse-unseen = Not checked: { $what ->
 worse-not-earlier = The earlier snapshot must be from the same cluster and older than the other two, and all must show their time.
 worse-same-files = Both snapshots have identical files: no broker has written anything, or they are the same snapshot.
 worse-same-time = Both tables have the same time. Check that they are not the same output.
-worse-too-close = "{ $group }" committed nothing in { $items }, but may commit only once a minute. Snapshots that are { $time } apart show whether it has stopped.
+worse-too-close = "{ $group }" committed nothing in { $items }, but may commit only once a minute. Only snapshots that are { $time } apart would show whether it has stopped.
 worse-no-times = The lag of "{ $group }" in { $topic } went from { $before } to { $after }, and the tables have no times to judge that by.
 worse-no-interval = { worse-no-times } Give --interval (library: intervalMs).
 worse-short-interval = The tables are only { $time } apart. A group that stopped in between shows after 75 s.

@@ -92,7 +92,7 @@ harm-repair = { $variant ->
     [producer-ids] 保持生产者 ID 唯一
     [shared-producer-id] 让每个生产者使用自己的 ID
     [unread-folder] 使该目录可读
-    [not-ready] 替换该 broker 的 Pod
+    [not-ready] 停止消费者，然后替换该 broker 的 Pod
     [frozen] 检查不再保存提交的 broker
     [unstored-commits] 让 kaas 保存提交
     [offsets-directory] 移走该目录
@@ -120,7 +120,7 @@ harm-repair = { $variant ->
     [rebalancing] 确认重平衡会结束
     [skewed] 均衡协调器的分布
     [idle] 检查空闲的成员
-    [topic-lost] 找回数据
+    [topic-lost] 查明主题发生了什么
     [log-truncated] 恢复丢失的记录
     [offset-lost] 恢复丢失的 Offset
     [offset-reset] 恢复回退的 Offset
@@ -187,7 +187,7 @@ step-variable = ${ $name } { $name ->
     [BOOTSTRAP] 是某个 broker 的 host:port
     [KAFKA_EXEC] 是 --exec 的前缀，例如 'kubectl exec -i kafka-0 --'
     [RESTART] 是重启 broker $1（整批为 "$@"）的命令，例如 'ssh kafka-$1 sudo systemctl restart kafka'
-    [CHANGE] 是执行该变更的命令，例如 'ssh kafka-3 sudo systemctl stop kafka'
+    [CHANGE] 是执行该变更的命令
     [BROKER] 是 broker 的 id
     [FILE] 是文件在状态目录中的路径
     [GROUP] 是消费者组 id
@@ -493,7 +493,7 @@ step-unless-restarting = 如果 { $broker } 正在重启，请在 90 秒后再�
 step-check-frozen = 检查该 Pod。只有它未就绪、而这些组本应在消费时才继续。
 step-check-not-ready = 检查该 Pod。仅当它仍未就绪，且并非正在启动或停止时才继续。
 step-delete-pod = 删除该 Pod（不要加 --force）。进程结束后这些组会故障切换。这一行会保存 Offset，若有丢失则失败。
-step-start-when-ready = 等到所有 Pod 就绪，然后重新启动消费者。
+step-start-when-ready = 如果通过，等到新的 Pod 就绪，然后重新启动消费者。
 step-stop-exposed = 停止该 broker 所协调的组以及按哈希放置的组的消费者。重启可能迁移这些组，而迁移可能抹掉运行中的组的 Offset。
 step-stop-named = 停止 { $whose } 的消费者。重启可能迁移这些组，而迁移可能抹掉运行中的组的 Offset。
 step-confirm-fence = 分配可能在获取快照期间发生了变化，请再获取一份。只有错误仍在时才继续。
@@ -845,7 +845,7 @@ plan-unknown-hold = 无法判断：{ plan-gate-hold }。
 plan-missing-broker = assignment.json 中有 broker 被列为宕机或正在排空。
 plan-unfinished-rollout = Kubernetes 尚未完成 StatefulSet 的变更，随时可能重启 Pod。
 plan-do-await-rollout = 等待 StatefulSet 完成更新，然后用新的快照重新生成计划。
-plan-do-resolve-hold = 请先解决该问题，再用新的快照重新制定计划。
+plan-do-resolve-hold = 按此命令输出的步骤处理，然后用新的快照重新制定计划。
 only-early-commit-tried = 对于这个提案，只尝试了先于首次加入的提交是否会丢失 Offset。其他事件顺序仍可能造成丢失，“验证”或 explore 命令能找到它们。
 plan-recovery-omits = 恢复时间不含 Pod 启动和 DNS。在一次测试中，估计的 8 秒实际长达 25 秒。
 plan-answer-no-go = 不可执行：{ $rest }
@@ -869,11 +869,13 @@ plan-harm-outage = 在“{ $action }”这一步之后，{ $groups } 个消费�
 plan-harm-damaged = 新的协调器无法加载 { verdict-groups }的文件：{ $items }。
 plan-harm-producer-ids = { $items } 可能分配已在使用的生产者 id。
 plan-harm-existing = 集群在第一步之前就有此问题。
+plan-harm-brokers = 第一步之前，{ $count } 个 broker（{ $items }）就有此问题。
 plan-harm-exposed = 除非停止消费者，否则 { verdict-groups }可能在迁移中丢失 Offset：{ $items }。
 plan-heading-change = 修改计划
-plan-heading-repair = 先修复损坏的文件
-plan-heading-replicas = 先准备好副本
-plan-heading-check = 先检查集群
+plan-heading-repair = 修复损坏的文件
+plan-heading-replicas = 准备好副本
+plan-heading-check = 检查集群
+plan-heading-again = 重新制定计划
 plan-heading-run = 执行计划
 plan-reason-producer-ids = broker 启动时从 producer_ids 中的文件读取下一个 ID，而该文件缺失、损坏或数值过低。
 plan-reason-errors = 该卷有 { $count } 个计划未模拟的错误。
@@ -891,7 +893,7 @@ plan-do-find-broker = 确认近期没有提交的 broker 能够响应。检查�
 plan-do-check-brokers = 确认每个 broker 都能响应，或在 broker 上用 tar 重新获取快照。
 plan-do-stop-consumers = 停止 { $whose } 的消费者。
 step-load-offsets = 然后对每个使用 assign() 的组运行此命令，它会加入该组一次。在有成员加入之前，kaas 不会向这类消费者返回 Offset。
-plan-do-start-consumers = 重新启动消费者。
+plan-do-start-consumers = 如果没有检查失败，请重新启动消费者。
 plan-do-restart = { $count ->
     [1] 重启 broker { $brokers }。
    *[other] 每次重启 { $batch } 个 broker：{ $brokers }。

@@ -108,8 +108,8 @@ impl<'a> Remedy<'a> {
             | Self::CheckAllBrokers
             | Self::ResolveErrors(_)
             | Self::ResolveHold
-            | Self::AwaitRolloutAndPlan
-            | Self::PlanAgain(_) => keys::PLAN_HEADING_CHECK,
+            | Self::AwaitRolloutAndPlan => keys::PLAN_HEADING_CHECK,
+            Self::PlanAgain(_) => keys::PLAN_HEADING_AGAIN,
             _ => return self.step().under(keys::PLAN_HEADING_RUN).routine(),
         })
     }

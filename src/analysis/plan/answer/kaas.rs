@@ -67,7 +67,7 @@ impl<'a> PlanInputs<'a> {
             caveats: facts.warnings.iter().filter(can_change_go).collect(),
             is_sound: self.start.health.restart_veto().is_none(),
             has_all_groups: self.start.gaps.is_empty(),
-            has_all_times: plan.unserved() == 0 && !self.start.health.has_frozen_broker,
+            has_all_times: plan.unserved() == 0 && self.start.health.frozen.is_none(),
             outage_remedies: vec![Remedy::KeepBrokerRunning],
             procedure: self.procedure(plan, facts),
         };
@@ -137,6 +137,7 @@ impl<'a> PlanInputs<'a> {
         let all = outage.into_iter().chain(others);
         all.map(Harm::foreseen)
             .chain(self.existing_error())
+            .chain(self.frozen_broker())
             .collect()
     }
 
@@ -147,6 +148,20 @@ impl<'a> PlanInputs<'a> {
             kinds: vec![kind.name(), EXISTING_ERRORS],
             ..Harm::of(kind.harm?, Tone::Error, [keys::PLAN_HARM_EXISTING.into()])
         })
+    }
+
+    fn frozen_broker(&self) -> Option<Harm> {
+        let kind = self.start.health.frozen?;
+        let fact = listing(
+            keys::PLAN_HARM_BROKERS,
+            self.start.frozen_brokers.as_deref()?,
+        )?;
+        let harm = Harm {
+            kinds: vec![kind.name()],
+            ..Harm::of(kind.harm?, Tone::Warning, [fact])
+        };
+        let steps = kind.holds_restart().then(|| Remedy::ResolveHold.step());
+        Some(harm.repaired_by(Vec::from_iter(steps)))
     }
 
     fn condition(&self, plan: &Plan, facts: &Facts) -> Option<(Message, Message)> {
@@ -209,8 +224,10 @@ impl<'a> PlanInputs<'a> {
         let broker = health
             .frozen_or_inactive_broker()
             .map(|warning| Doubt::Broker(warning, suspects.unwrap_or_default()));
-        if health.has_frozen_broker {
-            return broker;
+        match health.frozen {
+            Some(kind) if kind.holds_restart() => return Some(Doubt::Hold(Warning::FrozenBroker)),
+            Some(_) => return broker,
+            None => {}
         }
         if health.errors > 0 {
             return Some(Doubt::Errors {

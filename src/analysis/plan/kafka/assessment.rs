@@ -66,7 +66,8 @@ impl KafkaPlanner<'_> {
         });
         let (condition, remedy) = interruption.or_else(|| self.stranded()).unzip();
         let condition = condition.or_else(|| self.quorum_loss.as_ref()?.condition());
-        let mut procedure = Vec::from_iter(remedy.filter(|_| self.can_reassign()));
+        let mut procedure =
+            Vec::from_iter(remedy.filter(|_| self.can_reassign() && plan.load.len() > 1));
         procedure.extend(self.has_restart.then(|| match self.has_only_restarts {
             true => Remedy::restart(plan, facts, self.method()),
             false => Remedy::change(plan, facts),

@@ -25,6 +25,7 @@ pub(crate) enum Action {
     Pod,
     /// Deletes that pod, although it is not Ready.
     ReplacePod,
+    AwaitPod,
     /// Deletes the pod of the controller, although brokers ignore its assignment.
     RestartController,
     /// Writes the producer id block of the finding's broker.
@@ -105,11 +106,12 @@ impl Action {
             Self::List => Command::ListFile(file),
             Self::Pods => Command::ListPods,
             Self::Pod => Command::DescribePod(broker),
-            Self::ReplacePod => {
-                let down = broker.as_deref().map(|id| Subject::of(Field::Broker, id));
-                let down = down.unwrap_or_default().with(Field::Code, BROKER_NOT_BACK);
-                delete_pod(broker, vec![down.entry()])
-            }
+            // Another broker that is not back must not keep this one from being replaced.
+            Self::ReplacePod => delete_pod(
+                broker,
+                vec![Subject::of(Field::Code, BROKER_NOT_BACK).entry()],
+            ),
+            Self::AwaitPod => Command::AwaitPod(broker),
             Self::RestartController => delete_pod(
                 broker,
                 vec![Subject::of(Field::Code, ASSIGNMENT_IGNORED.name()).entry()],

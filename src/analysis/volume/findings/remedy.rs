@@ -44,12 +44,11 @@ fn steps(
         )
     };
     let replace_pod = |first| {
-        let start = say(STEP_START_WHEN_READY).running(Command::AwaitRollout);
         vec![
             run(first),
             stop(),
             with(STEP_DELETE_POD, Action::ReplacePod),
-            start,
+            with(STEP_START_WHEN_READY, Action::AwaitPod),
             check(),
         ]
     };

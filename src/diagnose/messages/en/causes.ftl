@@ -121,10 +121,7 @@ coordinator-unavailable-advice-listeners = If the new process is refused too, ch
 coordinator-unavailable-advice-load = If the coordinator cannot load its offsets partition, read the exception in its log.
 coordinator-unavailable-advice-take-over = If another replica is in sync, stop this broker so that the replica takes over. Do not delete the partition's files: without another replica, all of its groups lose their offsets.
 coordinator-unavailable-advice-refuses-kaas = If the named coordinator keeps answering `NOT_COORDINATOR`, the brokers may hold different versions of assignment.json. Analyze a snapshot of `/data/__cluster`.
-coordinator-unavailable-advice-kaas = The controller does not replace a frozen broker: if the coordinator does not respond, stop the consumers of its groups, and run `kaas-orrery guard --release "${"{RELEASE:?}"}"{ $scope } --ignore code=broker-not-back -- kubectl{ $scope } delete pod "${"{POD:?}"}"`.{ $saved ->
-    [yes] {" "}$POD is its pod.
-   *[no] {" "}Save the offsets files first, because a failover can lose offsets.
-}
+coordinator-unavailable-advice-kaas = The controller does not replace a frozen broker: if the coordinator does not respond, stop the consumers of its groups and of those placed by hash, and run `kaas-orrery guard --release "${"{RELEASE:?}"}"{ $scope } --ignore code=broker-not-back -- kubectl{ $scope } delete pod "${"{POD:?}"}"`. $POD is its pod. If that passes, start the consumers once the new pod is Ready.
 coordinator-unavailable-advice-lease = Check that `kubectl{ $scope } get lease kaas-controller` names a running broker.
 coordinator-unavailable-advice-analyze = Analyze the snapshot of the kaas volume if its assignment.json gives the group no live broker. The analysis has the steps that give the group a coordinator.
 
@@ -360,7 +357,7 @@ poison-record-advice-task = `errors.tolerance=all` skips records that fail in co
 poison-record-advice-smallrye = Set the channel's `failure-strategy=dead-letter-queue`; `ignore` drops the record.
 poison-record-advice-smallrye-format = Give the channel a `DeserializationFailureHandler` that saves the record.
 poison-record-advice-kafkajs = A thrown error makes the client fetch the record again. Catch it for each record, save the record to a dead-letter topic, and throw if that fails. If the handler only catches the error, the offset is committed and the record is lost; an early return from `eachBatch` by default loses the rest of the batch too.
-poison-record-advice-skip = To skip it unprocessed, copy it and reset its partition to the next offset. Uncommitted records before it are skipped too.
+poison-record-advice-skip = To skip it unprocessed, save the record and reset its partition to the next offset. Uncommitted records before it are skipped too.
 
 processing-stalled-title = The application does not keep up or has stopped processing
 processing-stalled-repair = Get the application processing again
