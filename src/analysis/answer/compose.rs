@@ -2,7 +2,7 @@
 
 use orrery_model::base::messages::Message;
 
-use super::{Answer, Harm, Stage, Step, Urgency};
+use super::{Answer, Command, Harm, Stage, Step, Urgency};
 use crate::keys;
 
 /// Sorts harms by urgency, and then in the order of their repair.
@@ -40,7 +40,15 @@ impl Answer {
             if harm.stage == Stage::Brokers {
                 repair.retain(|step| !step.is_among(&steps));
             }
-            steps.extend(repair);
+            // A file that an earlier repair has corrected before any broker loads it needs no second repair.
+            let edits_file = |step: &&Step| matches!(step.command, Some(Command::RepairFile(..)));
+            if !repair
+                .iter()
+                .filter(edits_file)
+                .any(|step| step.is_among(&steps))
+            {
+                steps.extend(repair);
+            }
         }
         self.steps.retain(|step| !step.is_among(&steps));
         self.steps.splice(..0, steps);

@@ -70,7 +70,7 @@ pub(crate) fn worst_problem(built: &[Finding], unbuilt: &[(&Kind, u32)]) -> Opti
     let present = present.chain(unbuilt.iter().map(|(kind, _)| kind.harm));
     let harm = present
         .flatten()
-        .min_by_key(|harm| (harm.urgency(), *harm))?;
+        .min_by_key(|harm| (harm.urgency(), harm.stage(), *harm))?;
     let named: BTreeSet<&str> = built
         .iter()
         .filter(|finding| finding.harm() == Some(harm))
