@@ -68,7 +68,8 @@ test("the printed steps restore every partition of two groups, once these are Em
   const steps = commands(JSON.parse(cli(["diff", ...copies, "--fail-on", "worse", "--format", "json"]).stdout));
   const { status, committed, cwd, stderr } = run(steps.join(" && "), { BUSY: 2 });
   const offsets = "invoices,0,20 invoices,1,20 invoices,2,20";
-  assert.deepEqual([status, committed], [0, `invoicing: ${offsets}\nreminders: ${offsets}\n`], stderr);
+  const groups = committed.trim().split("\n").sort();
+  assert.deepEqual([status, groups], [0, [`invoicing: ${offsets}`, `reminders: ${offsets}`]], stderr);
 
   assert.equal(run(steps[0], {}, cwd).status, 0);
   const edited = join(cwd, steps[0].split(" ").at(-1), "2-reminders.csv");
@@ -76,6 +77,21 @@ test("the printed steps restore every partition of two groups, once these are Em
   const again = run(steps[0], {}, cwd);
   assert.deepEqual([again.status, read(edited)], [2, "edited"]);
   assert.match(again.stderr, /2-reminders.csv exists with other content/);
+});
+
+test("a restore handles its groups together, and counts them", () => {
+  const copies = ["two-before", "two-after"].map((name) => join(CASES, name));
+  const steps = commands(JSON.parse(cli(["diff", ...copies, "--fail-on", "worse", "--format", "json"]).stdout));
+  // The first group's commit blocks on a pipe until the second group commits.
+  const meeting = `case "$*" in
+    *--group=invoicing*--execute*) timeout 60 cat meeting || exit 1 ;;
+    *--group=reminders*--execute*) timeout 60 tee meeting < /dev/null || exit 1 ;;
+  esac`;
+  const tools = { "kafka-consumer-groups.sh": [meeting, CONSUMER_GROUPS].join("\n") };
+  const path = `${installTools(folder(), tools).split(":")[0]}:${PATH}`;
+  const { status, stdout, stderr } = run(["mkfifo meeting", ...steps].join(" && "), { PATH: path });
+  assert.equal(status, 0, stderr);
+  assert.match(stdout, /Groups done: 1 of 2.*Groups done: 2 of 2/s);
 });
 
 test("the restore fails unless it was applied, and never commits a lowered offset", () => {

@@ -3,13 +3,14 @@
 # Usage: bash restore.sh [--exec PREFIX] --bootstrap-server HOST:PORT [--command-config FILE]
 # For kaas, then: kaas-orrery copy --release NAME | bash restore.sh --check
 # It waits up to WAIT_SECONDS (600) for each group to be Empty, and can be run again.
-# It restores up to JOBS groups at a time. That is 8, or 3 with --exec, because each needs a JVM beside the broker.
+# It restores up to RESTORE_JOBS groups at a time. That is 8, or 3 with --exec, because each needs a JVM beside the broker.
 # Kafka's tool exits with 0 when it refuses a reset, so its output decides.
 set -u -o pipefail
 language=@language@ system=@system@
 say() { if [ "$language" = Chinese ]; then echo "$2"; else echo "$1"; fi; }
-KAFKA_EXEC=env jobs=${JOBS:-8} total=@total@ ended=0 failed=0 running= volume=
-if [ "${1-}" = --exec ]; then KAFKA_EXEC=$2 jobs=${JOBS:-3}; shift 2; fi
+KAFKA_EXEC=env jobs=${RESTORE_JOBS:-8} total=@total@ ended=0 failed=0 running= volume=
+if [ "${1-}" = --exec ]; then KAFKA_EXEC=$2 jobs=${RESTORE_JOBS:-3}; shift 2; fi
+[[ $jobs =~ ^[1-9][0-9]*$ ]] || { say "RESTORE_JOBS must be a number above 0." "RESTORE_JOBS 必须是大于 0 的数。" >&2; exit 2; }
 connection=("${@:?$(say "give --bootstrap-server" "请提供 --bootstrap-server")}")
 
 @kafka_exec@
@@ -50,7 +51,8 @@ reset() {
 }
 
 quote() { grep -aviE '@secrets@' <<< "$1" >&2; }
-fail() { quote "$output"; printf '%s: %s\n' "$file" "$(say "NOT restored: $1" "未恢复：$2")${3-}" >&2; status=1; }
+# One write keeps the tool's output beside the name of its group.
+fail() { printf '%s\n' "$(quote "$output" 2>&1; printf '%s: %s' "$file" "$(say "NOT restored: $1" "未恢复：$2")${3-}")" >&2; status=1; }
 restored() { say "$file: restored." "$file: 已恢复。"; }
 
 # kaas does not store a commit that equals its cache, so other offsets go first: lower ones, unless all are at the start.
@@ -80,7 +82,9 @@ commit() {
     output=$(kafka kafka-consumer-groups --group="$group" --describe < /dev/null)
     ! grep -qvxFf <(echo -; rows_of "$output") <<< "$result" || { fail "the group shows other offsets." "该组显示的 Offset 与文件不符。"; return; }
   fi
-  grep -vxFf <(echo "$rows") <<< "$result" | sed "s/^/$(say "Retention has deleted unread records before" "保留策略已删除此位置之前的未读记录：") /"
+  grep -vxFf <(echo "$rows") <<< "$result" | while read -r row; do
+    say "$file: Retention has deleted unread records before $row" "$file: 保留策略已删除此位置之前的未读记录：$row"
+  done
   output=$absent
   [ -z "$absent" ] || { fail "these topics are deleted, or hidden by an ACL. If they are deleted, remove their rows and run this again." "这些主题已被删除，或被 ACL 隐藏。如果已删除，请移除对应的行后重新运行。"; return; }
   [ "$system" = kaas ] || { restored; return; }

@@ -38,26 +38,27 @@ export const KAFKA_SCRIPTS = {
  */
 export const CONSUMER_GROUPS = `
   for word; do case $word in --group=*) group=\${word#--group=} ;; esac; done
+  last=last-$(cksum <<< "$group" | tr -d ' ')
   printf '%s\\n' "$4" "$JMX_PORT$KAFKA_HEAP_OPTS$KAFKA_OPTS" > seen
   all=$*; echo "\${all//$'\\n'}" >> calls; members=$(( $(wc -l < calls) <= \${BUSY:-0} ))
   table() { echo; echo "GROUP TOPIC PARTITION OFFSET"; while IFS=, read -r t p o; do printf '%s %s %s %s\\n' "$group" $t $p \${END:-$o}; done; }
   [[ $all != *--export* ]] || table() { while IFS=, read -r t p o; do echo "$t,$p,\${END:-$o}"; done; echo; }
   case "$*" in
     *--state*) printf '%s b:9092  (1)  range  Stable  %s\\n' "$group" $members; exit ;;
-    *--describe*) END=\${SHOWN:-} table < last; exit ;;
-    *--from-file*) while [ "$1" != --from-file ]; do shift; done; [ -f "$2" ] && cat "$2" > last ;;
-    *) echo t,0,0 > last ;;
+    *--describe*) END=\${SHOWN:-} table < $last; exit ;;
+    *--from-file*) while [ "$1" != --from-file ]; do shift; done; [ -f "$2" ] && cat "$2" > $last ;;
+    *) echo t,0,0 > $last ;;
   esac
   if [ $members = 1 ]; then echo "Error: Assignments can only be reset if the group 'g' is inactive"; table < /dev/null; exit; fi
   if [[ $all == *--execute* ]]; then
     if [ -n "$REFUSES" ]; then echo "Error: Executing consumer group command failed"; exit; fi
-    printf '%s: %s\\n' "$group" "$(xargs < last)" >> committed
-    if [ -n "$KAAS_CLUSTER_DIR" ] && ! cmp -s last cache; then
-      cp last cache
-      printf '{"offsets":{%s}}' "$(sed -E 's|(.*),(.*),|"\\1/\\2":|' last | paste -sd, -)" > "$KAAS_CLUSTER_DIR/__consumer_offsets/$group.json"
+    printf '%s: %s\\n' "$group" "$(xargs < $last)" >> committed
+    if [ -n "$KAAS_CLUSTER_DIR" ] && ! cmp -s $last cache; then
+      cp $last cache
+      printf '{"offsets":{%s}}' "$(sed -E 's|(.*),(.*),|"\\1/\\2":|' $last | paste -sd, -)" > "$KAAS_CLUSTER_DIR/__consumer_offsets/$group.json"
     fi
   fi
-  table < last`;
+  table < $last`;
 
 /** Sets $call to the script's name and arguments, without those that differ between runs. */
 export const CALL_NAME = `call=$(sed -E 's/ --(bootstrap-server|timeout|from-file) [^ ]+//g' <<< "\${0##*/} $*")`;
