@@ -121,7 +121,7 @@ export function executable() {
   throw new Error(`${problem}: set CHROME to the path of Chromium or Chrome`);
 }
 
-const BROWSERS = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"];
+const BROWSERS = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"];
 const DISABLED_FEATURES = [
   // Even when headless, Chromium loads its address bar's popups for every context, at about the cost of the page itself.
   "WebUIOmniboxPopup",

@@ -58,7 +58,7 @@ pub fn browser() -> Result<PathBuf> {
     if find().is_none() && on_path("apt-get").is_some() && is_root() {
         command("apt-get").args(["update", "-qq"]).run()?;
         command("apt-get")
-            .args(["install", "-yqq", "--no-install-recommends", "chromium"])
+            .args(["install", "-yqq", "--no-install-recommends", HEADLESS_SHELL])
             .env("DEBIAN_FRONTEND", "noninteractive")
             .run()?;
     }
@@ -78,7 +78,11 @@ fn is_root() -> bool {
     user.is_ok_and(|id| id.trim() == "0")
 }
 
-const BROWSERS: [&str; 5] = [
+/// Chromium without a user interface of its own, which needs less CPU for each test. Debian's package has the same name.
+const HEADLESS_SHELL: &str = "chromium-headless-shell";
+
+const BROWSERS: [&str; 6] = [
+    HEADLESS_SHELL,
     "chromium",
     "chromium-browser",
     "google-chrome",
