@@ -23,7 +23,7 @@ function assertUnchecked({ status, result, stderr, cwd }) {
   assert.equal(status, 2, stderr);
   assert.deepEqual([result.exitCode, result.stepRan], [status, true]);
   assert.doesNotMatch(JSON.stringify(result.answer), /continue/i);
-  const [, directory] = /copies are in (\S+)/.exec(stderr);
+  const [, directory] = /snapshots are in (\S+)/.exec(stderr);
   assert.deepEqual(
     readdirSync(join(cwd, directory)).map((name) => join(directory, name)),
     result.copies,
@@ -119,7 +119,15 @@ test("a pass beside an ignored controller names the nodes whose short restart it
   const cwd = withFiles({ quorum: quorumTable({ 7: 0, 8: 0, 9: null }) });
   const { status, result } = guard(["--ignore", "broker=9,code=controller-behind", "--", "true"], cwd);
   assert.equal(status, 0);
-  assert.match(result.answer.limits.join(), /outage between two copies.*: 7, 8\./);
+  assert.match(result.answer.limits.join(), /outage between two snapshots.*: 7, 8\./);
+});
+
+test("an entry that let the step start is not reported as unused, but one with a mistake is", () => {
+  const cwd = withFiles({ quorum: quorumTable({ 7: 0, 8: 0, 9: null }), back: quorumTable({ 7: 0, 8: 0, 9: 0 }) });
+  const entries = ["--ignore=broker=9,code=controller-behind", "--ignore=group=biling"];
+  const { status, result } = guard([...entries, "--", "mv", "back", "quorum"], cwd);
+  assert.equal(status, 0);
+  assert.ok(result.answer.limits.includes("These entries matched nothing: group=biling."), result.answer.limits.join());
 });
 
 test("a failed step never passes, and the cluster is still compared", () => {
@@ -157,7 +165,7 @@ test("a step that does not exist ends it with 2, and it says where the whole cop
   const { status, stdout, stderr, cwd } = guard(["--", "no-such-step"]);
   assert.match(stderr, /no-such-step cannot be started/);
   assert.deepEqual([status, stdout], [2, ""]);
-  const [, directory] = /did not run. The copies are in (\S+)/.exec(stderr);
+  const [, directory] = /did not run. The snapshots are in (\S+)/.exec(stderr);
   assert.match(readdirSync(join(cwd, directory)).join(" "), /^(\d+-before\.tar\.gz ?){2,}$/);
 });
 

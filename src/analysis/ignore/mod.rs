@@ -49,6 +49,8 @@ struct Entry {
     text: String,
     patterns: Vec<(Field, Pattern)>,
     exempted: RefCell<BTreeSet<String>>,
+    /// Whether it has exempted something in an earlier comparison. See [`Ignore::note_use`].
+    was_used: bool,
     /// Unless this is empty, the entry matches only these subjects. See [`Ignore::confine_to`].
     confined: BTreeSet<Subject>,
 }
@@ -78,6 +80,7 @@ impl Entry {
             text: text.to_owned(),
             patterns,
             exempted: RefCell::default(),
+            was_used: false,
             confined: BTreeSet::new(),
         })
     }
@@ -233,6 +236,13 @@ impl Ignore {
         (self.entries.iter()).any(|entry| !entry.exempted.borrow().is_empty())
     }
 
+    /// Notes which entries have matched in `checked`, a clone of this list. They are then never reported as unused.
+    pub(crate) fn note_use(&mut self, checked: &Self) {
+        for (entry, checked) in self.entries.iter_mut().zip(&checked.entries) {
+            entry.was_used |= !checked.exempted.borrow().is_empty();
+        }
+    }
+
     /// What each entry has exempted so far.
     #[must_use]
     pub fn ignored(&self) -> Vec<Ignored> {
@@ -260,13 +270,13 @@ impl Ignore {
                 .filter(|entry| !is_start(entry))
                 .map(|entry| word(entry)),
         );
-        let unused = ignored
-            .iter()
-            .filter(|ignored| !self.is_shared && ignored.matches.is_empty());
+        let unused = (self.entries.iter()).filter(|entry| {
+            !self.is_shared && !entry.was_used && entry.exempted.borrow().is_empty()
+        });
         let limits = [
             Message::new(keys::IGNORE_LISTED).naming("items", listed(shown)),
             Message::new(keys::IGNORE_UNUSED)
-                .naming("items", listed(unused.map(|ignored| word(&ignored.entry)))),
+                .naming("items", listed(unused.map(|entry| word(&entry.text)))),
         ];
         answer.limits.extend(limits.into_iter().flatten());
         answer

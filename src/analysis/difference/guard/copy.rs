@@ -106,6 +106,13 @@ impl Compared {
         }
     }
 
+    pub(super) fn request(&self) -> &Request {
+        match self {
+            Self::Volumes(compared) => &compared.request,
+            Self::Tables(compared) => &compared.request,
+        }
+    }
+
     pub(super) fn judgement(&mut self) -> &mut Option<Judgement> {
         match self {
             Self::Volumes(compared) => &mut compared.judgement,

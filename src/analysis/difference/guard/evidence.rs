@@ -23,7 +23,7 @@ use crate::wording::listed;
 
 #[derive(Default)]
 pub(super) struct Evidence {
-    /// An `Ignore` records which entries have matched. Each check therefore gets a clone, and this one stays unused.
+    /// An `Ignore` records which entries have matched. Each check therefore gets a clone, and this one exempts nothing itself.
     pub ignore: Ignore,
     pub history: OffsetHistory,
     pub last: Option<Rc<ClusterCopy>>,
@@ -87,9 +87,9 @@ impl Evidence {
         earlier: Option<&ClusterCopy>,
         [before, copy]: [&Rc<ClusterCopy>; 2],
     ) -> Result<Regressions, Message> {
-        let mut regressions =
-            Compared::of(earlier, [before, copy], &self.history, self.request(None))?
-                .into_regressions();
+        let compared = Compared::of(earlier, [before, copy], &self.history, self.request(None))?;
+        self.ignore.note_use(&compared.request().ignore);
+        let mut regressions = compared.into_regressions();
         for loss in regressions.problems.extract_if(.., |problem| {
             problem.fault.is_loss() && problem.status != Status::Changed
         }) {
