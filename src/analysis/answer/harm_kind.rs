@@ -73,8 +73,8 @@ harms! {
     BadSlot              ActNow  Allows Files;
     StuckTransaction     ActNow  Allows Files;
     WrongSlot            ActSoon Allows Files;
-    SharedProducerId     ActNow  Allows Files;
     ProducerIds          ActSoon Holds  Files;
+    SharedProducerId     ActNow  Allows Files;
     UnreadFolder         Check   Allows Files;
     NotReady             ActNow  Holds  Restart;
     Frozen               Check   Allows Restart;

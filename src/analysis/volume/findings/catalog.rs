@@ -93,7 +93,12 @@ impl Kind {
 
     /// Sorts kinds by their harm, in the order of its table. Notes come last, by code.
     pub(crate) const fn rank(&self) -> ((bool, Option<HarmKind>), Id) {
-        ((self.harm.is_none(), self.harm), self.id)
+        let harm = match self.harm {
+            // Released reports list these findings among each other.
+            Some(HarmKind::SharedProducerId) => Some(HarmKind::ProducerIds),
+            harm => harm,
+        };
+        ((harm.is_none(), harm), self.id)
     }
 
     /// Whether the finding's broker is listed as alive, but may not answer.
