@@ -61,7 +61,8 @@ pub enum Remedy<'a> {
         election: Election,
         command: Command,
     },
-    Scale(u32),
+    /// The number of pods, and the entries of `--ignore` for the brokers that it removes.
+    Scale(u32, Vec<String>),
     MakeChanges {
         count: usize,
         command: Command,
@@ -181,10 +182,10 @@ impl Remedy<'_> {
                     .fold(text, then);
                 Step::new(text).running(command.clone())
             }
-            Self::Scale(pods) => {
+            Self::Scale(pods, accepts) => {
                 let text = Message::new(keys::PLAN_DO_SCALE).with("count", *pods);
                 Step::new(text)
-                    .running(BrokerAction::Scale(*pods).guarded(System::Kaas, Vec::new()))
+                    .running(BrokerAction::Scale(*pods).guarded(System::Kaas, accepts.clone()))
             }
             Self::MakeChanges { count, command } => {
                 Step::new(Message::new(keys::PLAN_DO_CHANGES).with("count", u32_of(*count)))

@@ -29,6 +29,8 @@ pub struct VolumeHealth {
     pub(super) other_error: Option<&'static FindingKind>,
     /// Whether every broker that is down or draining is exempt, or was removed by a scale-down.
     pub(super) accepts_outage: bool,
+    /// Whether the snapshot shows the `StatefulSet`.
+    pub(super) has_stateful_set: bool,
     /// Whether Kubernetes has yet to finish a change of the `StatefulSet`.
     pub(super) is_rolling_out: bool,
 }
@@ -100,6 +102,7 @@ impl VolumeHealth {
             .find(|kind| found.contains(kind)),
             has_inactive_broker: has(catalog::BROKER_WITHOUT_RECENT_COMMITS),
             accepts_outage: false,
+            has_stateful_set: false,
             is_rolling_out: false,
         }
     }

@@ -107,6 +107,7 @@ impl PlanStart {
         );
         health.accepts_outage =
             !absent.is_empty() && absent.iter().all(|row| extras.is_scaled_away(&row.id));
+        health.has_stateful_set = extras.rollout.is_some();
         health.is_rolling_out = extras
             .rollout
             .as_ref()

@@ -104,6 +104,9 @@ impl Replicas {
                 partitions.push(Partition::new(name, row, topic.roles(described.index)));
             }
         }
+        // A running reassignment needs its throttle.
+        let moving = Vec::from_iter(partitions.iter().filter(|one| one.is_being_reassigned()));
+        throttles.retain(|throttle| moving.iter().all(|one| one.topic != throttle.topic));
         let is_complete = extras.has_all_topics && listed.is_empty();
         partitions.extend(
             listed

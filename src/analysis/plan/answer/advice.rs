@@ -25,10 +25,7 @@ pub(in crate::plan) enum Method {
 
 impl<'a> Remedy<'a> {
     /// The step that makes the changes, unless all of them are restarts.
-    pub(in crate::plan) fn change(plan: &Plan, facts: &Facts) -> Self {
-        if let Some(pods) = scaled_to(plan, facts) {
-            return Self::Scale(pods);
-        }
+    pub(in crate::plan) fn change(plan: &Plan, facts: &Facts, has_stateful_set: bool) -> Self {
         let absent = taken_out_of_service(plan).filter(|_| !facts.hides_brokers);
         let voters = facts
             .stopped_controllers
@@ -36,6 +33,17 @@ impl<'a> Remedy<'a> {
             .copied()
             .map(controllers::subject);
         let accepts = absent.chain(voters).map(|one| one.entry()).collect();
+        if let Some(pods) = scaled_to(plan, facts) {
+            // `guard` sees in the `StatefulSet` which brokers were removed on purpose.
+            return Self::Scale(
+                pods,
+                if has_stateful_set {
+                    Vec::new()
+                } else {
+                    accepts
+                },
+            );
+        }
         Self::MakeChanges {
             count: plan.steps.len(),
             command: BrokerAction::Change.guarded(facts.system, accepts),

@@ -263,7 +263,7 @@ impl<'a> PlanInputs<'a> {
         };
         let mut advice = vec![match has_only_restarts(self.changes) {
             true => Remedy::restart(plan, facts, method),
-            false => Remedy::change(plan, facts),
+            false => Remedy::change(plan, facts, self.start.health.has_stateful_set),
         }];
         if !facts.exposed.is_empty() {
             advice.insert(0, Remedy::StopConsumers(&facts.exposed));

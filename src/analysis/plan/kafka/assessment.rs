@@ -14,7 +14,8 @@ use crate::plan::decision::Outage;
 use crate::plan::facts::Facts;
 use crate::tables::replicas::{Partition, State};
 use crate::verdict::{Sample, found, listing};
-use crate::volume::catalog::QUORUM_LOST;
+use crate::volume::FindingKind;
+use crate::volume::catalog::{OFFSETS_TOO_FEW_REPLICAS, QUORUM_LOST};
 use crate::wording::{counted, listed, listed_partitions};
 
 /// The conclusion names this many topics.
@@ -70,7 +71,7 @@ impl KafkaPlanner<'_> {
             Vec::from_iter(remedy.filter(|_| self.can_reassign() && plan.load.len() > 1));
         procedure.extend(self.has_restart.then(|| match self.has_only_restarts {
             true => Remedy::restart(plan, facts, self.method()),
-            false => Remedy::change(plan, facts),
+            false => Remedy::change(plan, facts, false),
         }));
         let has_quorum = (self.controller_findings.iter()).all(|one| one.kind != QUORUM_LOST);
         let hold = self.hold();
@@ -199,17 +200,17 @@ impl KafkaPlanner<'_> {
         let harms = found(&samples).into_iter().map(|found| {
             let mut harm = found.harm();
             harm.kinds.push(EXISTING_ERRORS);
-            if !prediction.is_redacted {
-                return harm;
+            let kind = found.findings.first().map(|first| first.kind);
+            if prediction.is_redacted {
+                // The findings have the real names.
+                harm.facts = vec![keys::PLAN_HARM_EXISTING.into()];
+                harm = harm.repaired_by(kind.map(FindingKind::step_templates).unwrap_or_default());
             }
-            // The findings have the real names.
-            harm.facts = vec![keys::PLAN_HARM_EXISTING.into()];
-            let first = found.findings.first();
-            harm.repaired_by(
-                first
-                    .map(|one| one.kind.step_templates())
-                    .unwrap_or_default(),
-            )
+            // The remedy for the plan's outage adds these replicas.
+            if kind == Some(OFFSETS_TOO_FEW_REPLICAS) {
+                harm.steps.clear();
+            }
+            harm
         });
         harms.collect()
     }

@@ -191,7 +191,7 @@ fn a_plan_agrees_with_a_count_of_replicas_in_every_step() {
             .any(|step| matches!(step.command, Some(Command::Guarded(_))));
         assert_eq!(
             restarts,
-            exit_code == 0 && steps[0].0 == "stop",
+            exit_code == 0 && steps.iter().any(|(kind, _)| *kind == "stop"),
             "{text}{changes}"
         );
     });
