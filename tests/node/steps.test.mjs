@@ -19,6 +19,7 @@ const commands = ({ answer }) =>
 
 const PATH = installTools(folder(), {
   "kafka-consumer-groups.sh": CONSUMER_GROUPS,
+  "kafka-leader-election.sh": "",
   "kafka-topics.sh": `printf '%s\\n' invoices orders payments t ${LONG_TOPIC}`,
   "kaas-orrery": `[ "$1" = guard ] || exec node "${join(home, "dist/cli.js")}" "$@"
     printf '%s\\n' "$@" > arguments; ${KUBECTL_EXEC}`,
@@ -36,7 +37,15 @@ function run(command, variables = {}, cwd = folder()) {
     stdio: ["ignore", "pipe", "pipe"],
   });
   assert.ok(!existsSync(join(cwd, "hit")), command);
-  return { ...result, cwd, committed: existsSync(join(cwd, "committed")) ? read(cwd, "committed") : "" };
+  return { ...result, cwd, committed: existsSync(join(cwd, "committed")) ? byGroup(read(cwd, "committed")) : "" };
+}
+
+/** Groups are restored at the same time, so only the commits of one group have an order. */
+function byGroup(commits) {
+  const group = (line) => Buffer.from(line.slice(0, line.lastIndexOf(": ")));
+  // A group id can have a line break.
+  const lines = commits.split(/(?<=\d\n)/);
+  return lines.sort((one, other) => Buffer.compare(group(one), group(other))).join("");
 }
 
 /** A new directory with the files of a comparison. */
@@ -68,8 +77,7 @@ test("the printed steps restore every partition of two groups, once these are Em
   const steps = commands(JSON.parse(cli(["diff", ...copies, "--fail-on", "worse", "--format", "json"]).stdout));
   const { status, committed, cwd, stderr } = run(steps.join(" && "), { BUSY: 2 });
   const offsets = "invoices,0,20 invoices,1,20 invoices,2,20";
-  const groups = committed.trim().split("\n").sort();
-  assert.deepEqual([status, groups], [0, [`invoicing: ${offsets}`, `reminders: ${offsets}`]], stderr);
+  assert.deepEqual([status, committed], [0, `invoicing: ${offsets}\nreminders: ${offsets}\n`], stderr);
 
   assert.equal(run(steps[0], {}, cwd).status, 0);
   const edited = join(cwd, steps[0].split(" ").at(-1), "2-reminders.csv");
@@ -89,9 +97,9 @@ test("a restore handles its groups together, and counts them", () => {
   esac`;
   const tools = { "kafka-consumer-groups.sh": [meeting, CONSUMER_GROUPS].join("\n") };
   const path = `${installTools(folder(), tools).split(":")[0]}:${PATH}`;
-  const { status, stdout, stderr } = run(["mkfifo meeting", ...steps].join(" && "), { PATH: path });
+  const { status, stderr } = run(["mkfifo meeting", ...steps].join(" && "), { PATH: path });
   assert.equal(status, 0, stderr);
-  assert.match(stdout, /Groups done: 1 of 2.*Groups done: 2 of 2/s);
+  assert.match(stderr, /Groups done: 1 of 2.*Groups done: 2 of 2/s);
 });
 
 test("the restore fails unless it was applied, and never commits a lowered offset", () => {
@@ -177,7 +185,7 @@ test("what cannot be restored is left out and named", () => {
   assert.match(diff.answer.limits.join(), /t-1 \("g"\)/);
   const { status, committed, stderr } = restore(diff);
   assert.deepEqual([status, committed.split("\n")[0]], [1, "g: t,0,20"]);
-  assert.match(stderr, /^gone\n.*hidden by an ACL/);
+  assert.match(stderr, /^gone\n.*hidden by an ACL/m);
   const [write] = commands(orrery.diff(before, after, { ignore, paths: ["-a b", "-"] }));
   assert.match(write, /diff "\.\/-a b" "\$\{AFTER:\?\}" --ignore topic=payments --restore restore-\w{8}$/);
 });
@@ -363,7 +371,7 @@ test("the steps of a Chinese answer write a script that prints Chinese", () => {
   const copies = ["two-before", "two-after"].map((name) => join(CASES, name));
   const [write, script] = commands(JSON.parse(cli(["diff", ...copies, "--lang", "zh", "--format", "json"]).stdout));
   const { cwd } = run(write);
-  assert.match(run(script, { BUSY: 1 }, cwd).stdout, /^(\S+: (正在等待.*|已恢复。)\n){3}$/);
+  assert.match(run(script, { BUSY: 1, RESTORE_JOBS: 1 }, cwd).stdout, /^(\S+: (正在等待.*|已恢复。)\n){3}$/);
   assert.match(run(script, { REFUSES: 1 }, cwd).stderr, /重置被拒绝。\n2 个组未恢复/);
 });
 

@@ -74,7 +74,7 @@ commit() {
   reset --dry-run "$rows" || return
   [ -z "$(missing)" ] ||
     { fail "these offsets are beyond the end. If the topic was created again, set all of its offsets in the file to 0:" "这些 Offset 超出了日志末尾。如果主题被重建过，请把文件中该主题的所有 Offset 改为 0：" " $(missing)"; return; }
-  say "$file: committing." "$file: 正在提交。"
+  say "$file: committing." "$file: 正在提交。" >&2
   [ "$system" != kaas ] || commit_others || return
   reset --execute "$rows" || return
   [ -z "$(missing)" ] || { fail "the reset was refused." "重置被拒绝。"; return; }
@@ -107,7 +107,7 @@ check() {
 collect() {
   wait "${running%% *}" || failed=$((failed + 1))
   running=${running#* } ended=$((ended + 1))
-  [ -n "$volume" ] || [ "$total" = 1 ] || say "Groups done: $ended of $total, after $SECONDS s." "已处理 $ended 个组，共 $total 个，用时 $SECONDS 秒。"
+  [ -n "$volume" ] || [ "$total" = 1 ] || say "Groups done: $ended of $total, after $SECONDS s." "已处理 $ended 个组，共 $total 个，用时 $SECONDS 秒。" >&2
 }
 
 # restore GROUP FILE [unlisted]
@@ -129,7 +129,7 @@ if [ "$1" = --check ]; then
 else
   # Ctrl+C does not reach the jobs of a script.
   trap 'kill $running 2> /dev/null; exit 130' INT TERM
-  say "Groups to restore: $total. Listing the topics." "需要恢复 $total 个组。正在列出主题。"
+  say "Groups to restore: $total. Listing the topics." "需要恢复 $total 个组。正在列出主题。" >&2
   probe=$(kafka_exec cat <<< on) || exit 2
   [ "$probe" = on ] || { say "--exec must pass stdin on. Add -i to kubectl exec or docker exec." "--exec 必须转发 stdin。请给 kubectl exec 或 docker exec 加上 -i。" >&2; exit 2; }
   topics=$(kafka kafka-topics --list < /dev/null) || { quote "$topics"; exit 2; }

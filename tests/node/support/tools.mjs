@@ -35,10 +35,11 @@ export const KAFKA_SCRIPTS = {
 /**
  * kafka-consumer-groups for resets. It answers as Kafka 4.4.0 does, always with status 0. The group has members for $BUSY calls.
  * With $KAAS_CLUSTER_DIR, the broker is kaas: it writes the group's file there, unless the commit equals the file `cache`.
+ * Groups are restored at the same time, so each one but "g" has a suffix to the files `last` and `cache`.
  */
 export const CONSUMER_GROUPS = `
   for word; do case $word in --group=*) group=\${word#--group=} ;; esac; done
-  last=last-$(cksum <<< "$group" | tr -d ' ')
+  own=; [ "\${group:-g}" = g ] || own=-$(cksum <<< "$group" | tr -d ' '); last=last$own; cache=cache$own
   printf '%s\\n' "$4" "$JMX_PORT$KAFKA_HEAP_OPTS$KAFKA_OPTS" > seen
   all=$*; echo "\${all//$'\\n'}" >> calls; members=$(( $(wc -l < calls) <= \${BUSY:-0} ))
   table() { echo; echo "GROUP TOPIC PARTITION OFFSET"; while IFS=, read -r t p o; do printf '%s %s %s %s\\n' "$group" $t $p \${END:-$o}; done; }
@@ -53,8 +54,8 @@ export const CONSUMER_GROUPS = `
   if [[ $all == *--execute* ]]; then
     if [ -n "$REFUSES" ]; then echo "Error: Executing consumer group command failed"; exit; fi
     printf '%s: %s\\n' "$group" "$(xargs < $last)" >> committed
-    if [ -n "$KAAS_CLUSTER_DIR" ] && ! cmp -s $last cache; then
-      cp $last cache
+    if [ -n "$KAAS_CLUSTER_DIR" ] && ! cmp -s $last $cache; then
+      cp $last $cache
       printf '{"offsets":{%s}}' "$(sed -E 's|(.*),(.*),|"\\1/\\2":|' $last | paste -sd, -)" > "$KAAS_CLUSTER_DIR/__consumer_offsets/$group.json"
     fi
   fi
