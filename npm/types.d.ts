@@ -49,7 +49,7 @@ export interface Answer {
   /** The command's first line, without the urgency and the name of its input. */
   conclusion: string;
   /** The command's second line, if the steps begin with a repair. */
-  firstAction?: string;
+  firstAction?: string | null;
   reason: string | null;
   /** Every kind of harm in a real cluster or a plan, by urgency and then in the order of repair. It is empty for a simulation, whose harms are its `costs`. */
   harms?: Harm[];

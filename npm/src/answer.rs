@@ -53,6 +53,7 @@ impl AnswerJson {
         let mut whole = json!({
             "tone": answer.tone,
             "conclusion": text(&answer.conclusion),
+            "firstAction": answer.first_action().as_ref().map(text),
             "reason": answer.reason.as_ref().map(text),
             "harms": Vec::from_iter(answer.harms.iter().map(|one| harm(one, locale))),
             "worse": answer.worse,
@@ -63,11 +64,8 @@ impl AnswerJson {
             "notes": Vec::from_iter(answer.notes.iter().map(text)),
             "marksCode": answer.marks_code,
         });
-        let urgency = answer.urgency.map(|urgency| urgency.describe().1);
-        for (name, message) in [("urgency", urgency), ("firstAction", answer.first_action())] {
-            if let Some((fields, message)) = whole.as_object_mut().zip(message) {
-                fields.insert(name.into(), text(&message).into());
-            }
+        if let Some((fields, urgency)) = whole.as_object_mut().zip(answer.urgency) {
+            fields.insert("urgency".into(), text(&urgency.describe().1).into());
         }
         Self(whole)
     }

@@ -27,7 +27,7 @@ import { volumeTableBlocks } from "../views/analyze.ts";
 import { answerBlocks } from "../views/answer.ts";
 import { briefly, findingSections } from "../views/findings.ts";
 import { kafkaTableBlocks } from "../views/kafka-tables.ts";
-import { safe } from "../words.js";
+import { count, safe } from "../words.js";
 
 interface Options extends OutputOptions, AnalysisFlags, IgnoreFlags {
   failOn?: string[];
@@ -42,7 +42,7 @@ type Kind = Omit<FindingKind, "findings"> & { findings: List<ShownFinding> };
 interface Result {
   /** The kind of the finding that the answer is about. */
   described: string | null;
-  report: { answer: Answer; gate: Gate; verdict: Report["verdict"] };
+  report: { answer: Answer; gate: Gate; verdict: Report["verdict"]; totals: Record<"errors" | "warnings", number> };
   kinds: Kind[];
   label: string;
   tables: (all: boolean) => [Table, Block[]][];
@@ -136,9 +136,12 @@ function* document(result: Result, all: boolean, { format, redact }: Options): G
   const { answer } = report;
   const isWhole = all || format === "md";
   yield* answerBlocks(answer, all, result.label);
+  const { errors, warnings } = report.totals;
+  const counts = sentence("verdict-problems", { errors: count(errors), warnings: count(warnings) });
   yield* apart([
-    // With `all`, the answer's notes have the finding's kind and place.
+    // With `all`, the answer's notes have the finding's kind and place, and the same counts.
     ...(!all && described !== null ? [line(answer.notes[0], "dim")] : []),
+    ...(!all && errors + warnings > 0 ? [line(sentence("analyze-totals", { counts }), "dim")] : []),
     ...(redact ? [line(sentence(result.pseudonyms))] : []),
   ]);
   const others = kinds.filter(({ name, findings }) => name !== described || findings.length > 1);
@@ -151,7 +154,9 @@ function* document(result: Result, all: boolean, { format, redact }: Options): G
     else if (blocks.length > 0) yield withheld(sentence("analyze-other-tables"));
   }
   const notes = others.filter(({ severity }) => severity === "info");
-  if (!all) yield* briefly(sentence("analyze-notes"), lists(notes));
+  if (all || notes.length === 0) return;
+  yield* briefly(sentence("analyze-notes"), lists(notes));
+  yield withheld(sentence("analyze-notes-detail"));
 }
 
 const isLimit = (condition: string) => condition.includes(">");

@@ -83,7 +83,7 @@ help-explain-path = the same as --volume
 help-explain-dead = which of --brokers are dead
 help-explain-draining = which of --brokers are draining
 
-help-diff = compare two snapshots: offsets, coordinators and lag
+help-diff = compare the offsets and lag of two snapshots
 help-diff-details =
     Lists the committed offsets that were lost or moved back, and the groups that moved. For two outputs of kafka-consumer-groups --describe or rpk group describe, also says whether each group is stalled, too slow or catching up. With --fail-on, the first line says Passed, Failed or Cannot tell.
 
@@ -522,9 +522,11 @@ analyze-finding = { $severity ->
 analyze-redacted = Names are pseudonyms, and their numbers are not pod ordinals. Run without --redact before acting on a pod, group or file.
 analyze-placeholders = Words in <> stand for values from your volume. To see them: kaas-orrery analyze VOLUME --all
 analyze-affected = Affected groups: { $groups }
+analyze-totals = In all: { $counts }.
 analyze-other-steps = Each finding with its place and steps
 analyze-other-tables = The other tables
 analyze-notes = Notes
+analyze-notes-detail = Notes in detail
 analyze-note = { $message } [{ $code }{ $count ->
     [one] {""}
    *[other] , 1 of { $count }

@@ -89,7 +89,7 @@ help-explain-path = 等同于 --volume
 help-explain-dead = --brokers 中已宕机的 broker
 help-explain-draining = --brokers 中正在排空的 broker
 
-help-diff = 比较两份快照中的 Offset、协调器和积压
+help-diff = 比较两份快照的 Offset 和积压
 help-diff-details =
     列出丢失或回退的已提交 Offset，以及发生迁移的消费者组。 对两份 kafka-consumer-groups --describe 或 rpk group describe 的输出， 还会说明每个组是停滞、太慢还是正在追赶。 指定 --fail-on 时，第一行给出通过、未通过或无法判断。
 
@@ -528,9 +528,11 @@ analyze-finding = { $severity ->
 analyze-redacted = 名称均为化名，其编号不是 Pod 序号。操作 Pod、消费者组或文件之前，请去掉 --redact 重新运行。
 analyze-placeholders = <> 中的词代表卷中的实际值。查看方法：kaas-orrery analyze VOLUME --all --lang zh
 analyze-affected = 受影响的消费者组：{ $groups }
+analyze-totals = 共 { $counts }。
 analyze-other-steps = 每条检查结果的位置和处理步骤
 analyze-other-tables = 其他表格
 analyze-notes = 提示
+analyze-notes-detail = 提示的详情
 analyze-note = { $message }[{ $code }，共 { $count } 条]
 analyze-brokers = Broker
 analyze-groups = 消费者组

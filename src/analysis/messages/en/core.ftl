@@ -506,7 +506,7 @@ step-or-start = Or { $count ->
    *[other] repair the damaged files and bring { $broker } back
 }. That also reassigns all these groups.
 step-check-result = Check again after a minute, with consumers running.
-step-other-findings = Then resolve the other findings of this kind. The full list of findings has the steps for each.
+step-other-findings = Then resolve the other findings of this kind. Each has its own steps in the full report.
 step-whole-copy = Take a complete snapshot, and analyze that.
 step-save-file = Save this file before you edit it.
 step-start-broker = Bring { $broker } back. The events of its pod show why it is down.
@@ -1100,11 +1100,11 @@ plan-harm-outage = { $count } of { $groups ->
 } cannot commit after the step “{ $action }”.
 plan-harm-damaged = A new coordinator cannot load the files of { verdict-groups }: { $items }.
 plan-harm-producer-ids = { $items } can assign producer ids that are in use.
-plan-harm-existing = The cluster has this before the first step.
+plan-harm-existing = The cluster already has this problem.
 plan-harm-brokers = { $count ->
-    [one] Broker { $items } has
-   *[other] Brokers { $items } have
-} this before the first step.
+    [one] Broker { $items } already has
+   *[other] Brokers { $items } already have
+} this problem.
 plan-harm-exposed = { verdict-groups } can lose offsets in a move unless the consumers are stopped: { $items }.
 plan-heading-change = Change the plan
 plan-heading-repair = Repair the damaged files
