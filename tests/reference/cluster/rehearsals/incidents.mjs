@@ -7,7 +7,7 @@ import { runbook } from "kaas-orrery";
 import { printedCommands, runbookCommands } from "../../../node/support/printed.mjs";
 import { until } from "../processes.mjs";
 import { STATIC_SESSION_MS } from "./kafka-cluster.mjs";
-import { fewReplicas } from "./replicas.mjs";
+import { fewReplicas, removedReplicas } from "./replicas.mjs";
 
 const DIFF = "diff before.tar.gz after.tar.gz --fail-on worse";
 const PLAN = "plan before.tar.gz --restart all";
@@ -222,7 +222,13 @@ const COMMON = {
 
 export const INCIDENTS = {
   // The last one leaves a broker without replicas.
-  kafka: { ...COMMON, "rolling-restart": laggingRestart, runbook: wholeRunbook, "few-replicas": fewReplicas },
+  kafka: {
+    ...COMMON,
+    "rolling-restart": laggingRestart,
+    runbook: wholeRunbook,
+    "removed-replicas": removedReplicas,
+    "few-replicas": fewReplicas,
+  },
   kaas: {
     ...COMMON,
     "byte-order-mark": (rehearsal) => damagedFile(rehearsal, (text) => `\ufeff${text}`),

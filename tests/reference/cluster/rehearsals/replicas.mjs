@@ -1,4 +1,4 @@
-// Topics with too few replicas: a plan must name the partitions that refuse a write, and its reassignment must help.
+// Topics with too few replicas: a plan must name the partitions that refuse a write, and a printed reassignment must help.
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -45,14 +45,46 @@ async function refusing({ addresses }) {
   return names(refused);
 }
 
-export async function fewReplicas(rehearsal) {
-  const { applications, cluster, record } = rehearsal;
-  const tool = (name, rest) => rehearsal.shell(`${name}.sh ${cluster.source} ${rest}`);
+function toolsOf(rehearsal) {
+  const tool = (name, rest) => rehearsal.shell(`${name}.sh ${rehearsal.cluster.source} ${rest}`);
   const settled = () =>
     until("the replicas", async () => {
       const rows = (await tool("kafka-topics", "--describe")).matchAll(/\tReplicas: (\S+)\tIsr: (\S*)(.*)/g);
       return [...rows].every(([, replicas, isr, rest]) => replicas.length === isr.length && !rest.includes("Adding"));
     });
+  return { tool, settled };
+}
+
+/** A reassignment takes one replica from two partitions. The printed one must bring the old lists back, in their order. */
+export async function removedReplicas(rehearsal) {
+  const { tool, settled } = toolsOf(rehearsal);
+  const replicas = async () => (await tool("kafka-topics", "--describe --topic orders")).match(/(?<=\tReplicas: )\S+/g);
+  await rehearsal.createTopic("orders", 3);
+  await rehearsal.applications.add("billing", "orders");
+  await rehearsal.applications.send("orders", 50);
+  await rehearsal.applications.catchUp("billing");
+  await rehearsal.copy("before");
+  const former = await replicas();
+  const partitions = [0, 2].map((partition) => ({
+    topic: "orders",
+    partition,
+    replicas: former[partition].split(",").slice(0, 2).map(Number),
+  }));
+  writeFileSync(join(rehearsal.directory, "fewer.json"), JSON.stringify({ version: 1, partitions }));
+  await tool("kafka-reassign-partitions", "--execute --reassignment-json-file fewer.json");
+  await settled();
+  assert.notDeepEqual(await replicas(), former);
+  await rehearsal.copy("after");
+  await rehearsal.follow(await rehearsal.ask("diff before.tar.gz after.tar.gz --fail-on worse", 1));
+  await settled();
+  assert.deepEqual(await replicas(), former);
+  await rehearsal.applications.send("orders", 50);
+  await rehearsal.expectAllRead();
+}
+
+export async function fewReplicas(rehearsal) {
+  const { applications, cluster, record } = rehearsal;
+  const { tool, settled } = toolsOf(rehearsal);
   /** Takes broker 2 away as planned, and brings it back. */
   const check = async (copy, change, whileDown) => {
     const args = `plan ${copy}.tar.gz --${change} 2 --format json`;
