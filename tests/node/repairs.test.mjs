@@ -1,0 +1,186 @@
+// A harm has one label, urgency and repair, and its steps use what the input shows. Each of cases/repairs has one more of its kind here.
+import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import { analyze, diagnose, diff, plan, readVolume } from "kaas-orrery";
+import { testCases } from "./support/cases.mjs";
+import { edited, inJson, inRows, KAAS, KAFKA, LATER, STEP_FAULTS, VOLUME_FAULTS } from "./support/faults.mjs";
+import { cli, folder, tests } from "./support/project.mjs";
+
+const cwd = join(tests, "cases/repairs");
+const run = (...args) => cli(args, { cwd });
+const answerOf = (...args) => JSON.parse(run(...args, "--format=json").stdout).answer;
+const commandsOf = ({ steps }) => steps.flatMap(({ command }) => command ?? []).join("\n");
+
+/** A case's file with one edit. */
+function changed(name, edit) {
+  const path = join(folder(), name.split("/").at(-1));
+  writeFileSync(path, edit(readFileSync(join(cwd, name), "utf8")));
+  return path;
+}
+
+testCases("repairs");
+
+test("every command gives a harm the same label, urgency and repair", async () => {
+  const read = (path) => readVolume(join(tests, path));
+  const [kaas, kafka] = await Promise.all([edited(KAAS), edited(KAFKA)].map((path) => readVolume(path)));
+  const pairs = [
+    [null, await read("snapshots/messy.tar")],
+    [null, await read("cases/repairs/kafka/lagging.tar.gz")],
+    [kafka, await read("cases/harms/several-harms/after.tar.gz")],
+    [null, await read("cases/passes/quorum-lost.tar.gz")],
+  ];
+  for (const { edit } of VOLUME_FAULTS) pairs.push([kaas, await readVolume(edited(KAAS, edit))]);
+  for (const { edit } of STEP_FAULTS) pairs.push([kafka, await readVolume(edited(KAFKA, ...LATER, edit))]);
+
+  const commands = {
+    analyze: (_, after) => analyze(after),
+    diagnose: (_, after) => diagnose("", { volume: after }),
+    plan: (_, after) => plan(after, { restart: "all" }),
+    diff: (before, after) => diff(before, after, { failOn: "worse" }),
+  };
+  const seen = new Map();
+  for (const [command, call] of Object.entries(commands)) {
+    for (const pair of pairs) {
+      if (command === "diff" && !pair[0]) continue;
+      const { harms } = call(...pair).answer;
+      // The repairs that a restore or the consumers wait for become as urgent as those.
+      const isRaised = harms.some(({ label }) => /^(Offset lost|Offset moved back|Group stalled)$/.test(label));
+      // A harm that a plan would cause is not there yet, so it has no urgency.
+      const urgencyOf = (urgency) => (isRaised || urgency === "If the plan is carried out" ? [] : urgency);
+      for (const { kinds, label, repair, urgency } of harms) {
+        for (const kind of kinds.filter((name) => name !== "existing-errors")) {
+          seen.set(kind, [...(seen.get(kind) ?? []), { command, label, repair, urgency: urgencyOf(urgency) }]);
+        }
+      }
+    }
+  }
+  const distinct = (rows, field) => [...new Set(rows.flatMap((row) => row[field]))];
+  for (const [kind, rows] of seen) {
+    for (const field of ["label", "repair", "urgency"]) {
+      assert.ok(distinct(rows, field).length <= 1, `${kind}: ${distinct(rows, field)}`);
+    }
+  }
+  for (const kind of ["broker-not-ready", "entry-names-unknown-broker", "under-replicated", "partition-offline"]) {
+    assert.deepEqual(distinct(seen.get(kind), "command"), Object.keys(commands), kind);
+  }
+});
+
+test("the verdict and the first action are those of the first harm", () => {
+  const { conclusion, firstAction, harms } = answerOf("analyze", "kafka/lagging.tar.gz");
+  assert.deepEqual(harms[0].kinds, ["under-replicated"]);
+  assert.match(conclusion, /under-replicated/);
+  assert.equal(firstAction, `First: ${harms[0].repair}.`);
+});
+
+test("scaling up stops the consumers first, and scales under guard", () => {
+  const { stdout } = run("plan", "kaas/three-brokers.tar.gz", "--scale=4");
+  assert.match(stdout, /^Stop the consumers first/);
+  assert.match(stdout, /guard --release blue -n staging -- kubectl -n staging scale sts\/brokers --replicas 4/);
+});
+
+test("every step that deletes a pod does so under guard, after the consumers have stopped", () => {
+  for (const path of ["../harms/frozen.tar.gz", "../statements/pin-outlives-topic-change.copy.tar.gz"]) {
+    const { steps } = answerOf("analyze", path);
+    const deletion = steps.findIndex(({ command }) => /delete pod/.test(command));
+    assert.match(steps[deletion].command, /^kaas-orrery guard /);
+    assert.match(steps[deletion - 1].text, /^Stop the consumers of /);
+  }
+});
+
+test("the pause after a crash has the same limit as that after a restart", () => {
+  const scenario = changed("written/cut-off.json", (text) => {
+    const { steps, ...head } = JSON.parse(text);
+    return JSON.stringify({ ...head, steps: [steps[0], { at: 20_000, cluster: "kill", broker: "b0" }] });
+  });
+  assert.match(run("run", scenario).stdout, /new leaders.*not simulated/);
+});
+
+test("a plan names the topic that lags, and a throttle only if that topic has one", () => {
+  const without = (setting) => ["topic.txt", (text) => text.replace(new RegExp(`${setting}[^,]*,`, "g"), "")];
+  const planOf = (edit) => answerOf("plan", edited("repairs/kafka/lagging.tar.gz", edit), "--restart=1");
+  assert.match(
+    commandsOf(planOf(without("leader.replication"))),
+    /--entity-name=slow --delete-config follower\.replication\.throttled\.replicas$/m,
+  );
+  const unthrottled = planOf(without("(leader|follower).replication"));
+  assert.match(unthrottled.harms.at(-1).facts.join(), /\bslow\b/);
+  assert.doesNotMatch(JSON.stringify(unthrottled), /throttl/);
+});
+
+test("the active controller restarts last, and an election follows each restart", () => {
+  const third = ["quorum.txt", (text) => text.replace("Leader  ", "Follower").replace(/^(3.*)Follower/m, "$1Leader  ")];
+  const commands = commandsOf(answerOf("plan", edited("repairs/kafka/combined.tar.gz", third), "--restart=all"));
+  assert.deepEqual(commands.match(/(?<= sh )\d|preferred/g), ["2", "preferred", "1", "preferred", "3", "preferred"]);
+});
+
+test("a plan for one node accepts the downtime, and asks for no more replicas", () => {
+  const answer = answerOf("plan", "../topics/new-disk/before", "--restart=all");
+  assert.match(answer.steps[0].text, /^Choose a time/);
+  assert.doesNotMatch(commandsOf(answer), /reassign|election/);
+});
+
+test("a comparison that cannot tell gets its evidence first, and prints --ignore only with --all", () => {
+  const args = ["diff", "edited/pair-5/before.tar.gz", "edited/pair-5/after.tar.gz", "--fail-on=worse"];
+  assert.match(answerOf(...args).steps[0].command, /kaas-orrery copy .*\nkaas-orrery diff /);
+  assert.doesNotMatch(run(...args).stdout, /--ignore \w+=/);
+  assert.match(run(...args, "--all").stdout, /--ignore group=billing/);
+});
+
+test("the step that skips a record has its topic, its partition and the next offset", () => {
+  const log = changed("edited/poison.log", (text) => text.replace("events-2 at offset 22", "eu-audit-11 at offset 99"));
+  assert.match(commandsOf(answerOf("diagnose", log)), /--topic=eu-audit:11 --to-offset 100 /);
+});
+
+test("a consumer that the group refuses is named, whichever assignor it has", () => {
+  const scenario = changed("written/assignor-switch.json", (text) =>
+    text.replaceAll("cooperative-sticky", "roundrobin"),
+  );
+  assert.match(run("run", scenario).stdout, /new-1 stopped with INCONSISTENT_GROUP_PROTOCOL/);
+});
+
+test("a consumer that is cut off from kaas is not said to consume", () => {
+  const { stdout } = run(
+    "run",
+    changed("written/cut-off.json", (text) => text.replace('"kafka"', '"kaas"')),
+  );
+  assert.match(stdout, /1 consumer was removed from its group.*Fetches are not simulated/s);
+  assert.doesNotMatch(stdout, /no partition lost its consumer/);
+});
+
+test("the lost offsets are counted when a lost topic is the conclusion", () => {
+  const pair = ["before", "after"].map((name) => `../harms/topic-recreated/${name}.tar.gz`);
+  assert.match(JSON.stringify(answerOf("diff", ...pair, "--fail-on=worse").costs), /"lost-offsets"/);
+});
+
+test("a reassignment gives the partitions the replicas of the first snapshot", () => {
+  const pair = ["before", "after"].map((name) => `../passes/one-replica/${name}.tar.gz`);
+  const [, text] = /echo '(.*)' \|\n\S*kafka-reassign-partitions/.exec(commandsOf(answerOf("diff", ...pair)));
+  const table = readFileSync(join(edited("passes/one-replica/before.tar.gz"), "topic.txt"), "utf8");
+  const { partitions } = JSON.parse(text);
+  assert.ok(partitions.length > 0);
+  for (const { topic, partition, replicas } of partitions) {
+    assert.match(table, new RegExp(`Topic: ${topic}\tPartition: ${partition}\t.*Replicas: ${replicas}\t`));
+  }
+});
+
+test("a login is passed to the election as the tools of Kafka 3 expect it", () => {
+  const login = inJson("kaas-orrery.json", ({ source }) =>
+    Object.assign(source, { commandConfig: "admin.properties" }),
+  );
+  const commands = commandsOf(answerOf("plan", edited("repairs/kafka/combined.tar.gz", login), "--restart=1"));
+  assert.match(commands, /kafka-leader-election\.sh \S+ \S+ --admin\.config admin\.properties /);
+});
+
+test("a harm stands once, and the verdict is not repeated", () => {
+  const lost = inRows(
+    ({ group, partition }) => group === "c-early" && partition === 3,
+    () => ({ offset: "-" }),
+  );
+  const { stdout } = run("diff", edited(KAFKA), edited(KAFKA, ...LATER, lost, STEP_FAULTS[1].edit));
+  const [verdict] = stdout.split("\n");
+  for (const text of [verdict, "[offset-lost]", "[partition-offline]"])
+    assert.equal(stdout.split(text).length, 2, text);
+});
