@@ -267,14 +267,14 @@ test("a faulty rule replays the user's own actions, and leads to its argument", 
   await page.waitForURL(/design-stable-divisor/);
 });
 
-test("one click shows a variant on a fresh page, with its stale copies drawn", async (t) => {
+test("one click shows a variant on a fresh page, with its stale groups drawn", async (t) => {
   const page = await openPage(t, { path: "/#cluster.panel=rules" });
   await showBadRules(page);
   await button(page, "Example: Sweep of owned groups only").click();
-  await assertInViewport(page.getByRole("heading", { level: 1, name: "4 stale copies instead of none" }));
+  await assertInViewport(page.getByRole("heading", { level: 1, name: "4 stale groups instead of none" }));
   await assertInViewport(
     region(page, "Faulty rule: Sweep of owned groups only")
-      .getByRole("button", { name: /, stale copy$/ })
+      .getByRole("button", { name: /, stale group$/ })
       .nth(3),
   );
   await assertInViewport(region(page, "kaas' rules").getByText("4 swept from memory"));
@@ -292,7 +292,7 @@ test("a phone shows the faulty run first, and both runs with their brokers in or
     return names.allTextContents();
   };
   const order = ["kaas-0", "kaas-1", "kaas-2"];
-  assert.deepEqual(await brokers("Faulty rule: Sweep of owned groups only", "4 stale copies in memory"), order);
+  assert.deepEqual(await brokers("Faulty rule: Sweep of owned groups only", "4 stale groups in memory"), order);
   await real.click();
   assert.deepEqual(await brokers("kaas' rules", "4 swept from memory"), order);
 });

@@ -38,7 +38,7 @@ const LATE_BROKER = [
   { cluster: "recompute", apply: ["kaas-0", "kaas-2"] },
 ];
 
-test("the inspector shows a broker that is behind, its stale copy, and the group's history", async (t) => {
+test("the inspector shows a broker that is behind, its stale group, and the group's history", async (t) => {
   const page = await openSteps(t, LATE_BROKER);
   const inspector = await inspect(page, "search");
   await assertTexts(region(inspector, "Why kaas-2?").getByRole("listitem"), [
@@ -48,11 +48,11 @@ test("the inspector shows a broker that is behind, its stale copy, and the group
   ]);
   await assertTexts(inspector.locator(".callout"), [
     "FindCoordinator on kaas-1 returns kaas-1 (version 1).",
-    "kaas-1 holds a stale copy (Empty, generation 0, 0 members). It drops the copy when it loads version 2.",
+    "kaas-1 holds it as a stale group (Empty, generation 0, 0 members). It drops the group when it loads version 2.",
   ]);
   for (const fold of ["Timers", "History", "Lookup details"]) await button(inspector, fold).click();
   await assertTexts(inspector.locator(".pill.accent"), ["1: kaas-1", "1: kaas-2"]);
-  await assertTexts(items(inspector, "Timers"), ["manual kaas-1 loads version 2 and drops 1 stale copy"]);
+  await assertTexts(items(inspector, "Timers"), ["manual kaas-1 loads version 2 and drops 1 stale group"]);
   await button(inspector, "Load the file now").click();
   await inspector.getByText("FindCoordinator on kaas-0, kaas-1, kaas-2 returns kaas-2 (version 2).").waitFor();
   await inspector.getByText("No timers pending.").waitFor();
@@ -201,7 +201,7 @@ test("a broker's inspector shows its status, injects faults, leads to its groups
     await button(inspector, name).click();
   }
   await button(inspector, "Reconnect to the controller").waitFor();
-  await button(items(inspector, "Stale copies"), "search").click();
+  await button(items(inspector, "Stale groups"), "search").click();
   await region(page, "Why kaas-2?").waitFor();
   assert.ok(await isFocused(region(page, "search")));
 });

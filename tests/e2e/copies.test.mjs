@@ -28,7 +28,7 @@ const file = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.fro
 
 async function compareWith(page, path) {
   const chooser = page.waitForEvent("filechooser");
-  await choose(page, "Compare", "With another copy: archive or files…");
+  await choose(page, "Compare", "With another snapshot: archive or files…");
   await (await chooser).setFiles(path);
 }
 
@@ -71,7 +71,7 @@ test("a copy is added to an open one, and its loss is accepted, reopened and cop
   await concludes(page, lost);
 
   await page.getByText("Or, instead of repairing a problem").click();
-  await button(page, "Accept for these copies").press("Enter");
+  await button(page, "Accept for these snapshots").press("Enter");
   await concludes(page, "apart from what is ignored");
   assert.doesNotMatch(await page.getByRole("main").innerText(), /--now|matched nothing/);
   await page.getByText("Offsets that stayed or advanced: 16").waitFor();

@@ -62,11 +62,11 @@ test("a value of the copy is marked, and an entered one reaches no link, export 
     assert.equal(await field(page, "Helm release").inputValue(), "prod");
   };
   await plan();
-  assert.equal(await page.getByText("From the copy.").count(), 2);
+  assert.equal(await page.getByText("From the snapshot.").count(), 2);
   const link = await copyLink(page);
   await field(page, "Helm release").fill("entered-here");
   await page.getByText("--release entered-here").first().waitFor();
-  assert.equal(await page.getByText("From the copy.").count(), 1);
+  assert.equal(await page.getByText("From the snapshot.").count(), 1);
   assert.equal(await copyLink(page), link);
   await page
     .locator(".report-actions")

@@ -188,7 +188,7 @@ test("a rule and its variant play one above the other, and the export has both w
   await chooseBadRule(page, /^No sweep/);
   await choose(page, "Actions for kaas-1", "Drain");
   await settled(page);
-  await region(page, "Faulty rule: No sweep").getByText("4 moves in this step, 4 stale copies").waitFor();
+  await region(page, "Faulty rule: No sweep").getByText("4 moves in this step, 4 stale groups").waitFor();
   await region(page, "kaas' rules").getByText("4 moves in this step", { exact: true }).waitFor();
   const [real, variant] = await Promise.all(
     ["kaas' rules", "Faulty rule: No sweep"].map((name) => brokerCard(region(page, name), "kaas-1").boundingBox()),
@@ -210,7 +210,7 @@ test("a rule and its variant play one above the other, and the export has both w
   assert.deepEqual(exported.slice(start, start + onScreen.length), onScreen);
   assert.match(
     exported.slice(0, start).join("\n"),
-    /^No sweep: 4 stale copies instead of none.*Faulty rule · No sweep/s,
+    /^No sweep: 4 stale groups instead of none.*Faulty rule · No sweep/s,
   );
 });
 

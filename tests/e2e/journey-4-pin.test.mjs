@@ -49,8 +49,8 @@ test("journey 4: a group is pinned by menu and in the JSON", async (t) => {
   await assertInViewport(editor.getByText("Apply raised assignmentVersion to 4. Version 4 is in use."));
   await assertInViewport(page.getByText("kaas-2 swept orders from memory."));
   await page.getByRole("button", { name: /^Brokers load v4/ }).click();
-  await assertInViewport(brokerCard(page, "kaas-2").getByText("1 stale copy in memory"));
-  await page.getByRole("button", { name: /^Stale copies are swept/ }).click();
+  await assertInViewport(brokerCard(page, "kaas-2").getByText("1 stale group in memory"));
+  await page.getByRole("button", { name: /^Stale groups are swept/ }).click();
   await assertInViewport(brokerCard(page, "kaas-2").getByText("1 swept from memory"));
 });
 

@@ -7,7 +7,7 @@ import { brokerCard } from "./support/panels.mjs";
 
 const FAULTY = "under the faulty rule “No sweep”";
 
-test("journey 7: after a manual recompute, read and sweep, a faulty variant leaves the stale copies", async (t) => {
+test("journey 7: after a manual recompute, read and sweep, a faulty variant leaves the stale groups", async (t) => {
   const page = await openPage(t);
   const drained = brokerCard(page, "kaas-1");
   await choose(page, "View", "Manual recompute, read and sweep");
@@ -29,7 +29,7 @@ test("journey 7: after a manual recompute, read and sweep, a faulty variant leav
   await button(page, "Read").click();
   await assertHeadline(page, /^Brokers read assignment\.json under .*: 4 of 10 groups moved to kaas-2/);
   await button(page, "Sweep").click();
-  await assertHeadline(page, `Brokers swept their memory ${FAULTY}: 4 stale copies remain`, /memory of kaas-1\./);
+  await assertHeadline(page, `Brokers swept their memory ${FAULTY}: 4 stale groups remain`, /memory of kaas-1\./);
   assert.equal(await staleCopies(drained).count(), 4);
   await assertInViewport(staleCopies(drained).last());
   await assertAccessible(page);
@@ -37,6 +37,6 @@ test("journey 7: after a manual recompute, read and sweep, a faulty variant leav
   await button(page, "Faulty rule · No sweep").click();
   await page.getByRole("radio", { name: /^Sweep of all groups in memory/ }).click();
   await button(page, "Back to the cluster").click();
-  await assertHeadline(page, "Brokers swept their memory: no stale copy remains");
+  await assertHeadline(page, "Brokers swept their memory: no stale group remains");
   assert.equal(await staleCopies(page).count(), 0);
 });

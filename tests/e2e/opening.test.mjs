@@ -60,7 +60,7 @@ for (const [name, url] of [
 
     writeFileSync(archive, readFileSync(archive).subarray(0, -500));
     await drop(page, archive);
-    await heading(page, /^Incomplete copy/).waitFor();
+    await heading(page, /^Incomplete snapshot/).waitFor();
     await drop(page, join(folder, "__cluster/__consumer_offsets/eta-model.json"));
     await page.getByRole("tab", { name: "Groups" }).click();
     await page.getByRole("row", { name: "eta-model" }).waitFor();
@@ -96,7 +96,7 @@ test("two volumes that are opened together are compared, the older first", async
   const page = await openPage(t);
   await openFile(page, archives);
   await heading(page, lost).waitFor();
-  await titled(page, "2 copies: erased.tar.gz");
+  await titled(page, "2 snapshots: erased.tar.gz");
   await reload(page);
   await heading(page, lost).waitFor();
 
@@ -200,7 +200,7 @@ test("`open` serves a volume, a reload reads it again, and the stored copy outli
   await page.getByText("25 of 25 groups").waitFor();
   rmSync(folder, { recursive: true });
   await reload(page);
-  await page.getByText("This is the copy stored in this browser").waitFor();
+  await page.getByText("This is the snapshot stored in this browser").waitFor();
   await page.getByText("25 of 25 groups").waitFor();
   assert.match(page.problems.pop(), /404/);
   await button(page, "Plan a restart").click();

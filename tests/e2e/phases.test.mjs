@@ -24,7 +24,7 @@ test("the phases of a scale-out stay, and each shows its own change", async (t) 
     "Controller notices",
     "Controller writes v2, with 10 new pins",
     "Brokers load v2: 8 moved",
-    "Stale copies are swept",
+    "Stale groups are swept",
     "Consumers rejoin",
     "Consumers resume",
   ]);

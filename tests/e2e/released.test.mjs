@@ -321,7 +321,7 @@ test("plan.compare=snapshots opens its stored copies in Diagnose, or says that o
     keys.push(await page.evaluate(() => JSON.parse(history.state).document));
   }
   for (const [options, text] of [
-    ["previous=elsewhere", "A copy of this comparison is missing"],
+    ["previous=elsewhere", "A snapshot of this comparison is missing"],
     [`previous=${keys[0]}`, "has lost 2 committed offsets"],
     [`snapshots=${keys}&plan.before=2&plan.after=1`, "the second volume is older than the first"],
   ]) {

@@ -108,6 +108,6 @@ test("the Markdown of a comparison states its difference", async (t) => {
   await openDesign(page);
   await showBadRules(page);
   await button(page, "Example: No sweep").click();
-  await page.getByRole("heading", { name: "No sweep: 4 stale copies instead of none" }).waitFor();
-  assert.match(await copied(page, "Copy as Markdown"), /^### No sweep: 4 stale copies instead of none$/m);
+  await page.getByRole("heading", { name: "No sweep: 4 stale groups instead of none" }).waitFor();
+  assert.match(await copied(page, "Copy as Markdown"), /^### No sweep: 4 stale groups instead of none$/m);
 });

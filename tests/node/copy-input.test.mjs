@@ -69,7 +69,7 @@ test("a copy that lacks a part is refused in any form", async () => {
   rmSync(join(path, "under-replicated.txt"));
   for (const form of forms(path)) {
     await assert.rejects(readVolume(form), /lists "under-replicated\.txt"/);
-    assert.match(JSON.stringify(await diagnoseFiles([form])), /under-replicated\.txt.., which the copy lacks/);
+    assert.match(JSON.stringify(await diagnoseFiles([form])), /under-replicated\.txt.., which the snapshot lacks/);
   }
 });
 
@@ -84,7 +84,7 @@ test("the manifest dates a volume in any form, and is no finding", async () => {
 });
 
 test("a folder with two copies names both", async () => {
-  await assert.rejects(readVolume(sample("clusters/half-speed")), /several copies \(such as "after", "before"\)/);
+  await assert.rejects(readVolume(sample("clusters/half-speed")), /several snapshots \(such as "after", "before"\)/);
   await assert.rejects(readVolume(sample("clusters/idle-moved")), /"after\.tar\.gz", "before\.tar\.gz"/);
 });
 

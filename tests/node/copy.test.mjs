@@ -86,11 +86,11 @@ for (const [state, fields] of [
     assert.equal(readFileSync(join(options.cwd, "pod"), "utf8"), "prod-kaas-1\n");
     assert.match(
       cli(["analyze", path]).stdout,
-      /^Act now\. A broker is not Ready.*\n {2}The pod of kaas-0 is not Ready/,
+      /^Act now\. A broker is not Ready.*\n {2}First: .*\n {2}The pod of kaas-0 is not Ready/,
     );
     const plan = cli(["plan", path, "--restart", "kaas-2", "--fail-on", "no-go"]);
     assert.notEqual(plan.status, 0);
-    assert.match(plan.stdout, /respond: kaas-0|kaas-0 (may be frozen|responds)/);
+    assert.match(plan.stdout, /Broker not Ready +Broker "kaas-0" already has this problem/);
   });
 }
 

@@ -67,7 +67,11 @@ test("the verdict comes first and decides the exit code", () => {
       0,
       /^Nothing to do\. No known fault from .*\n +Groups in the input: "welcome-mail"\.\n\n +Rebalances +1\n +Last assignment of consumer-welcome-mail-1 +signups \[0, 1\]\n$/,
     ],
-    [text("07"), 1, /^Act now\. Client "parcel-.+" cannot join group "parcel-tracker".* \(protocol-mismatch\)\n/],
+    [
+      text("07"),
+      1,
+      /^Act now\. Client "parcel-.+" cannot join group "parcel-tracker".*\n.*\n.* \[protocol-mismatch\]\n/,
+    ],
     ["UNKNOWN_MEMBER_ID", 2, /^Check further\. Inconclusive.*If a consumer got this error, fetch its log/s],
     ["", 2, /^Check further\. Nothing recognized/],
   ]) {
@@ -79,7 +83,7 @@ test("the verdict comes first and decides the exit code", () => {
 
 test("the fix follows the reason, and counts, consequences and the replay need --all", () => {
   const [short, whole] = [[], ["--all"]].map((flags) => cli(["diagnose", path("01"), ...flags]).stdout);
-  assert.match(short, /^.*\n.*\n\nWhat to do\n {2}1\. Take fewer records/);
+  assert.match(short, /^.*\n.*\n.*\n\nMake each poll come in time\n {2}1\. Take fewer records/);
   for (const detail of [/Known messages: 17/, /Consequences/, /MEMBER_ID_REQUIRED/, /seconds stalled +603 +800\n/]) {
     assert.doesNotMatch(short, detail);
     assert.match(whole, detail);

@@ -28,9 +28,15 @@ extract(archive("broker-killed/snapshots/0-no-entries"), "no-groups", "--exclude
 test("a passed limit on service says if frozen brokers were not checked", () => {
   const { status, stdout } = restart("no-times", "--fail-on=unserved>0", "--fail-on=moved>99", "--redact");
   assert.equal(status, 0);
-  assert.match(stdout, /^Passed: .*\n {2}Cannot tell whether the restart is safe.*would show a frozen broker/);
+  assert.match(
+    stdout,
+    /^Passed: .*\n {2}First: Check the cluster\.\n {2}Cannot tell whether the restart is safe.*would show a frozen broker/,
+  );
   const down = (path, limit) => run("plan", path, "--down=kaas-1", `--fail-on=${limit}`).stdout;
-  assert.match(down("no-times", "unserved>0"), /^Passed: .*Not checked without file times: frozen brokers/s);
+  assert.match(
+    down("no-times", "unserved>0"),
+    /^Passed with a condition: .*Not checked without file times: frozen brokers/s,
+  );
   assert.doesNotMatch(down("no-times", "moved>99"), /frozen/);
   assert.doesNotMatch(restart(HEALTHY, "--fail-on=unserved>0").stdout, /frozen/);
 });
@@ -109,7 +115,7 @@ test("--fail-on explains an exit code that differs from the verdict", () => {
 test("a missing broker is counted and has an action", () => {
   assert.match(
     run("analyze", DEGRADED).stdout,
-    /kaas-1\.\n\nWhat to do\n.*kubectl describe pod.*\n {4}kubectl get pods/,
+    /kaas-1\. \[broker-not-back\]\n\nBring the brokers back\n.*kubectl describe pod.*\n {4}kubectl get pods/,
   );
   assert.match(run("analyze", DEGRADED, "--all").stdout, /2 of 3 brokers alive/);
 });
@@ -151,7 +157,7 @@ test("messages claim no more than is known", () => {
   assert.doesNotMatch(run("analyze", FROZEN, "--lang=zh").stdout, /都有协调器/);
   assert.match(run("analyze", "--explain=broker-stopped-committing").stdout, /<BROKER> may be.*stand for values/s);
   writeFileSync(join(cwd, "cut.tgz"), readFileSync(FROZEN).subarray(0, 20));
-  assert.match(run("analyze", "cut.tgz").stderr, /cut off or damaged; copy/);
+  assert.match(run("analyze", "cut.tgz").stderr, /cut off or damaged; save/);
 });
 
 test("--fail-on no-go passes only a plan that is a go, in command and library", async () => {

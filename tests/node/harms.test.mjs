@@ -54,18 +54,19 @@ for (let seed = 1; seed <= 30; seed++) {
   });
 }
 
-test("a failed gate lists its harms worst first, and repairs the brokers before the offsets", () => {
+test("a failed gate lists its harms in the order of repair, with the brokers before the offsets", () => {
   const answer = answerOf("diff", "several-harms/before.tar.gz", "several-harms/after.tar.gz", GATE);
   assert.deepEqual(kindsOf(answer), [
     "topic-lost",
-    "offset-lost",
     "partition-offline",
     "broker-not-back",
     "under-replicated",
+    "offset-lost",
     "consumption-stopped",
   ]);
   assert.deepEqual(headingsOf(answer), [
-    "Bring the data back",
+    "Find out what happened to the topic",
+    "Bring the partitions back",
     "Bring the brokers back",
     'Restore the offsets of "events-app"',
     "Get the groups consuming again",
@@ -140,8 +141,9 @@ test("without a gate, an offline partition is the conclusion, and redaction keep
   const { conclusion, reason } = answerOf(...args, "--ignore=topic=bulk", "--ignore=code=offset-lost");
   assert.match(`${conclusion}: ${reason}`, /^Partitions are offline: archive-0/);
   const redacted = answerOf(...args, "--redact");
-  assert.deepEqual(headingsOf(redacted).slice(0, 3), [
-    "Bring the data back",
+  assert.deepEqual(headingsOf(redacted).slice(0, 4), [
+    "Find out what happened to the topic",
+    "Bring the partitions back",
     "Bring the brokers back",
     "Restore the offsets",
   ]);
@@ -153,7 +155,8 @@ test("kaas restarts a broker before it restores offsets, because a later move co
   const erased = inJson("__consumer_offsets/billing.json", ({ offsets }) => delete offsets["orders/0"]);
   const answer = answerOf("diff", edited(KAAS), edited(KAAS, lowered, erased), GATE);
   assert.deepEqual(headingsOf(answer).slice(0, 2), ["Keep producer ids unique", 'Restore the offsets of "billing"']);
-  assert.match(answer.steps[0].text, /^Save the offsets/);
+  assert.match(answer.steps[0].text, /^Stop the consumers/);
+  assert.match(answer.steps.find(({ command }) => /delete pod/.test(command)).command, /^kaas-orrery guard /);
 });
 
 test("diagnose names the offline partition in a description of a topic", () => {
@@ -167,7 +170,8 @@ test("diagnose repairs a dead pin as analyze does, and deletes no pod", () => {
     commandsOf(),
     answerOf("analyze", volume).steps.map(({ command }) => command),
   );
-  assert.doesNotMatch(commandsOf().join(), /delete pod/);
+  const ofPin = answerOf("diagnose", volume).steps.filter(({ heading }) => heading === "Give the groups a coordinator");
+  assert.match(ofPin.map(({ command }) => command).join(), /^(?!.*delete pod).*orrery-recompute/s);
   assert.doesNotMatch(commandsOf("--redact").join(), /messy/);
   assert.ok(kindsOf(answerOf("analyze", volume)).includes("entry-names-dead-broker"));
 });
@@ -193,12 +197,12 @@ test("one step names every broker that is out of sync", () => {
   assert.equal(steps.filter(({ text }) => /^Check that brokers 1, 2, 3 run/.test(text)).length, 1);
 });
 
-test("a finding that is more urgent than the conclusion sets the urgency, and its steps come first", () => {
+test("the most urgent finding is the conclusion, and its steps come first", () => {
   const answer = answerOf("analyze", edited("harms/frozen.tar.gz", ["producer_ids/kaas-1.json", () => "{"]));
-  assert.match(answer.conclusion, /producer ids/);
+  assert.match(answer.conclusion, /not Ready/);
   assert.deepEqual(
     [answer.urgency, headingsOf(answer)],
-    ["Act now", ["Replace the broker's pod", "Keep producer ids unique"]],
+    ["Act now", ["Stop the consumers, and then replace the broker's pod", "Keep producer ids unique"]],
   );
 });
 
@@ -231,7 +235,7 @@ test("a reassignment waits for the repair of an offsets file that it would load"
   const marked = (group) => [`__consumer_offsets/${group}.json`, (text) => `\ufeff${text}`];
   const commands = (group) => printedCommands(run("analyze", edited(KAAS, pin, marked(group))).stdout);
   assert.match(commands("team").join("\n"), /copy .*\n.* sed .*team\.json.*\n.*orrery-recompute/);
-  assert.doesNotMatch(commands("billing").join(), / sed /);
+  assert.match(commands("billing").join(), /^(?:(?! sed ).)*orrery-recompute/s);
   const twice = inJson("assignment.json", ({ consumerGroups }) => {
     consumerGroups.push({ ...consumerGroups.find(({ groupId }) => groupId === "billing"), broker: "kaas-0" });
   });
@@ -248,7 +252,7 @@ test("a plan's remedy is for the cause of its no-go", () => {
   assert.deepEqual(remedies("offsets-too-few", "--down=1"), ["Reassign the failing", "Or, where a"]);
   assert.deepEqual(remedies("shrink.tar.gz", "--remove=3,4"), ["Reassign all replicas"]);
   const behind = edited(KAFKA, ["topic.txt", (text) => text.replace(/(Topic: archive\t.*Isr: 1,2),3/, "$1")]);
-  assert.deepEqual(remedies(behind, "--down=1"), ["Start any broker"]);
+  assert.deepEqual(remedies(behind, "--down=1"), ["Check that broker", "After the repairs,"]);
   assert.match(answerOf("plan", behind, "--down=1").reason, /out of sync before the first step/);
 });
 
@@ -265,12 +269,14 @@ test("a plan lists every harm, with its costs and moves", () => {
     "producer-ids",
     "unstored-commits",
     "offsets-at-risk",
+    "entry-names-dead-broker",
     "existing-errors",
   ]);
-  assert.deepEqual(answerOf("plan", "several-harms/after.tar.gz", "--restart=all").harms.at(-1).facts, [
-    "archive-0 is already offline.",
-    "Brokers 1, 2, 3 already have replicas that are out of sync.",
-  ]);
+  const { harms } = answerOf("plan", "several-harms/after.tar.gz", "--restart=all");
+  assert.match(
+    harms.flatMap(({ kinds, facts }) => (kinds.includes("existing-errors") ? facts : [])).join("\n"),
+    /^archive-0 has no leader.*\n50 of 50 offsets partitions.*\n.* have replicas out of sync on brokers 1, 2, 3\.$/,
+  );
   assert.match(
     run("plan", "many-groups.tar.gz", "--restart=all").stdout,
     /Coordinator moves +50\n.* kaas-2 stops +8 /s,
@@ -291,7 +297,7 @@ test("a kaas topic that has fewer partitions is lost, and gets none of its old o
   const answer = answerOf("diff", "topic-recreated/before.tar.gz", "topic-recreated/after.tar.gz", GATE);
   assert.equal(answer.conclusion, "Failed: The records of topic skew are lost");
   assert.deepEqual(kindsOf(answer), ["topic-lost", "offset-lost"]);
-  assert.deepEqual(headingsOf(answer), ["Bring the data back", "Accept a known problem"]);
+  assert.deepEqual(headingsOf(answer), ["Find out what happened to the topic", "Accept a known problem"]);
 });
 
 // On real kaas, the group then missed and repeated no record.
@@ -409,7 +415,7 @@ test("a diagnosis lists each of its causes as a harm", () => {
   assert.deepEqual(kindsOf(answer).toSorted(), ["not-authorized", "topic-missing"]);
   assert.match(
     run("diagnose", "slow-join.log").stdout,
-    /\n {2}Unexplained symptom {2}"loom-stats": A rebalance took 300 s.*What to do/s,
+    /\n {2}Unexplained symptom {2}"loom-stats": A rebalance took 300 s.*\nFind the cause\n/s,
   );
 });
 

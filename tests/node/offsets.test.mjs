@@ -134,7 +134,7 @@ test("with conditions, the first line of diff is their result", () => {
   assert.match(failed.stdout, /^Failed: Group "billing" has lost 2 committed offsets\n/);
   assert.doesNotMatch(failed.stdout, /are gone/);
   assert.equal(failed.stderr, '--fail-on lost: committed offsets of "billing" are gone.\n');
-  assert.match(volumes("reset").stdout, /^Cannot tell: .*\n {2}Group "billing" has lost/);
+  assert.match(volumes("reset").stdout, /^Cannot tell: .*\n {2}First: .*\n {2}Group "billing" has lost/);
 });
 
 test("diff begins with the offsets that it cannot compare", () => {

@@ -122,7 +122,7 @@ test("a terminal of 80x24 gets the conclusion first, at most once more at the en
   }
 });
 
-test("a terminal of any height gets the facts that a pipe gets, and a long answer ends with its verdict", () => {
+test("a terminal of any height gets the facts that a pipe gets, and the verdict stands once", () => {
   const squeezed = (text) => text.replace(/\s+/g, "");
   for (const command of [
     "analyze ../../snapshots/mid-rollout.tar",
@@ -136,8 +136,7 @@ test("a terminal of any height gets the facts that a pipe gets, and a long answe
     }
     const { urgency, conclusion } = JSON.parse(run(`${command} --format json`).stdout).answer;
     const verdict = [urgency, conclusion].filter(Boolean).join(". ");
-    const lines = piped.trimEnd().split("\n");
-    assert.ok(lines[0].startsWith(verdict) && lines.at(-1).startsWith(verdict), piped);
+    assert.equal(piped.lastIndexOf(verdict), 0, piped);
   }
 });
 

@@ -60,7 +60,7 @@ test("diff reports the groups that a partial copy lacks as unknown", async () =>
   assert.match(run(`diff ${lone} ${lone}`).stdout, /^Incomplete comparison: no group is known/);
   assert.match(run(`diff ${lone} frozen --lang zh`).stdout, /只提供了 assignment.json/);
   const { stdout } = run(`diff frozen ${lone} --all`);
-  assert.match(stdout, /Only assignment.json was given.*second copy, which is partial: 6/s);
+  assert.match(stdout, /Only assignment.json was given.*second snapshot, which is partial: 6/s);
   assert.doesNotMatch(stdout, /Only in the first/);
   const { gaps } = diff(await readVolume(join(cwd, "frozen")), await readVolume(join(cwd, lone)));
   assert.deepEqual([gaps.before.length, gaps.after.length], [0, 1]);

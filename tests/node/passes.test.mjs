@@ -204,8 +204,8 @@ test("a reassignment that starts is a change, and one that ends has lost no repl
 
 test("redaction hides the names in these answers", () => {
   for (const [name, fact, ...args] of [
-    ["weaves", /being reassigned/, "plan", "replica-on-the-way", "--restart=all"],
-    ["single", /already offline/, "plan", "offline-3.9.tar.gz", "--restart=all"],
+    ["weaves", /reassignment is running/, "plan", "replica-on-the-way", "--restart=all"],
+    ["single", /Partition offline/, "plan", "offline-3.9.tar.gz", "--restart=all"],
     ["pay-0", /transaction state/, "diff", "txn-gone/before.tar.gz", "txn-gone/after.tar.gz"],
     ["archive", /fewer replicas/, "diff", "one-replica/before.tar.gz", "one-replica/after.tar.gz"],
   ]) {

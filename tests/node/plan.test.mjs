@@ -149,7 +149,7 @@ test("the verdict comes first in both languages, and unknown time is not shown a
   );
   assert.deepEqual(
     numbered(restart(path).stdout).map((step) => step.split(" ", 3).join(" ")),
-    ["Stop the consumers", "Restart the brokers", "After the last", "Start the consumers"],
+    ["Stop the consumers", "Restart the brokers", "Then run this", "If no check"],
   );
   const chinese = restart(path, "--lang", "zh").stdout;
   assert.match(chinese, /^先停止消费者。若消费者保持运行，6 个消费者组可能丢失/);
@@ -189,9 +189,13 @@ test("with limits, the first line is their result, and a pass does not hide a no
     [healthy, "no-go", /^Passed with a condition: 6 groups can lose offsets/],
     [healthy, "moved>1", /^Failed: the plan is over the limit on moves: 12, at most 1 allowed/],
     [MESSY, "no-go", /^Failed: 9 groups with damaged files can lose offsets/],
-    [MESSY, "moved>999", /^Passed: the plan is within its limits.*\n {2}No-go: 9 groups/],
-    [join(tests, "snapshots/healthy.tar"), "no-go", /^Cannot tell: .*\n.*modification times/],
-    [input("gate-lone-file/assignment.json"), "moved>99", /^Cannot tell: the limit on moves.*\n.*whole volume/],
+    [MESSY, "moved>999", /^Passed: the plan is within its limits.*\n.*\n {2}No-go: 9 groups/],
+    [join(tests, "snapshots/healthy.tar"), "no-go", /^Cannot tell: .*\n {2}First: .*\n.*modification times/],
+    [
+      input("gate-lone-file/assignment.json"),
+      "moved>99",
+      /^Cannot tell: the limit on moves.*\n {2}First: .*\n.*whole volume/,
+    ],
   ]) {
     assert.match(restart(path, "--fail-on", limit).stdout, start);
   }
@@ -290,7 +294,7 @@ test("only a plan that may go ahead says to restart, under guard", () => {
   const steps = (...args) => cli(["plan", ...args, "--restart", "all"], { cwd }).stdout;
   const volume = "kaas-runs/broker-killed/snapshots/1-before.tar.gz";
   for (const path of [volume, "kafka-tables/healthy"]) {
-    assert.match(steps(path), /Restart the brokers.*(\n +kaas-orrery guard .*){3}/);
+    assert.match(steps(path), /Restart the brokers.*(\n +kaas-orrery guard .*(\n +kafka-leader-election.*)?){3}/);
   }
   for (const args of [
     ["../snapshots/messy.tar"],

@@ -177,15 +177,15 @@ test("run tells what one scenario has cost, and its phases", () => {
   assert.deepEqual(told(["run"], [crash]), {
     status: 0,
     lines: [
-      "c-1 crashed: 2 partitions had no consumer for 44 s",
+      "c-1 crashed: 2 partitions had no consumer for 44 s (in this simulation)",
       "c-1 crashed without leaving, so the coordinator waited for session.timeout.ms (45 s) from the last contact.",
       "",
       "All groups, whole run, at 5 records/s per partition",
       "Records processed twice 10",
       "Records skipped 0",
       "",
-      "00:22.0 Crash c-1.",
-      "01:06.0 The session timeout expires. PreparingRebalance. Heartbeat: rejoin. CompletingRebalance. Stable.",
+      "00:22.0 Consumer c-1 crashes.",
+      "01:06.0 The session timeout expires. A rebalance begins. A heartbeat tells the other members to rejoin. All members have joined. The group is stable again.",
       "1 scenario, 0 failed",
     ],
   });
@@ -194,7 +194,7 @@ test("run tells what one scenario has cost, and its phases", () => {
 
 test("a failed run says so first, and ends with the failed expectation", () => {
   const { status, lines } = told(["run"], [crash, { expectReaders: "search", is: { unread: 0 } }]);
-  assert.deepEqual([status, lines[0], lines.at(-1)], [1, "Failed: 1 step did not give the expected result", "1 scenario, 1 failed"]);
+  assert.deepEqual([status, lines[0], lines.at(-1)], [1, "Failed: 1 step did not give the expected result (in this simulation)", "1 scenario, 1 failed"]);
   assert.ok(lines.slice(-9).includes("$.unread: expected 0, got 2"));
 });
 

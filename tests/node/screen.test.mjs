@@ -57,7 +57,7 @@ test("the entry on session timeouts names the setting", () => {
 test("the essential remedies of an entry have one for each system, and the cautions", () => {
   const essential = (id) => runbook(id)[0].essentialRemedies.join("\n");
   assert.match(essential("coordinator-unavailable"), /^Kafka: .*\nkaas: /m);
-  assert.match(essential("coordinator-moved"), /offsets advance.*Keep the earlier copies/s);
+  assert.match(essential("coordinator-moved"), /offsets advance.*Keep the earlier snapshots/s);
   assert.match(essential("poison-record"), /skipping would then drop every record/);
   assert.doesNotMatch(essential("offset-out-of-range"), /^kaas: /m);
 });

@@ -38,10 +38,10 @@ const WORKING = "no-fence-advice.copy.tar.gz";
 
 test("an assignment that real brokers ignored is repaired by a new controller, and then checked", () => {
   const { stdout } = run("analyze", "pin-outlives-topic-change.copy.tar.gz");
-  assert.match(stdout, /^Act now\. Brokers ignore assignment\.json.*\n.* 3\/10, .* 3\/18\./);
+  assert.match(stdout, /^Act now\. Brokers ignore assignment\.json.*\n {2}First: .*\n.* 3\/10, .* 3\/18\./);
   assert.doesNotMatch(stdout, /Every commit/);
   assert.deepEqual(printedCommands(stdout).slice(-2), [
-    "kubectl -n kafka delete pod prod-kaas-0",
+    "kaas-orrery guard --release prod -n kafka --ignore code=assignment-ignored -- kubectl -n kafka delete pod prod-kaas-0",
     "kaas-orrery copy --release prod -n kafka | kaas-orrery analyze -",
   ]);
 });
@@ -107,7 +107,11 @@ test("the repairs that ran on real kaas keep their commands", () => {
     assert.match(repair, /--delete --topic orrery-recompute$/);
     assert.equal(last, check);
   }
-  assert.deepEqual(printed("frozen").slice(-2), ["kubectl -n kafka delete pod prod-kaas-0", check]);
+  assert.deepEqual(printed("frozen").slice(-3), [
+    "kaas-orrery guard --release prod -n kafka --ignore code=broker-not-back -- kubectl -n kafka delete pod prod-kaas-0",
+    "kubectl -n kafka wait --for=condition=Ready --timeout=10m pod prod-kaas-0",
+    check,
+  ]);
   assert.match(printed("wrong-slot")[0], /printenv KAAS_TXN_NUM_SLOTS$/);
   for (const [name, broker] of Object.entries({ lowered: "kaas-1", missing: "kaas-2", refused: "kaas-0" })) {
     const [write, ...rest] = printed(`ids-${name}`).slice(-3);
@@ -129,6 +133,8 @@ test("a headline counts all brokers that are down", () => {
     "assignment.json": (file) => {
       file.assignmentVersion++;
       for (const broker of file.brokers.slice(1)) broker.health = "dead";
+      // Groups that stayed pinned to those brokers would be the more urgent harm.
+      file.consumerGroups = [];
     },
   });
   assert.match(gate(WORKING, after).stdout, /^Failed: 2 brokers have not recovered \(kaas-1, kaas-2\)/);
@@ -175,8 +181,9 @@ test("consumers reconnect only if their offsets partition gets a leader", () => 
     scenario.steps.push(...brokers.map((broker) => ({ at: 20_000, cluster: "kill", broker })));
     return run("run", saved("lone-copy.json", JSON.stringify(scenario))).stdout;
   };
-  assert.match(told(3), /Consumers reconnect/);
-  for (const text of [told(2, "b1"), told(3, "b1", "b2")]) assert.doesNotMatch(text, /Consumers reconnect/);
+  assert.match(told(3), /The consumers find their new coordinator/);
+  for (const text of [told(2, "b1"), told(3, "b1", "b2")])
+    assert.doesNotMatch(text, /The consumers find their new coordinator/);
   assert.match(told(2, "b1"), /no running replica/);
 });
 

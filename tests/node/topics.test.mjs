@@ -62,7 +62,7 @@ test("while analyze says to wait, a plan has no restart unless its entries are g
     assert.equal(run(`plan ${copy} --restart all --fail-on no-go ${entries(held)}`).status, 1);
   }
   const { stdout } = run("plan ../../snapshots/mid-rollout.tar --restart all");
-  assert.match(stdout, /^Hold the restart.*\n.*transaction/);
+  assert.match(stdout, /^Hold the restart.*\n {2}First: .*\n.*transaction/);
   assert.doesNotMatch(stdout, /guard/);
 });
 

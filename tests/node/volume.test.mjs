@@ -84,7 +84,7 @@ test("a volume in an archive, named or piped, is answered as its directory is", 
   const answer = (args, place, input) => {
     const { status, stdout, stderr } = cli(args.map((arg) => arg ?? place), { input });
     // A pipe cannot be read again, so a step has a variable in place of its path.
-    const named = place === "-" ? stdout.replace('"${COPY:?}"', "PATH").replace(" $COPY is the path of the copy.", "") : stdout;
+    const named = place === "-" ? stdout.replace('"${COPY:?}"', "PATH").replace(" $COPY is the path of the snapshot.", "") : stdout;
     return { status, stderr, stdout: named.replaceAll(place === "-" ? /(?<=^(# |  )?)-(?=$)|(?<=\()-(?=\)$)/gm : place, "PATH") };
   };
   const calls = [["analyze", null, "--all"], ["analyze", null, "--format", "json"], ["plan", null, "--restart", "all"], ["diff", null, path, "--format", "json"], ["explain", "search", "--volume", null]];
@@ -116,7 +116,7 @@ test("what is wrong with an archive as a whole is told", async () => {
   };
   for (const place of ["a/__cluster", "b/__cluster", "c"]) mkdirSync(join(work, place, "txn_state"), { recursive: true });
   const tar = (...names) => execFileSync("tar", ["-c", "-C", work, ...names]);
-  assert.equal(refused(tar("a", "b")), '-: found several copies (such as "a/__cluster", "b/__cluster"). Give one at a time, or compare two with kaas-orrery diff.\n');
+  assert.equal(refused(tar("a", "b")), '-: found several snapshots (such as "a/__cluster", "b/__cluster"). Give one at a time, or compare two with kaas-orrery diff.\n');
   assert.equal(refused(execFileSync("tar", ["-c", "-C", tests, "package"])), "-: no kaas coordination state found, and no tables of Apache Kafka. Use kaas-orrery copy, which finds the state in /data/__cluster or in /cluster.\n");
   assert.equal(refused(""), "-: the input is empty. Check that the command that produced it succeeded.\n");
   assert.equal(cli(["diff", "-", "-"], { input: messy }).stderr, "error: only one of the two volumes can be read from stdin\nSee kaas-orrery diff --help\n");

@@ -116,14 +116,14 @@ test("changes have their own list, and new problems of a volume are redacted", a
 
 test("the library names one copy that is given twice, and does not pass it if its manifest proves that", async () => {
   const [one, other] = await volumes("volume-before", "volume-before-again");
-  assert.match(gate(one, other).answer.limits[0], /^Both copies have identical files/);
+  assert.match(gate(one, other).answer.limits[0], /^Both snapshots have identical files/);
   const source = { system: "kaas", release: "prod", stateDirectory: "/data/__cluster" };
   const copied = "2026-12-25T00:00:00Z";
   const parts = [{ name: "volume", startedAt: copied, endedAt: copied, outcome: "complete" }];
   const dated = [...one, { path: "kaas-orrery.json", text: JSON.stringify({ format: 1, source, parts }) }];
   const { gate: result, answer } = gate(dated, dated);
   assert.equal(result.exitCode, 2);
-  assert.match(answer.reason, /^Both copies have identical files/);
+  assert.match(answer.reason, /^Both snapshots have identical files/);
 });
 
 test("an answer says each thing once, and keeps the note on resets beside a loss", async () => {

@@ -140,7 +140,7 @@ fn the_headline_is_the_worst_problem_and_the_summary_has_the_counts() {
         ),
         (
             analyze(&volume("mid-rollout")).verdict,
-            "A pending transaction can block read_committed consumers, affecting 1 group",
+            "A transaction is waiting for its markers, and can block read_committed consumers, affecting 1 group",
             "0 errors, 10 warnings. ",
         ),
         (
@@ -198,7 +198,8 @@ fn an_answer_names_its_groups_and_has_one_remedy_for_all() {
         both.notes[0].text(),
         "Finding: entry-names-dead-broker at assignment.json:1:1745."
     );
-    let main = both.steps.iter().filter(|step| !step.is_alternative);
+    let first = (both.steps.iter()).take_while(|step| step.heading == both.steps[0].heading);
+    let main = first.filter(|step| !step.is_alternative);
     assert_eq!(
         Vec::from_iter(main.filter_map(|step| step.command.clone())),
         [
@@ -217,15 +218,8 @@ fn an_answer_names_its_groups_and_has_one_remedy_for_all() {
 
     let files = answer("messy", "code=entry-*\ncode=fence-*");
     assert!(files.reason.unwrap().text().contains(r#"include "bom", "#));
-    assert!(
-        files
-            .steps
-            .last()
-            .unwrap()
-            .text
-            .text()
-            .contains("other findings")
-    );
+    let mut repair = (files.steps.iter()).take_while(|step| step.heading == files.steps[0].heading);
+    assert!(repair.any(|step| step.text.text().contains("other findings")));
 }
 
 #[test]
@@ -233,6 +227,7 @@ fn an_answer_says_to_wait_only_for_what_ends_by_itself() {
     let worse = [
         "entry",
         "fence",
+        "fences",
         "offsets",
         "group",
         "slot",
@@ -346,7 +341,7 @@ fn a_headline_about_transactions_or_producers_states_the_effect() {
         ("transaction-overdue", "block read_committed consumers"),
         ("transaction-without-timeout", "block read_committed"),
         ("transaction-in-wrong-slot", "duplicate records"),
-        ("producer-id-shared", "drop records"),
+        ("producer-id-shared", "lose records"),
         ("fences-refused", "duplicate records"),
     ] {
         let others = kinds

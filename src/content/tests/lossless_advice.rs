@@ -212,7 +212,7 @@ fn offsets_are_saved_before_any_step_that_moves_the_groups_of_kaas() {
     assert_all_advice(
         &format!("(?i){}", steps.join("|")),
         24,
-        &[r"(?i)save the offsets", r"\b(erase[sd]?|lose)\b"],
+        &[r"(?i)saves? the offsets", r"\b(erase[sd]?|lose)\b"],
         &["(保存|备份)[^。]*Offset|Offset 保存", "抹|丢失"],
     );
 }

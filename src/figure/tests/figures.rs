@@ -236,7 +236,7 @@ fn copies_stay_without_the_sweep_and_a_late_broker_is_a_second_owner() {
     };
     assert_eq!(notes(&example([drain.clone()]), "4 moved to kaas-2"), 1);
     let unswept = example([rule("sweep", "none"), drain.clone()]);
-    assert_eq!(notes(&unswept, "4 stale copies in memory"), 1);
+    assert_eq!(notes(&unswept, "4 stale groups in memory"), 1);
     let late = example([
         Edit::SetManual(true),
         drain,

@@ -18,7 +18,7 @@ const FALLBACK: Phrase = "slot {n} mod {n} alive = {n}: the {id}";
 const DEPARTURES: [Phrase; 3] = [
     "{n} swept from {text}",
     "{n} moved to {text}",
-    "{n} stale copies in {text}",
+    "{n} stale groups in {text}",
 ];
 const MOVED: Phrase = "{text}: {n} moved";
 const NONE_MOVED: Phrase = "{text}: none moved";
@@ -57,7 +57,7 @@ fn a_scale_out_writes_before_it_moves_and_names_the_divisor() {
             "1,544,569,995 mod 4 = 3",
             "4 pins",
             "loads",
-            "2 stale copies in memory",
+            "2 stale groups in memory",
         ],
     );
     assert_eq!(

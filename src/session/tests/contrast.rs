@@ -37,9 +37,9 @@ fn the_demonstration_of_every_variant_shows_its_fault() {
             "Inactive groups unpinned: 2 moves in the whole run instead of 1",
             "Sweep ignores the hash: 9 groups dropped by their own coordinator instead of none",
             "Only pinned groups served: 18 consumers waiting to join instead of none",
-            "Sweep of owned groups only: 4 stale copies instead of none",
-            "No sweep: 4 stale copies instead of none",
-            "Unfiltered ListGroups: 1 stale copy listed instead of none",
+            "Sweep of owned groups only: 4 stale groups instead of none",
+            "No sweep: 4 stale groups instead of none",
+            "Unfiltered ListGroups: 1 stale group listed instead of none",
             "No groups accepted at startup: 20 consumers waiting to join instead of none",
         ]
     );

@@ -31,10 +31,14 @@ export async function answerLines(page, scope) {
   const lines = await page.evaluate((selector) => {
     const root = document.querySelector(selector);
     const all = (part) => [...root.querySelectorAll(part)];
+    // The page draws a space at the end of a name, and the command quotes the name.
+    const quoted = (name) => (name.includes("␠") ? `"${name.replaceAll("␠", " ")}"` : name);
     const step = (item) => [
       (item.hasAttribute("value") ? `${item.value}. ` : "") +
         [...item.querySelectorAll(".step-text")].map((part) => part.textContent).join(""),
-      ...[...item.querySelectorAll(".step-groups > p")].map((names) => names.textContent),
+      ...[...item.querySelectorAll(".step-groups > p")].map((names) =>
+        names.textContent.split(", ").map(quoted).join(", "),
+      ),
       ...[...item.querySelectorAll("pre")].flatMap((pre) => pre.textContent.split("\n")),
     ];
     // The command's answer to two copies begins with the status of its gate instead.

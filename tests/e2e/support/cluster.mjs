@@ -58,7 +58,7 @@ export function groupsOn(scope, broker) {
 }
 
 export function staleCopies(scope) {
-  return scope.getByRole("button", { name: /, stale copy$/ });
+  return scope.getByRole("button", { name: /, stale group$/ });
 }
 
 export async function showSystem(page, name) {

@@ -12,7 +12,7 @@ export function brokerCard(page, broker) {
 }
 
 export function groupChip(scope, group) {
-  return scope.getByRole("button", { name: new RegExp(`^${group},(?!.*stale copy)`) }).first();
+  return scope.getByRole("button", { name: new RegExp(`^${group},(?!.*stale group)`) }).first();
 }
 
 /** Selects a group and returns its inspector. */

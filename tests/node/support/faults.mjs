@@ -112,7 +112,7 @@ export const VOLUME_FAULTS = [
     edit: inJson("kaas-orrery.json", ({ pods }) => Object.assign(pods["kaas-0"], { ready: false })),
   },
   {
-    label: "Broker down",
+    label: "Broker not back",
     name: "kaas-2",
     edit: inJson("assignment.json", (file) => {
       file.brokers[2].health = "dead";

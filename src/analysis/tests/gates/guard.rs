@@ -286,6 +286,6 @@ fn a_guard_says_what_it_could_not_see() {
             blind.guard.copy_failed(cluster.now() + TIMEOUT_MS),
             Action::End
         ));
-        check(blind, 2, "while waiting for a complete copy");
+        check(blind, 2, "while waiting for a complete snapshot");
     }
 }

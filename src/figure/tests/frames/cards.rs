@@ -16,8 +16,8 @@ use crate::truth::Truth;
 const ORANGE: &str = "#7d4300";
 const ACCENT: &str = "#3544c4";
 const MEMORY: Phrase = "{n} pinned, {n} by hash, {n} in memory";
-const ONE_STALE: Phrase = "1 stale copy in memory";
-const MANY_STALE: Phrase = "{n} stale copies in memory";
+const ONE_STALE: Phrase = "1 stale group in memory";
+const MANY_STALE: Phrase = "{n} stale groups in memory";
 const SWEPT: Phrase = "{n} swept from memory";
 pub const PHRASES: &[Phrase] = &[MEMORY, ONE_STALE, MANY_STALE, SWEPT];
 

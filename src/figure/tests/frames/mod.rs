@@ -70,7 +70,7 @@ fn no_frame_of_a_generated_sequence_contradicts_the_simulation() {
     RARE_SEEDS.into_iter().for_each(check_seed);
     let largest = begin(&after(&one_stale_copy(), [Edit::Scale(64)]), kill("kaas-7"));
     for (name, session) in [
-        ("one stale copy", one_stale_copy()),
+        ("one stale group", one_stale_copy()),
         ("64 brokers", largest),
         ("no groups", Session::empty().unwrap()),
         ("a pin to no broker", unrecovered().remove(0).1),
@@ -81,7 +81,7 @@ fn no_frame_of_a_generated_sequence_contradicts_the_simulation() {
     judge.assert_no_fault();
 }
 
-/// No seed leaves exactly one stale copy on a card that draws its groups as cells.
+/// No seed leaves exactly one stale group on a card that draws its groups as cells.
 fn one_stale_copy() -> Session {
     let groups = Vec::from_iter((0..200).map(|number| format!("job-{number}").into()));
     let kind = NewGroups::Inactive;
@@ -133,7 +133,7 @@ fn drawn(
 ) -> Figure {
     let options = ClusterOptions {
         memory,
-        caption: is_compared.then_some(("Apache Kafka", "4 moves in this step, 4 stale copies")),
+        caption: is_compared.then_some(("Apache Kafka", "4 moves in this step, 4 stale groups")),
         has_controls: true,
         ..ClusterOptions::new(frame, run.scene())
     };

@@ -182,7 +182,7 @@ fn check_rows(judge: &Judge, run: &Run, card: &Figure, drawing: &Drawing, size: 
     }
 }
 
-/// For a figure without the brokers' memory. Stale copies and groups without a row are counted as well.
+/// For a figure without the brokers' memory. Stale groups and groups without a row are counted as well.
 pub fn check_counts(judge: &Judge, scene: &Scene, figure: &Figure) {
     if scene.brokers.len() <= 6 && scene.groups.len() <= 60 {
         return;

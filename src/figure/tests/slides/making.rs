@@ -303,7 +303,7 @@ fn the_slide_of_the_divisor_names_every_moved_group() {
 fn the_deck_of_a_faulty_rule_concludes_with_its_difference() {
     let points = [
         "7 groups move instead of 4",
-        "4 stale copies instead of none",
+        "4 stale groups instead of none",
     ];
     for (history, point) in faulty_rules().iter().zip(points) {
         let files = exported(history);
@@ -456,5 +456,5 @@ fn the_costs_of_a_repair_begin_with_the_groups_at_risk() {
     let (slides, show) = presented(&repair);
     let svg = show(slides.last().unwrap()).svg(English);
     assert!(svg.contains(">Groups that can lose offsets<"), "{svg}");
-    assert!(!svg.contains("Stale copies"));
+    assert!(!svg.contains("Stale groups"));
 }
