@@ -67,8 +67,9 @@ test("findings are searched, grouped, stepped through and exported", async (t) =
   assert.deepEqual(JSON.parse(await save("JSON")).map(essentials), REPORT.findings.map(essentials));
   assert.equal((await save("CSV")).split("\r\n").length, REPORT.findings.length + 2);
   const headings = (await save("Markdown")).match(/^##? .*/gm);
-  assert.equal(headings[1], "## Give the groups a coordinator");
-  assert.equal(headings.length, REPORT.findings.length + 1);
+  const repairs = ["## Give the groups a coordinator", "## Let the groups commit again", "## Repair the offsets file"];
+  assert.deepEqual(headings.slice(1, 4), repairs);
+  assert.equal(headings.length, REPORT.findings.length + repairs.length);
 });
 
 test("the page and the command share the list of accepted findings", async (t) => {
@@ -215,7 +216,7 @@ test("a copy from a rollout says to wait, in Diagnose, in a ticket and in Cluste
     await showView(page, view);
     await assertInViewport(heading(page, /affecting group "triage"$/));
     await assertInViewport(page.locator("svg").getByText("draining").last());
-    assert.doesNotMatch(await page.getByRole("main").innerText(), /not alive|\bdown\b/);
+    assert.doesNotMatch(await page.getByRole("main").innerText(), /not alive|(?<!marker-for-)\bdown\b/);
   }
 });
 

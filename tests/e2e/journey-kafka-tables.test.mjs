@@ -47,7 +47,7 @@ test("pasted Kafka tables lead from a finding to its group, and survive a reload
   await reload(page);
   for (const restored of [page, await openPage(t, { url: link })]) {
     await assertInViewport(
-      restored.locator(".answer-reason").getByText("fewer in-sync replicas than min.insync.replicas=2"),
+      restored.locator(".answer-harms").getByText("fewer in-sync replicas than min.insync.replicas=2"),
     );
     await button(restored, "Details").click();
     await assertInViewport(restored.getByText("Apache Kafka, 12 groups"));

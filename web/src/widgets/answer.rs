@@ -16,7 +16,7 @@ pub use crate::widgets::steps::steps;
 use crate::widgets::steps::{Controls, steps_under_headings};
 use crate::widgets::ui;
 
-/// More harms than this push the steps out of the first screen.
+/// More harms than this push what follows them out of the first screen.
 const FEW_HARMS: usize = 4;
 
 thread_local! {
@@ -48,7 +48,7 @@ pub fn exported(answer: &Answer) -> Html {
 /// What a view adds to an answer.
 #[derive(Default)]
 pub struct Additions<'a> {
-    /// Stands between the harms and the steps.
+    /// Stands between the harms and the steps, or before a long list of harms.
     pub figure: Html,
     /// Follows the warning of erased offsets, or else the limits.
     pub link: Html,
@@ -69,6 +69,8 @@ pub fn answer(
     let reason = answer.unlisted_reason().map(|reason| text(answer, reason));
     let codes = answer.unlisted_codes();
     let steps = Vec::from_iter(answer.steps.iter().filter(|step| !step.is_detail).cloned());
+    let is_long = answer.harms.len() > FEW_HARMS;
+    let figure = html! { <div class="stack answer-figure" aria-live="off">{ figure }</div> };
     html! {
         <div class="answer">
             if let Some((tone, text)) = answer.urgency.map(Urgency::describe) {
@@ -84,12 +86,13 @@ pub fn answer(
                     if answer.can_erase_offsets { { " " }{ link.clone() } }
                 </p>
             }
-            if answer.harms.len() > FEW_HARMS && !answer.steps.is_empty() {
+            if is_long && !answer.steps.is_empty() {
                 <button type="button" class="btn answer-skip" onclick={|_| dom::focus(".answer-remedy")}>{ t(keys::COMMON_TO_STEPS) }</button>
             }
+            if is_long { { figure.clone() } }
             { harms(answer) }
             if !answer.costs.is_avoidable { { costs(&answer.costs) } }
-            <div class="stack answer-figure" aria-live="off">{ figure }</div>
+            if !is_long { { figure } }
             { steps_under_headings(&steps, &answer.target, answer.marks_code, controls.unwrap_or(&|_| None)) }
             if answer.costs.is_avoidable { { costs(&answer.costs) } }
             if !answer.limits.is_empty() {
