@@ -88,7 +88,9 @@ pub(super) fn failed_consumers(
         let consumer = simulation.clients().get(event.client.as_ref()?)?;
         Some((consumer.id().clone(), consumer.last_error()?))
     });
-    failed.collect()
+    // A consumer with KIP-848 has both events.
+    let mut seen = BTreeSet::new();
+    failed.filter(|(id, _)| seen.insert(id.clone())).collect()
 }
 
 /// `None` if a classic member took part, because it rejoins and may drop all its partitions.

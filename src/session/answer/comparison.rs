@@ -183,9 +183,7 @@ fn left_out([kaas, kafka]: [&RunSummary; 2]) -> Option<Limit> {
     if kaas.harms.disruption.is_none() && kafka.harms.disruption.is_none() {
         return Some(Limit::NoConsumers);
     }
-    let mut actions = kaas.actions();
-    let changes_brokers = actions.any(|kind| kind.changes_brokers());
-    changes_brokers.then_some(Limit::OnlyCoordination)
+    kaas.changes_brokers().then_some(Limit::OnlyCoordination)
 }
 
 /// What an answer with this `reason` leaves out about one system.

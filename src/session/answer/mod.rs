@@ -97,6 +97,9 @@ impl Session {
                     self.comparison(&scope, [&first, &RunSummary::new(self, kafka, &scope)])
                 } else {
                     let mut answer = first.answer(group);
+                    if first.harms.disruption.is_some() && first.changes_brokers() {
+                        answer.limits.push(keys::OUTCOME_LEADERS_OMITTED.into());
+                    }
                     let own = followed.map(|id| first.clone().within(Some(id), self));
                     let followed = followed.zip(own.as_ref());
                     if let Some((id, own)) = followed {

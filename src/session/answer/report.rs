@@ -60,7 +60,7 @@ impl ScenarioAnswer {
             && let Some(session) = replay(scenario, None, seed)
             && let Some(headline) = session.headline(None)
         {
-            (session.with_omissions(headline.answer), Some(session))
+            (headline.answer, Some(session))
         } else {
             // If the simulation stops at a limit, the harms are counted up to that time.
             _ = last.advance_to(scenario.settled_end().max(last.now()));
@@ -115,7 +115,7 @@ impl ScenarioAnswer {
             && let Some(session) = replay(&scenario, Some(last.now()), None)
             && let Some(headline) = session.headline(None)
         {
-            return session.with_omissions(headline.answer);
+            return headline.answer;
         }
         // The caller may have taken the events, so the consumers show which groups exist and who has failed.
         let consumers = || last.clients().iter().map(|(_, consumer)| consumer);
@@ -215,25 +215,4 @@ fn of_final_state(
     );
     qualify(&mut answer, Vec::new(), &[(&harms, None)]);
     answer
-}
-
-impl Session {
-    /// Says what the times of a run with consumers leave out, if brokers have changed in it.
-    fn with_omissions(&self, mut answer: Answer) -> Answer {
-        let changes_brokers = self
-            .actions()
-            .iter()
-            .any(|action| action.kind.changes_brokers());
-        let has_consumers = self
-            .primary()
-            .simulation()
-            .clients()
-            .iter()
-            .next()
-            .is_some();
-        (answer.limits).extend(
-            (changes_brokers && has_consumers).then(|| keys::OUTCOME_LEADERS_OMITTED.into()),
-        );
-        answer
-    }
 }

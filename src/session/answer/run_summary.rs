@@ -269,7 +269,11 @@ impl RunSummary {
             && self.actions().any(|kind| *kind == ActionKind::NetworkFault)
     }
 
-    pub(super) fn actions(&self) -> impl Iterator<Item = &ActionKind> {
+    pub(super) fn changes_brokers(&self) -> bool {
+        self.actions().any(|kind| kind.changes_brokers())
+    }
+
+    fn actions(&self) -> impl Iterator<Item = &ActionKind> {
         self.outcome.earlier.iter().chain([&self.outcome.action])
     }
 

@@ -380,7 +380,10 @@ fn a_second_action_says_what_its_numbers_cover_and_where_its_pause_comes_from() 
     assert!(reason(&answer).ends_with("an initial delay of 3 s."));
     assert_eq!(
         Vec::from_iter(answer.limits.iter().map(Message::text)),
-        ["2 groups can lose offsets on real kaas: checkout, search."]
+        [
+            "2 groups can lose offsets on real kaas: checkout, search.",
+            "Records also wait while their partitions get new leaders and brokers start. That is not simulated, so real pauses are longer."
+        ]
     );
     assert!(
         answer
