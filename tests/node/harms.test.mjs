@@ -192,9 +192,12 @@ test("the step for an offline partition names the broker that was last in sync, 
   }
 });
 
-test("one step names every broker that is out of sync", () => {
+test("one step serves all replicas that are out of sync, and names the broker that is not back", () => {
   const { steps } = answerOf("diff", "several-harms/before.tar.gz", "several-harms/after.tar.gz", GATE);
-  assert.equal(steps.filter(({ text }) => /^Check that brokers 1, 2, 3 run/.test(text)).length, 1);
+  assert.deepEqual(
+    steps.flatMap(({ text }) => text.match(/^Check that brokers? .*? runs?/) ?? []),
+    ["Check that broker 2 runs"],
+  );
 });
 
 test("the most urgent finding is the conclusion, and its steps come first", () => {

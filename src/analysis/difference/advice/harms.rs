@@ -196,9 +196,16 @@ fn of_problems(worse: &Regressions, kind: HarmKind, problems: &[&Problem]) -> Ha
     }
 }
 
-/// The steps for the first of the `problems` of one kind. One step names every broker that is out of sync in `all`.
+/// The steps for the first of the `problems` of one kind. One step names every broker in `all` that is not back,
+/// or else every broker with a replica out of sync. While a broker is away, a partition without a leader has no replica in sync.
 fn repair<'w>(problems: &[&Problem], all: impl Iterator<Item = &'w Problem>) -> Vec<Step> {
-    let unsynced = Vec::from_iter(BTreeSet::from_iter(all.filter_map(unsynced_broker)));
+    let (absent, lagging): (Vec<_>, Vec<_>) = all
+        .filter(|problem| unsynced_broker(problem).is_some())
+        .partition(|problem| matches!(problem.fault, Fault::KafkaBroker { .. }));
+    let named = if absent.is_empty() { lagging } else { absent };
+    let unsynced = Vec::from_iter(BTreeSet::from_iter(
+        named.into_iter().filter_map(unsynced_broker),
+    ));
     let faults = || problems.iter().map(|problem| &problem.fault);
     let former = Vec::from_iter(faults().flat_map(|fault| match fault {
         Fault::FewerReplicas { former, .. } => former.clone(),
