@@ -1,5 +1,6 @@
 // A harm has one label, urgency and repair, and its steps use what the input shows. Each of cases/repairs has one more of its kind here.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -63,8 +64,14 @@ test("every command gives a harm the same label, urgency and repair", async () =
       assert.ok(distinct(rows, field).length <= 1, `${kind}: ${distinct(rows, field)}`);
     }
   }
-  for (const kind of ["broker-not-ready", "entry-names-unknown-broker", "under-replicated", "partition-offline"]) {
-    assert.deepEqual(distinct(seen.get(kind), "command"), Object.keys(commands), kind);
+  // In a comparison, a pod that is no longer Ready is a broker that is not back. `diagnose` checks volumes, but no tables.
+  for (const [kind, finders] of Object.entries({
+    "entry-names-unknown-broker": ["analyze", "diagnose", "plan", "diff"],
+    "broker-not-ready": ["analyze", "diagnose", "plan"],
+    "under-replicated": ["analyze", "plan", "diff"],
+    "partition-offline": ["analyze", "plan", "diff"],
+  })) {
+    assert.deepEqual(distinct(seen.get(kind), "command"), finders, kind);
   }
 });
 
@@ -82,12 +89,48 @@ test("scaling up stops the consumers first, and scales under guard", () => {
 });
 
 test("every step that deletes a pod does so under guard, after the consumers have stopped", () => {
-  for (const path of ["../harms/frozen.tar.gz", "../statements/pin-outlives-topic-change.copy.tar.gz"]) {
-    const { steps } = answerOf("analyze", path);
-    const deletion = steps.findIndex(({ command }) => /delete pod/.test(command));
-    assert.match(steps[deletion].command, /^kaas-orrery guard /);
-    assert.match(steps[deletion - 1].text, /^Stop the consumers of /);
+  const damaged = VOLUME_FAULTS.map(({ edit }) => edited(KAAS, edit));
+  const samples = ["../harms/frozen.tar.gz", "../statements/pin-outlives-topic-change.copy.tar.gz"];
+  let deletions = 0;
+  for (const path of [...samples, "../../snapshots/messy.tar", ...damaged]) {
+    let isStopped = false;
+    for (const { text, command } of answerOf("analyze", path).steps) {
+      if (/^Stop the consumers of /.test(text)) isStopped = true;
+      if (/start the consumers again/.test(text)) isStopped = false;
+      if (!/delete pod/.test(command)) continue;
+      assert.match(command, /^kaas-orrery guard /);
+      assert.ok(isStopped, `${path}: ${command}`);
+      deletions += 1;
+    }
   }
+  assert.ok(deletions > samples.length);
+});
+
+/** Runs the edits of the first repair as printed, and returns the entries of its `guard` and what would still hold it. */
+function upToRestart(...edits) {
+  const directory = edited("repairs/kaas/three-brokers.tar.gz", ...edits);
+  const { steps } = answerOf("analyze", directory);
+  const restart = steps.findIndex(({ command }) => /delete pod/.test(command));
+  const stop = steps.findIndex(({ text }) => /^Stop the consumers of /.test(text));
+  assert.doesNotMatch(commandsOf({ steps: steps.slice(stop, restart) }), / sed /);
+  for (const [, edit, file] of commandsOf({ steps: steps.slice(0, restart) }).matchAll(
+    / -- (sed .*) \S+(\/__consumer_offsets\S+)/g,
+  )) {
+    execFileSync("bash", ["-c", `${edit} "$0"`, directory + file]);
+  }
+  const entries = steps[restart].command.match(/(?<=--ignore )\S+/g) ?? [];
+  const { harms } = answerOf("analyze", directory, ...entries.map((entry) => `--ignore=${entry}`));
+  return { entries, left: harms.flatMap(({ kinds }) => kinds) };
+}
+
+test("the other damaged files do not hold the restart that ends a repair", () => {
+  const marked = (group) => [`__consumer_offsets/${group}.json`, (text) => `\ufeff${text}`];
+  assert.deepEqual(upToRestart(marked("billing"), marked("carts")), { entries: [], left: [] });
+  // The coordinator of billing is kaas-1.
+  assert.deepEqual(upToRestart(marked("billing"), ["producer_ids/kaas-2.json", () => "{"]), {
+    entries: ["file=producer_ids/kaas-2.json,code=producer-ids-refused"],
+    left: [],
+  });
 });
 
 test("the pause after a crash has the same limit as that after a restart", () => {

@@ -372,7 +372,7 @@ test("the steps of a Chinese answer write a script that prints Chinese", () => {
   const [write, script] = commands(JSON.parse(cli(["diff", ...copies, "--lang", "zh", "--format", "json"]).stdout));
   const { cwd } = run(write);
   assert.match(run(script, { BUSY: 1, RESTORE_JOBS: 1 }, cwd).stdout, /^(\S+: (正在等待.*|已恢复。)\n){3}$/);
-  assert.match(run(script, { REFUSES: 1 }, cwd).stderr, /重置被拒绝。\n2 个组未恢复/);
+  assert.match(run(script, { REFUSES: 1 }, cwd).stderr, /重置被拒绝。\n(已处理.*\n)+2 个组未恢复/);
 });
 
 test("a redacted diagnosis resets no pseudonym", () => {

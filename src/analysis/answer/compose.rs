@@ -41,12 +41,9 @@ impl Answer {
                 repair.retain(|step| !step.is_among(&steps));
             }
             // A file that an earlier repair has corrected before any broker loads it needs no second repair.
-            let edits_file = |step: &&Step| matches!(step.command, Some(Command::RepairFile(..)));
-            if !repair
-                .iter()
-                .filter(edits_file)
-                .any(|step| step.is_among(&steps))
-            {
+            if !repair.iter().any(|step| step.saves_file_edited_by(&steps)) {
+                let is_edit = |step: &Step| matches!(step.command, Some(Command::RepairFile(..)));
+                repair.retain(|step| !is_edit(step) || !step.is_among(&steps));
                 steps.extend(repair);
             }
         }
@@ -106,6 +103,14 @@ impl Answer {
 }
 
 impl Step {
+    /// The repair of a file begins by saving it.
+    fn saves_file_edited_by(&self, others: &[Self]) -> bool {
+        let Some(Command::SaveFile(Some(saved))) = &self.command else {
+            return false;
+        };
+        others.iter().any(|other| matches!(&other.command, Some(Command::RepairFile(Some(edited), _)) if edited == saved))
+    }
+
     /// Whether another step has the same command or, without one, the same text.
     fn is_among(&self, others: &[Self]) -> bool {
         others.iter().any(|other| match self.command {

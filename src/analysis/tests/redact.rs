@@ -230,6 +230,7 @@ fn contains_name(value: &Value, name: &str) -> bool {
         Value::String(text) => text.match_indices(name).any(|(at, _)| {
             // The sample has groups named "list" and "negative", which are also words in messages.
             if text[..at + name.len()].ends_with("broker list")
+                || text[at..].starts_with("list of all findings")
                 || text[at..].starts_with("negative offsets")
             {
                 return false;

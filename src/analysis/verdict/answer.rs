@@ -9,7 +9,7 @@ use crate::answer::{
 };
 use crate::keys;
 use crate::overview::Effect;
-use crate::volume::{Finding, Severity, catalog};
+use crate::volume::{Finding, Precondition, Severity, catalog};
 
 /// An analysis gives the steps for this many harms, and for the one in its conclusion.
 const REPAIRS_MAX: usize = 3;
@@ -74,19 +74,25 @@ impl<'a> Draft<'a> {
         redaction: Option<&dyn Redact>,
         complete: impl Fn(&Finding, &mut [Step]),
     ) -> Self {
-        if let Some(redaction) = redaction {
-            let findings = samples.iter_mut().flat_map(|sample| &mut sample.findings);
-            findings.for_each(|finding| redaction.hide_in_finding(finding));
-        }
         let is_described = |finding: &&Finding| match assessment.headline.harm() {
             None if assessment.headline == Headline::InactiveBroker => {
                 finding.kind == catalog::BROKER_WITHOUT_RECENT_COMMITS
             }
             harm => harm.is_some() && finding.harm() == harm,
         };
+        // The lines of the assessment have the real names.
+        let first = samples
+            .iter()
+            .flat_map(|sample| &sample.findings)
+            .find(is_described);
+        let in_steps = first.map_or_else(Vec::new, |first| first.preconditions().to_vec());
+        if let Some(redaction) = redaction {
+            let findings = samples.iter_mut().flat_map(|sample| &mut sample.findings);
+            findings.for_each(|finding| redaction.hide_in_finding(finding));
+        }
         let findings = samples.iter().flat_map(|sample| &sample.findings);
         let described = Vec::from_iter(findings.filter(is_described));
-        let mut draft = Self::of_conclusion(assessment, &described, redaction);
+        let mut draft = Self::of_conclusion(assessment, &described, &in_steps, redaction);
 
         let mut all = harms::without_findings(assessment, redaction);
         for found in harms::found(&samples) {
@@ -115,10 +121,11 @@ impl<'a> Draft<'a> {
         draft
     }
 
-    /// The parts that follow from the headline. `findings` are those that it describes.
+    /// The parts that follow from the headline. `findings` are those that it describes, and their steps have `in_steps`.
     fn of_conclusion(
         assessment: &'a Assessment,
         findings: &[&Finding],
+        in_steps: &[Precondition],
         redaction: Option<&dyn Redact>,
     ) -> Self {
         let redacted = |mut message| {
@@ -165,7 +172,7 @@ impl<'a> Draft<'a> {
             if line.is_fragment() {
                 text = sentence(text);
             }
-            match part_of(line, assessment, findings.first().copied()) {
+            match part_of(line, assessment, findings.first().copied(), in_steps) {
                 Part::Reason => reasons.push(text),
                 Part::Overview => overview.push(text),
                 Part::Step => answer.steps.push(Step::new(text)),
@@ -257,7 +264,12 @@ fn urgency(assessment: &Assessment, findings: &[&Finding]) -> Urgency {
     }
 }
 
-fn part_of(line: &Line, assessment: &Assessment, finding: Option<&Finding>) -> Part {
+fn part_of(
+    line: &Line,
+    assessment: &Assessment,
+    finding: Option<&Finding>,
+    in_steps: &[Precondition],
+) -> Part {
     let status = assessment.status;
     match (line, finding) {
         (Line::Outage { .. } | Line::NoCommits | Line::Trend { .. }, None) => Part::Reason,
@@ -276,9 +288,7 @@ fn part_of(line: &Line, assessment: &Assessment, finding: Option<&Finding>) -> P
         {
             Part::Limit
         }
-        (Line::Precondition(repair), Some(finding)) if finding.preconditions().contains(repair) => {
-            Part::Omitted
-        }
+        (Line::Precondition(repair), _) if in_steps.contains(repair) => Part::Omitted,
         _ => Part::Note,
     }
 }

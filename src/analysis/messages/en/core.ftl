@@ -496,7 +496,7 @@ finding-transaction-without-timeout-advice = If its producer is gone, start one 
 # The steps of that advice. volume/findings/remedy.rs lists them in the same order.
 
 step-recompute = Force a reassignment: create and delete a topic.
-step-restart-controller = Restart the controller, { $broker }. Its groups move.
+step-restart-controller = Restart the controller, { $broker }. Its groups move. This line saves the offsets, and fails if any are lost.
 step-moves = Working groups that can move ({ $count }): { $items }.
 step-moves-unknown = The input does not show which other groups move.
 step-also-moves = This also moves { $items }.
@@ -506,7 +506,7 @@ step-or-start = Or { $count ->
    *[other] repair the damaged files and bring { $broker } back
 }. That also reassigns all these groups.
 step-check-result = Check again after a minute, with consumers running.
-step-other-findings = Then resolve the other findings of this kind. Each has its own steps in the full report.
+step-other-findings = Then resolve the other findings of this kind. The list of all findings has the steps for each.
 step-whole-copy = Take a complete snapshot, and analyze that.
 step-save-file = Save this file before you edit it.
 step-start-broker = Bring { $broker } back. The events of its pod show why it is down.
@@ -530,11 +530,11 @@ step-repair-offsets = Correct the file, or restore it from an earlier snapshot.
 step-remove-byte-order-mark = Remove the byte order mark.
 advice-byte-order-mark = { step-stop-consumers } { step-save-file } { step-remove-byte-order-mark } { step-stop-exposed } { step-restart-coordinator } { plan-do-start-consumers } { step-check-result }
 step-wrap-offsets = Wrap the file's content in {"{"}"offsets":…{"}"}.
-step-restart-coordinator = Restart the group's coordinator, which caches offsets.
+step-restart-coordinator = Restart the group's coordinator, which caches offsets. This line saves the offsets, and fails if any are lost.
 step-create-block = Check the volume. Go on only if it lacks the file too.
 step-unless-raised = No action is needed if the value was raised. If it was lowered, go on.
 step-next-block = Raise nextBlock. It must be a multiple of 1000 far above any number that { $broker } has assigned, including to idempotent producers.
-step-restart-broker = Restart { $broker }, which reads nextBlock only at startup.
+step-restart-broker = Restart { $broker }, which reads nextBlock only at startup. This line saves the offsets, and fails if any are lost.
 step-confirm-directory = Confirm that the path is a directory.
 step-rename-directory = Rename it, and do not restart the coordinator until the group has committed again.
 step-find-members = Find the group's consumers.

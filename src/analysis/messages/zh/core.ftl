@@ -471,7 +471,7 @@ finding-transaction-without-timeout-advice = 如果其生产者已不存在，�
 # The steps of that advice. volume/findings/remedy.rs lists them in the same order.
 
 step-recompute = 创建再删除一个主题，以触发重新分配。
-step-restart-controller = 重启控制器 { $broker }。它协调的消费者组会迁移。
+step-restart-controller = 重启控制器 { $broker }。它协调的消费者组会迁移。这一行会保存 Offset，若有丢失则失败。
 step-moves = { $count } 个正常工作的组可能迁移：{ $items }。
 step-moves-unknown = 输入未显示还有哪些组会迁移。
 step-also-moves = { $items } 也会随之迁移。
@@ -481,7 +481,7 @@ step-or-start = 或者{ $count ->
    *[other] 先修复损坏的文件，再恢复
 } { $broker }。这同样会重新分配所有这些组。
 step-check-result = 一分钟后，在消费者运行时再检查一次。
-step-other-findings = 然后处理此问题的其他诊断结果。它们的步骤不同，见完整列表。
+step-other-findings = 然后处理其他同类诊断结果。全部诊断结果的列表中有各自的步骤。
 step-whole-copy = 获取完整的快照，再分析它。
 step-save-file = 修改之前先备份该文件。
 step-start-broker = 恢复 { $broker }。其 Pod 的事件会说明它为何停止。
@@ -505,11 +505,11 @@ step-repair-offsets = 修正该文件，或从较早的快照恢复。
 step-remove-byte-order-mark = 删除字节顺序标记。
 advice-byte-order-mark = { step-stop-consumers }{ step-save-file }{ step-remove-byte-order-mark }{ step-stop-exposed }{ step-restart-coordinator }{ plan-do-start-consumers }{ step-check-result }
 step-wrap-offsets = 把文件内容包进 {"{"}"offsets":…{"}"}。
-step-restart-coordinator = 重启该组的协调器，它会缓存 Offset。
+step-restart-coordinator = 重启该组的协调器，它会缓存 Offset。这一行会保存 Offset，若有丢失则失败。
 step-create-block = 检查存储卷。只有卷上也缺少该文件时才继续。
 step-unless-raised = 如果该值是被调高的，则无需处理。如果被调低，请继续。
 step-next-block = 调高 nextBlock。它必须是 1000 的倍数，且远大于 { $broker } 分配过的任何编号，包括分配给幂等生产者的编号。
-step-restart-broker = 重启 { $broker }，它只在启动时读取 nextBlock。
+step-restart-broker = 重启 { $broker }，它只在启动时读取 nextBlock。这一行会保存 Offset，若有丢失则失败。
 step-confirm-directory = 确认该路径是目录。
 step-rename-directory = 重命名该目录，并且在该组再次提交之前不要重启协调器。
 step-find-members = 找出该组的消费者。
@@ -868,8 +868,8 @@ plan-unstored = { verdict-groups }的提交可能未被保存，即使停止消�
 plan-harm-outage = 在“{ $action }”这一步之后，{ $groups } 个消费者组中有 { $count } 个无法提交。
 plan-harm-damaged = 新的协调器无法加载 { verdict-groups }的文件：{ $items }。
 plan-harm-producer-ids = { $items } 可能分配已在使用的生产者 id。
-plan-harm-existing = 集群在第一步之前就有此问题。
-plan-harm-brokers = 第一步之前，{ $count } 个 broker（{ $items }）就有此问题。
+plan-harm-existing = 集群已经存在此问题。
+plan-harm-brokers = { $count } 个 broker（{ $items }）已经存在此问题。
 plan-harm-exposed = 除非停止消费者，否则 { verdict-groups }可能在迁移中丢失 Offset：{ $items }。
 plan-heading-change = 修改计划
 plan-heading-repair = 修复损坏的文件

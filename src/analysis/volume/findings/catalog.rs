@@ -137,9 +137,14 @@ impl Kind {
     /// Whether its steps restart a kaas broker.
     pub(crate) const fn restarts_broker(&self) -> bool {
         self.suspects_freeze()
-            || self.reuses_producer_ids()
+            || self.raises_next_block()
             || self.has_unloadable_offsets()
-            || matches!(self.id, Id::ASSIGNMENT_IGNORED | Id::PRODUCER_IDS_UNEVEN)
+            || matches!(self.id, Id::ASSIGNMENT_IGNORED)
+    }
+
+    /// Whether its steps write the producer id file of its broker.
+    pub(crate) const fn raises_next_block(&self) -> bool {
+        self.reuses_producer_ids() || matches!(self.id, Id::PRODUCER_IDS_UNEVEN)
     }
 
     /// Whether the finding's broker would assign producer ids that are in use.

@@ -87,7 +87,10 @@ impl Finding {
                     .map(|(topic, partitions)| reset(shown(group), shown(Some(topic)), partitions));
                 Some(Command::All(resets.collect()))
             }
-            _ => action.command([Some(self.file.as_str()), group, broker].map(shown)),
+            _ => action.command(
+                [Some(self.file.as_str()), group, broker].map(shown),
+                facts.accepts,
+            ),
         }
     }
 }
@@ -95,10 +98,19 @@ impl Finding {
 impl Action {
     /// The command with a variable for every name.
     pub fn template(self) -> Option<Command> {
-        self.command([None, None, None])
+        self.command([None, None, None], Vec::new())
     }
 
-    fn command(self, [file, group, broker]: [Option<String>; 3]) -> Option<Command> {
+    fn command(
+        self,
+        [file, group, broker]: [Option<String>; 3],
+        accepts: Vec<String>,
+    ) -> Option<Command> {
+        let delete_pod = |broker, own_code: Option<&str>| {
+            let own = own_code.map(|code| Subject::of(Field::Code, code).entry());
+            BrokerAction::DeletePods(vec![vec![broker]])
+                .guarded(System::Kaas, own.into_iter().chain(accepts).collect())
+        };
         Some(match self {
             Self::Nothing | Self::Repair => return None,
             Self::Recompute => Command::Recompute,
@@ -107,15 +119,9 @@ impl Action {
             Self::Pods => Command::ListPods,
             Self::Pod => Command::DescribePod(broker),
             // Another broker that is not back must not keep this one from being replaced.
-            Self::ReplacePod => delete_pod(
-                broker,
-                vec![Subject::of(Field::Code, BROKER_NOT_BACK).entry()],
-            ),
+            Self::ReplacePod => delete_pod(broker, Some(BROKER_NOT_BACK)),
             Self::AwaitPod => Command::AwaitPod(broker),
-            Self::RestartController => delete_pod(
-                broker,
-                vec![Subject::of(Field::Code, ASSIGNMENT_IGNORED.name()).entry()],
-            ),
+            Self::RestartController => delete_pod(broker, Some(ASSIGNMENT_IGNORED.name())),
             Self::NextBlock => {
                 Command::SetNextBlock(broker.map(|id| format!("producer_ids/{id}.json")))
             }
@@ -127,14 +133,10 @@ impl Action {
             Self::Reassignments => Command::ListReassignments,
             Self::Topics(filter) => Command::Topics(filter),
             Self::Group(flags) => Command::Group(group, flags),
-            Self::Restart => delete_pod(broker, Vec::new()),
+            Self::Restart => delete_pod(broker, None),
             Self::Reset => reset(group, None, Vec::new()),
         })
     }
-}
-
-fn delete_pod(broker: Option<String>, accepts: Vec<String>) -> Command {
-    BrokerAction::DeletePods(vec![vec![broker]]).guarded(System::Kaas, accepts)
 }
 
 const fn reset(group: Option<String>, topic: Option<String>, partitions: Vec<u32>) -> Command {

@@ -1,4 +1,4 @@
-//! The groups whose consumers must stop before a finding's steps restart a broker.
+//! What the restart among a finding's steps needs: the groups whose consumers must stop, and the entries for `guard`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -6,37 +6,59 @@ use std::sync::Arc;
 use orrery_model::kaas::ownership::View;
 
 use super::{Finding, Source};
+use crate::ignore::Subject;
 
 /// With more groups, a step describes them, because each finding would repeat the list.
 const GROUPS_MAX: usize = 200;
+/// With more entries, the line has none, and `guard` prints those that it needs.
+const ENTRIES_MAX: usize = 12;
 
 /// By the broker that restarts.
 #[derive(Default)]
-pub(super) struct Exposure(BTreeMap<Arc<str>, Arc<[String]>>);
+pub(super) struct Exposure(BTreeMap<Arc<str>, Restart>);
+
+struct Restart {
+    groups: Option<Arc<[String]>>,
+    accepts: Vec<String>,
+}
 
 impl Exposure {
     pub fn of(findings: &[Finding], source: Source<'_>) -> Self {
-        let restarts = findings.iter().filter(|one| one.kind.restarts_broker());
-        let brokers = BTreeSet::from_iter(restarts.filter_map(Finding::acted_on));
+        let brokers = BTreeSet::from_iter(findings.iter().filter_map(Finding::restarted_broker));
         let view = source.view.filter(|_| source.has_all_groups);
         let of_broker = |id: &Arc<str>| {
             let groups = source
                 .groups
                 .iter()
                 .map(|group| group.resolve(source.volume).id);
-            Some((id.clone(), exposed_groups(view?, id, groups)?.into()))
+            let restart = Restart {
+                groups: view
+                    .and_then(|view| exposed_groups(view, id, groups))
+                    .map(Arc::from),
+                accepts: producer_ids_of_others(findings, id),
+            };
+            (id.clone(), restart)
         };
-        Self(brokers.into_iter().filter_map(of_broker).collect())
+        Self(brokers.into_iter().map(of_broker).collect())
     }
 
     pub fn added_to(&self, mut finding: Finding) -> Finding {
-        let broker = finding
-            .acted_on()
-            .filter(|_| finding.kind.restarts_broker());
-        if let Some(groups) = broker.and_then(|id| self.0.get(id)) {
-            finding.set_exposed(groups.clone());
+        if let Some(restart) = finding.restarted_broker().and_then(|id| self.0.get(id)) {
+            finding.set_restart(restart.groups.clone(), restart.accepts.clone());
         }
         finding
+    }
+}
+
+/// A broker reads only its own producer id file. The repair of another broker's file ends with that broker's restart,
+/// so two of them would otherwise hold each other.
+fn producer_ids_of_others(findings: &[Finding], broker: &str) -> Vec<String> {
+    let others = (findings.iter())
+        .filter(|one| one.kind.reuses_producer_ids() && one.broker() != Some(broker));
+    let subjects = Vec::from_iter(others.flat_map(Finding::subjects).take(ENTRIES_MAX + 1));
+    match subjects.len() <= ENTRIES_MAX {
+        true => Vec::from_iter(BTreeSet::from_iter(subjects.iter().map(Subject::entry))),
+        false => Vec::new(),
     }
 }
 

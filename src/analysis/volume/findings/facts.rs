@@ -45,6 +45,8 @@ pub(crate) struct Facts {
     pub throttles: Vec<Throttle>,
     /// The groups that the restart among the finding's steps can move.
     pub exposed: Option<Arc<[String]>>,
+    /// The entries of `--ignore` for what holds that restart, although it cannot make it worse.
+    pub accepts: Vec<String>,
 }
 
 /// How a queued marker ends its transaction.
@@ -69,7 +71,7 @@ pub(crate) enum Skew {
 }
 
 impl Facts {
-    /// The names that redaction must replace. The list of groups to stop is dropped, because pseudonyms are of no use there.
+    /// The names that redaction must replace. The groups to stop and the entries are dropped, because pseudonyms are of no use there.
     pub fn names_mut(&mut self) -> impl Iterator<Item = &mut Arc<str>> {
         let Self {
             broker,
@@ -86,8 +88,10 @@ impl Facts {
             // Tables are redacted before they are checked.
             throttles: _,
             exposed,
+            accepts,
         } = self;
         *exposed = None;
+        accepts.clear();
         [broker, home, transaction, coordinator]
             .into_iter()
             .flatten()
@@ -109,6 +113,7 @@ impl Facts {
             out_of_sync: _,
             throttles: _,
             exposed: _,
+            accepts: _,
         } = self;
         if let Some(brokers) = last_in_sync {
             let caution = match kind.id {
@@ -222,8 +227,13 @@ impl Finding {
         facts.coordinator.as_ref().or(facts.broker.as_ref())
     }
 
-    pub(super) fn set_exposed(&mut self, groups: Arc<[String]>) {
-        self.facts_mut().exposed = Some(groups);
+    /// The broker that the finding's steps restart.
+    pub(super) fn restarted_broker(&self) -> Option<&Arc<str>> {
+        self.acted_on().filter(|_| self.kind.restarts_broker())
+    }
+
+    pub(super) fn set_restart(&mut self, exposed: Option<Arc<[String]>>, accepts: Vec<String>) {
+        (self.facts_mut().exposed, self.facts_mut().accepts) = (exposed, accepts);
     }
 
     pub(super) fn with_home(mut self, home: &str) -> Self {

@@ -185,13 +185,12 @@ impl FindingList {
             Ok(at) => self.built.get(at)?.clone(),
             Err(built_before) => source.build(self.deferred.get(index - built_before)?)?,
         };
-        Some(self.completed(finding, source))
+        Some(self.completed(finding))
     }
 
     /// Adds what a finding's steps need from the other findings and from the groups.
-    fn completed(&self, finding: Finding, source: Source<'_>) -> Finding {
-        self.exposure
-            .added_to(self.preconditions.added_to(finding, source.view))
+    fn completed(&self, finding: Finding) -> Finding {
+        self.exposure.added_to(self.preconditions.added_to(finding))
     }
 
     /// The kind of each finding, in order.
@@ -253,7 +252,7 @@ impl FindingList {
             .iter()
             .filter(|finding| finding.groups.iter().any(|group| group == id));
         let all = deferred.chain(built.cloned());
-        let mut found = Vec::from_iter(all.map(|finding| self.completed(finding, source)));
+        let mut found = Vec::from_iter(all.map(|finding| self.completed(finding)));
         found.sort_by_key(|finding| finding.kind.rank());
         found
     }

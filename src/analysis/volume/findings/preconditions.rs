@@ -67,12 +67,17 @@ impl Precondition {
     }
 }
 
+/// The kind of finding that a damaged offsets file has, and the edit that corrects it.
+type Repair = (&'static Kind, Option<Fix>);
+
 /// The preconditions of a volume, by broker.
 #[derive(Default)]
 pub(crate) struct Preconditions {
     producer_ids: BTreeMap<String, Precondition>,
     /// Only brokers that are to start are listed. The advice about a damaged offsets file covers the others.
     offsets: BTreeMap<String, Precondition>,
+    /// Every offsets file that a coordinator cannot load, with its repair. `guard` restarts no broker while there is one.
+    unloadable: BTreeMap<String, Repair>,
     /// The offsets files of the groups that a recompute can move.
     moved: Option<Precondition>,
 }
@@ -80,13 +85,8 @@ pub(crate) struct Preconditions {
 impl Preconditions {
     pub(super) fn of(findings: &[Finding], view: Option<&View>) -> Self {
         let mut all = Self::default();
-        let mut files_by_broker = BTreeMap::<&str, BTreeMap<&str, &Finding>>::new();
+        let mut files_by_broker = BTreeMap::<&str, BTreeMap<&str, Repair>>::new();
         let mut moved = BTreeMap::new();
-        // The repair of an ignored assignment restarts the controller, whose real groups are unknown.
-        let ignored = findings
-            .iter()
-            .find(|finding| finding.kind.id == Id::ASSIGNMENT_IGNORED);
-        let controller = ignored.and_then(Finding::broker);
         let last_pins = LazyCell::new(|| {
             let entries = view
                 .iter()
@@ -109,27 +109,35 @@ impl Preconditions {
                 };
                 all.producer_ids.insert(broker.to_owned(), precondition);
             } else if let (Some(view), Some(group)) = (view, group_without_offsets(finding)) {
+                let repair = (finding.kind, finding.facts().fix);
+                all.unloadable.insert(finding.file.clone(), repair);
                 let health = view.coordinator(group).and_then(|id| view.health(id));
                 let pins = view.entry(group).zip(last_pins.get(group).copied());
                 let is_displaced = can_displace(view, pins.map(Into::into), rehashes);
                 if health != Some(Health::Alive) || is_displaced {
-                    moved.insert(finding.file.as_str(), finding);
+                    moved.insert(finding.file.as_str(), repair);
                 }
-                let brokers = [view.coordinator(group), view.home(group), controller];
+                let brokers = [view.coordinator(group), view.home(group)];
                 for broker in brokers.into_iter().flatten() {
-                    if view.health(broker) == Some(Health::Dead) || Some(broker) == controller {
+                    if view.health(broker) == Some(Health::Dead) {
                         let files = files_by_broker.entry(broker).or_default();
-                        files.insert(&finding.file, finding);
+                        files.insert(&finding.file, repair);
                     }
                 }
             }
         }
         for (broker, files) in files_by_broker {
-            let needed = of_files(broker, files, |more_files| Damage::Offsets { more_files });
+            let count = files.len();
+            let needed = of_files(broker, files, count, |more_files| Damage::Offsets {
+                more_files,
+            });
             all.offsets
                 .extend(needed.map(|one| (broker.to_owned(), one)));
         }
-        all.moved = of_files("", moved, |more_files| Damage::MovedOffsets { more_files });
+        let count = moved.len();
+        all.moved = of_files("", moved, count, |more_files| Damage::MovedOffsets {
+            more_files,
+        });
         all
     }
 
@@ -138,45 +146,58 @@ impl Preconditions {
     }
 
     /// Gives a finding the preconditions of the brokers that its advice starts or restarts.
-    pub(super) fn added_to(&self, mut finding: Finding, view: Option<&View>) -> Finding {
+    pub(super) fn added_to(&self, mut finding: Finding) -> Finding {
         let mut needed = Vec::new();
         if finding.kind.id == Id::NO_BROKER_ALIVE {
-            needed.extend(self.iter());
-        } else if matches!(
-            finding.kind.id,
-            Id::ENTRY_NAMES_DEAD_BROKER | Id::ASSIGNMENT_IGNORED
-        ) && let Some(broker) = finding.broker()
+            needed.extend(self.iter().cloned());
+        } else if finding.kind.id == Id::ENTRY_NAMES_DEAD_BROKER
+            && let Some(broker) = finding.broker()
         {
-            needed.extend(self.producer_ids.get(broker));
-            needed.extend(self.offsets.get(broker));
-        } else if let (Some(view), Some(group)) = (view, group_without_offsets(&finding))
-            && let Some(coordinator) = view.coordinator(group)
-        {
-            needed.extend(self.producer_ids.get(coordinator));
+            needed.extend(self.producer_ids.get(broker).cloned());
+            needed.extend(self.offsets.get(broker).cloned());
+        } else if let Some(broker) = finding.restarted_broker() {
+            // The finding's own steps repair its own file.
+            let producer_ids = self.producer_ids.get(&**broker);
+            needed.extend(
+                producer_ids
+                    .filter(|_| !finding.kind.raises_next_block())
+                    .cloned(),
+            );
+            let files = self
+                .unloadable
+                .iter()
+                .map(|(file, repair)| (file.as_str(), *repair));
+            let own = self.unloadable.contains_key(&finding.file);
+            let others = files.filter(|(file, _)| *file != finding.file);
+            let count = self.unloadable.len() - usize::from(own);
+            needed.extend(of_files(broker, others, count, |more_files| {
+                Damage::Offsets { more_files }
+            }));
         }
         if finding.kind.action == Action::Recompute {
             let is_new = |one: &&Precondition| needed.iter().all(|own| own.file != one.file);
             let moved = self.moved.as_ref().filter(is_new);
-            needed.extend(moved);
+            needed.extend(moved.cloned());
         }
-        finding.preconditions = needed.into_iter().cloned().collect();
+        finding.preconditions = needed.into();
         finding
     }
 }
 
-/// Names the first of these offsets files, and counts the others.
-fn of_files(
+/// Names the first of `count` offsets files, and counts the others.
+fn of_files<'f>(
     broker: &str,
-    mut files: BTreeMap<&str, &Finding>,
+    files: impl IntoIterator<Item = (&'f str, Repair)>,
+    count: usize,
     damage: fn(u32) -> Damage,
 ) -> Option<Precondition> {
-    let (file, finding) = files.pop_first()?;
+    let (file, (kind, fix)) = files.into_iter().next()?;
     Some(Precondition {
         broker: broker.to_owned(),
         file: file.to_owned(),
-        kind: finding.kind,
-        fix: finding.facts().fix,
-        damage: damage(u32_of(files.len())),
+        kind,
+        fix,
+        damage: damage(u32_of(count - 1)),
     })
 }
 

@@ -34,36 +34,25 @@ fn steps(
     let reload = |repair| {
         let restart = with(STEP_RESTART_COORDINATOR, Action::Restart);
         repairing(
-            &[
-                say(STEP_STOP_CONSUMERS),
-                run(STEP_SAVE_FILE),
-                repair,
-                stop(),
-            ],
-            &[restart, start(), check()],
+            &[say(STEP_STOP_CONSUMERS), run(STEP_SAVE_FILE), repair],
+            &[stop(), restart, start(), check()],
         )
     };
     let replace_pod = |first| {
-        vec![
-            run(first),
-            stop(),
-            with(STEP_DELETE_POD, Action::ReplacePod),
-            with(STEP_START_WHEN_READY, Action::AwaitPod),
-            check(),
-        ]
-    };
-    let raise_block = |first: &[Step]| {
-        let raise = on_broker(STEP_NEXT_BLOCK, Action::NextBlock);
-        [
-            first,
+        repairing(
+            &[run(first)],
             &[
-                raise,
-                on_broker(STEP_RESTART_BROKER, Action::Restart),
-                start(),
+                stop(),
+                with(STEP_DELETE_POD, Action::ReplacePod),
+                with(STEP_START_WHEN_READY, Action::AwaitPod),
                 check(),
             ],
-        ]
-        .concat()
+        )
+    };
+    let raise_block = |first: &[Step], stop: Step| {
+        let raise = on_broker(STEP_NEXT_BLOCK, Action::NextBlock);
+        let restart = on_broker(STEP_RESTART_BROKER, Action::Restart);
+        repairing(first, &[stop, raise, restart, start(), check()])
     };
     let switch_id = |key| vec![run(STEP_FIND_MEMBERS), say(key), say(STEP_SWITCH_ID)];
     let throttles = facts
@@ -72,8 +61,9 @@ fn steps(
         .map(|one| Remedy::RemoveThrottle(one).step());
     let steps = match kind.id {
         Id::ASSIGNMENT_IGNORED => repairing(
-            &[say(STEP_CONFIRM_FENCE), stop()],
+            &[say(STEP_CONFIRM_FENCE)],
             &[
+                stop(),
                 on_broker(STEP_RESTART_CONTROLLER, Action::RestartController),
                 start(),
                 check(),
@@ -145,10 +135,10 @@ fn steps(
         }
         Id::OFFSETS_FILE_REFUSED => reload(say(STEP_REPAIR_OFFSETS)),
         Id::OFFSETS_IN_OLD_SHAPE => reload(with(STEP_WRAP_OFFSETS, Action::Repair)),
-        Id::PRODUCER_ID_BEYOND_BLOCK => raise_block(&[stop()]),
-        Id::PRODUCER_IDS_MISSING => raise_block(&[run(STEP_CREATE_BLOCK), stop()]),
-        Id::PRODUCER_IDS_REFUSED => raise_block(&[run(STEP_SAVE_FILE), stop()]),
-        Id::PRODUCER_IDS_UNEVEN => raise_block(&[stop().unless(STEP_UNLESS_RAISED)]),
+        Id::PRODUCER_ID_BEYOND_BLOCK => raise_block(&[], stop()),
+        Id::PRODUCER_IDS_MISSING => raise_block(&[run(STEP_CREATE_BLOCK)], stop()),
+        Id::PRODUCER_IDS_REFUSED => raise_block(&[run(STEP_SAVE_FILE)], stop()),
+        Id::PRODUCER_IDS_UNEVEN => raise_block(&[], stop().unless(STEP_UNLESS_RAISED)),
         Id::SLOT_NEVER_READ | Id::TRANSACTION_IN_WRONG_SLOT => vec![
             run(STEP_PRINT_SLOTS),
             say(STEP_ANALYZE_SLOTS),
