@@ -83,7 +83,7 @@ export interface AnswerOptions {
   lang?: "en" | "zh";
 }
 
-/** A system of {@link twins}, a run of {@link compareDeployment}, the second copy of {@link diff}, or a run of a {@link Replay}. */
+/** A system of {@link twins}, a run of {@link compareDeployment}, the second snapshot of {@link diff}, or a run of a {@link Replay}. */
 export type Side = "kaas" | "kafka" | "after" | "original" | "fixed" | `${DeploymentOutcome["protocol"]}${"" | "-static"}`;
 
 /** One kind of harm in an {@link Answer}. */
@@ -155,7 +155,7 @@ export type Metric =
   | "repeated" | "skipped"
   /** Over the whole run or plan. `moves` counts changes of coordinator, and `moved-groups` the groups that have any. */
   | "rebalances" | "revoked-partitions" | "moved-partitions" | "moves" | "moved-groups" | "failed-requests" | "groups-with-lost-offsets"
-  /** At the end of a run, in the second copy, or after a plan's worst step. An unserved group has no running coordinator. */
+  /** At the end of a run, in the second snapshot, or after a plan's worst step. An unserved group has no running coordinator. */
   | "unserved-groups" | "unconsumed-partitions" | "lag" | "arrived-records" | "consumed-records" | "failed-consumers"
   /** Committed offsets, one per group and partition. */
   | "lost-offsets" | "reset-offsets" | "lost-or-reset-offsets"
@@ -236,7 +236,7 @@ export interface VolumeFile {
   text?: string | null;
   /** Why there is no text. */
   problem?: string;
-  /** Modification time in Unix milliseconds, if the copy has one. */
+  /** Modification time in Unix milliseconds, if the snapshot has one. */
   modifiedMs?: number;
   /** Effects of copying that `readVolume` undid. Those of an archive are on its first file. */
   repairs?: ("utf16" | "utf32" | "byte-order-mark" | "notice" | "unsafe-paths")[];
@@ -305,11 +305,11 @@ export interface DiffOptions extends AnswerOptions {
   redact?: boolean;
   /** See {@link GateOptions.ignore}. */
   ignore?: List;
-  /** A copy from before the first, of the same kind. It shows `"worse"` and `restore` the pace of each group, and what was stopped or lost already. */
+  /** A snapshot from before the first, of the same kind. It shows `"worse"` and `restore` the pace of each group, and what was stopped or lost already. */
   earlier?: Volume | KafkaTables;
   /** When the second volume was copied, so that `"worse"` notices if no broker writes. Tables have their own times. */
   now?: Date | string;
-  /** The paths of the two copies and then of any earlier one, for the commands of the answer. */
+  /** The paths of the two snapshots and then of any earlier one, for the commands of the answer. */
   paths?: List;
   /** Adds {@link OffsetComparison.restore}. The steps then expect its files in this directory; the library writes none. */
   restore?: string;
@@ -319,13 +319,13 @@ export interface DiffOptions extends AnswerOptions {
 export interface Restore {
   /** A CSV for `--from-file` with all of each group's offsets from before the loss, and then `restore.sh`, which has no group. */
   files: { name: string; groupId: string | null; text: string }[];
-  /** What is not restored. For kaas, a CSV keeps the second copy's offset of such a partition, which a reset could erase. */
+  /** What is not restored. For kaas, a CSV keeps the second snapshot's offset of such a partition, which a reset could erase. */
   leftOut: { groupId: string; topic: string; partition: number; reason: "topic-deleted" | "topic-recreated" | "not-in-first-copy" | "ignored" }[];
 }
 
 /** Something that the condition `"worse"` has found. */
 export interface StepProblem {
-  /** `unknown`: the copies do not show whether it got worse. `known`: the first copy had it too, so it stops nothing. */
+  /** `unknown`: the snapshots do not show whether it got worse. `known`: the first snapshot had it too, so it stops nothing. */
   status: "worse" | "unknown" | "known";
   code: string;
   text: string;
@@ -370,7 +370,7 @@ export interface KaasGroupReport extends GroupReport {
   coordinator: string | null;
   /** @deprecated Use `coordinator`, which is the same. */
   owner: string | null;
-  /** False if its offsets file is unreadable or missing from a partial copy. `offsets` is then empty although it may have some. */
+  /** False if its offsets file is unreadable or missing from a partial snapshot. `offsets` is then empty although it may have some. */
   offsetsKnown: boolean;
   /** Like `oddities`, but with the `kind` of each finding. */
   kinds?: string[];
@@ -492,7 +492,7 @@ export function groupFromTables(tables: KafkaTables, groupId?: string): { group:
 
 /** Facts that a volume does not store. */
 export interface AnalysisOptions {
-  /** When the snapshot was taken; a string is RFC 3339. Default: the newest modification time, if the copy has kept them. */
+  /** When the snapshot was taken; a string is RFC 3339. Default: the newest modification time, if the snapshot has kept them. */
   now?: string | Date;
   /** The chart's `broker.txnState.numSlots`. Default: inferred from the slots in which transactional ids are stored. */
   transactionSlots?: number;
@@ -501,7 +501,7 @@ export interface AnalysisOptions {
 /** The overall result of {@link analyze}. */
 export interface VolumeVerdict {
   /**
-   * `incomplete`: the copy is damaged, or nothing was found but some checks could not run.
+   * `incomplete`: the snapshot is damaged, or nothing was found but some checks could not run.
    * `degraded`: a broker is not alive, but there is no error or warning.
    * `inconclusive`: there is no error or warning, but a broker may be frozen or restarting, or a group in Kafka's tables lags.
    */
@@ -509,7 +509,7 @@ export interface VolumeVerdict {
   headline: string;
   /** The state of brokers, groups and the assignment. */
   summary: string[];
-  /** What this copy of the volume does not allow to be judged. */
+  /** What this snapshot of the volume does not allow to be judged. */
   unchecked: string[];
   /** The worst severity that the checks in `unchecked` can report; null if all checks ran. */
   uncheckedSeverity: "error" | "warning" | null;
@@ -835,13 +835,13 @@ export function diff(before: Volume, after: Volume, options: DiffOptions & { fla
 /** Which offsets were lost or moved back, and which groups have another coordinator. A group that only one side knows is asked for on both. */
 export function diff(before: Volume, after: Volume, options?: DiffOptions & { flavor?: "kaas"; intervalMs?: number }): KaasDiff | KafkaDiff;
 
-/** The committed offsets that the second copy has lost or set back. Each list is sorted by group, and empty if `reversed`. */
+/** The committed offsets that the second snapshot has lost or set back. Each list is sorted by group, and empty if `reversed`. */
 export interface OffsetComparison {
-  /** Offsets that the second copy no longer has, also because their group or topic was deleted. */
+  /** Offsets that the second snapshot no longer has, also because their group or topic was deleted. */
   lostOffsets: OffsetChange[];
-  /** Offsets that are lower in the second copy. */
+  /** Offsets that are lower in the second snapshot. */
   resetOffsets: OffsetChange[];
-  /** Groups whose offsets a copy lacks or that cannot be read. They may have lost some too, so test `gate` and not only the lists. */
+  /** Groups whose offsets a snapshot lacks or that cannot be read. They may have lost some too, so test `gate` and not only the lists. */
   groupsNotCompared: string[];
   /** Present with the option `restore`. */
   restore?: Restore;
@@ -853,7 +853,7 @@ export interface OffsetComparison {
   ignored?: Ignored[];
 }
 
-/** One partition's committed offset in both copies, as decimal strings. */
+/** One partition's committed offset in both snapshots, as decimal strings. */
 export interface OffsetChange {
   groupId: string;
   topic: string;
@@ -875,7 +875,7 @@ export interface KaasDiff extends Diff, OffsetComparison {
   gate?: Gate;
 }
 
-/** The comparison of either system's copies, with its gate. For volumes, `groups` is empty, because they show no lag. */
+/** The comparison of either system's snapshots, with its gate. For volumes, `groups` is empty, because they show no lag. */
 export interface DetectedDiff extends Omit<KafkaDiff, "system"> {
   /** `"kaas"` or `"kafka"`. A union would break programs that assign the result to a {@link KafkaDiff}. */
   system: any;
@@ -920,7 +920,7 @@ export interface Diff {
   /** Groups that only the second volume knows. */
   onlyAfter: string[];
   totals: { groups: number; moved: number; stayed: number; onlyBefore: number; onlyAfter: number };
-  /** What each copy lacks, in English. A group that is absent from such a copy may still exist. */
+  /** What each snapshot lacks, in English. A group that is absent from such a snapshot may still exist. */
   gaps: { before: string[]; after: string[] };
   /** Whether the second volume is older than the first. */
   reversed: boolean;
@@ -958,7 +958,7 @@ export interface PlanOptions extends AnswerOptions {
   failOn?: List;
   /** See {@link GateOptions.ignore}. An exempt group is not counted. */
   ignore?: List;
-  /** The path of the copy, for the commands of the answer. */
+  /** The path of the snapshot, for the commands of the answer. */
   paths?: List;
   /** With `"kafka"`, `files` must be {@link KafkaTables}. */
   flavor?: "kaas" | "kafka";
@@ -1193,7 +1193,7 @@ export interface Explanation {
   findings: Finding[];
   /** Whether the volume knows the group, and when OffsetFetch answers -1 although offsets are stored. */
   notes: string[];
-  /** What this copy of the volume does not allow to be judged. */
+  /** What this snapshot of the volume does not allow to be judged. */
   unchecked: string[];
   groupId: string;
   tier: Tier;
