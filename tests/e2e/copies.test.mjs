@@ -52,7 +52,9 @@ test("Kafka's lost offsets are restored from the download, and a link has both c
     stdio: ["ignore", "pipe", "pipe"],
   });
   const offsets = "invoices,0,20 invoices,1,20 invoices,2,20";
-  assert.equal(readFileSync(join(cwd, "committed"), "utf8"), `invoicing: ${offsets}\nreminders: ${offsets}\n`);
+  // The groups are restored at the same time.
+  const committed = readFileSync(join(cwd, "committed"), "utf8").trimEnd().split("\n");
+  assert.deepEqual(committed.sort(), [`invoicing: ${offsets}`, `reminders: ${offsets}`]);
 
   await page.getByRole("button", { name: "Offsets lost or moved back: 4" }).click();
   await page.getByRole("row", { name: "reminders invoices-2 20 none" }).waitFor();

@@ -58,8 +58,19 @@ export async function answerLines(page, scope) {
   return lines.map(plain);
 }
 
+/** The page cuts a very long name in a step's list of groups, and states its length. `--all` prints it whole. */
+function withWholeNames(part, output) {
+  if (!part.includes(" bytes in all)") || plain(output).includes(part)) return part;
+  const whole = (cut, head, length, tail) =>
+    output
+      .split(/[\s,]+/)
+      .find((word) => word.length === Number(length) && word.startsWith(head) && word.endsWith(tail)) ?? cut;
+  return part.replace(/(\S+)…\((\d+) bytes in all\)…([^\s,]+)/g, whole);
+}
+
 /** Asserts that the command's output begins with the page's conclusion, reason, harms, costs and steps, and has no more of them. */
-export function assertSameAnswer([conclusion, ...parts], output, name) {
+export function assertSameAnswer([conclusion, ...shown], output, name) {
+  const parts = shown.map((part) => withWholeNames(part, output));
   // The page has fields where the command explains its variables.
   const [title, ...rest] = output.replace(/\n\n {2}\$[A-Z_]+ is .*/, "").split("\n");
   // The command names its input or the cause after the conclusion.
