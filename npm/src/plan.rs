@@ -51,8 +51,8 @@ pub fn plan(
         rules: design.rules,
         ..parse_options(active, consumers, &limits)?
     };
-    let ignore = parse_ignore(&ignore, redact)?;
-    let options = options.ignoring(&ignore);
+    let mut ignore = parse_ignore(&ignore, redact)?;
+    let options = options.ignoring(&mut ignore);
     let mut redaction = redact.then(|| Redaction::of(&[&volume]));
     let plan = plan::parse_changes(changes, &assignment).and_then(|changes| {
         plan::answered_rollout(
@@ -61,7 +61,7 @@ pub fn plan(
             &changes,
             &options,
             design.proposals,
-            &ignore,
+            &mut ignore,
             redaction.as_mut(),
         )
     });

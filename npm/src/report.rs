@@ -49,8 +49,8 @@ impl VolumeReport {
     ) -> Result<Self, JsValue> {
         let target = Target::of(volume.extras()).unless_redacted(given.is_redacted);
         let options = volume.options(now, slots);
-        let (extras, volume, given) = (volume.extras(), volume.shared(), given.clone());
-        let mut analyzed = LazyReport::of_copy(&volume, extras, options, &given.ignore);
+        let (extras, volume, mut given) = (volume.extras(), volume.shared(), given.clone());
+        let mut analyzed = LazyReport::of_copy(&volume, extras, options, &mut given.ignore);
         let mut redaction = given.is_redacted.then(|| Redaction::of(&[&*volume]));
         if let Some(redaction) = &mut redaction {
             redaction.lazy_report(&mut analyzed);

@@ -43,12 +43,12 @@ impl TablesReport {
         is_detected: bool,
         language: &str,
     ) -> Result<Self, JsValue> {
-        let (given, copy) = (given.clone(), (&tables.0, tables.extras()));
+        let (mut given, copy) = (given.clone(), (&tables.0, tables.extras()));
         let redacted = given.is_redacted.then(|| Tables::redacted_copies([copy]));
         let (tables, extras) = redacted
             .as_ref()
             .map_or(copy, |[(tables, extras)]| (tables, extras));
-        let analysis = tables::Analysis::of_copy(tables, extras, &given.ignore);
+        let analysis = tables::Analysis::of_copy(tables, extras, &mut given.ignore);
         let target = Target::of(extras);
         let decision = Decision::of_tables(given.conditions, &analysis.judged, &analysis.report);
         let culprits = || decision.culprits_in_tables(&analysis);

@@ -164,10 +164,10 @@ impl KafkaTables {
     ) -> Result<String, JsValue> {
         let options = parse_options(active, consumers, &limits)?;
         let changes = json::parse(changes).map_err(in_argument("changes"))?;
-        let ignore = parse_ignore(&ignore, redact)?;
-        let options = options.ignoring(&ignore);
+        let mut ignore = parse_ignore(&ignore, redact)?;
+        let options = options.ignoring(&mut ignore);
         let [tables] = ignore.filtered([&self.0]);
-        let planner = KafkaPlanner::of_copy(&tables, self.extras(), &changes, &ignore)
+        let planner = KafkaPlanner::of_copy(&tables, self.extras(), &changes, &mut ignore)
             .map_err(in_argument("changes"))?;
         encode(
             planner

@@ -231,7 +231,7 @@ impl<'a> Snapshots<'a> {
         let (tables, extras) = redacted
             .as_ref()
             .map_or(copy, |[(tables, extras)]| (tables, extras));
-        let analysis = tables::Analysis::of_copy(tables, extras, &Ignore::default());
+        let analysis = tables::Analysis::of_copy(tables, extras, &mut Ignore::default());
         let mut unchecked = analysis.unchecked().to_vec();
         // The notes already name a line that was not read.
         unchecked.retain(|check| !matches!(check, Unchecked::UnreadLine(_)));
@@ -264,7 +264,8 @@ impl<'a> Snapshots<'a> {
     fn topic_findings(&self) -> Vec<volume::Finding> {
         let degraded = self.tables.iter();
         let degraded = degraded.filter(|tables| tables::lacks_replicas(tables, &self.extras));
-        let analyze = |tables| tables::Analysis::of_copy(tables, &self.extras, &Ignore::default());
+        let analyze =
+            |tables| tables::Analysis::of_copy(tables, &self.extras, &mut Ignore::default());
         let kinds = [
             catalog::PARTITION_OFFLINE,
             catalog::BELOW_MIN_ISR,

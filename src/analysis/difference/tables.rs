@@ -80,11 +80,12 @@ impl ComparedTables {
         }
         if !request.ignore.is_empty() {
             let replicas = Replicas::of(before, old_extras);
-            let holds = replication::holds(before, &replicas, &Ignore::default());
+            let holds = replication::holds(before, &replicas, &mut Ignore::default());
             let failing = replication::failing(&holds, &replicas);
             request.ignore.confine_to(&failing);
         }
-        let (conditions, ignore) = (request.conditions.as_ref(), &request.ignore);
+        let fails_on_worse = request.fails_on_worse();
+        let (conditions, ignore) = (request.conditions.as_ref(), &mut request.ignore);
         let filtered = ignore.filtered(whole);
         let judged @ [judged_before, _] = filtered.each_ref().map(|tables| &**tables);
 
@@ -136,13 +137,17 @@ impl ComparedTables {
             offsets: &offsets,
             counters: &history.counters,
             interruptions: &history.interruptions,
-            ignore,
             earlier: earlier.map(|(tables, _)| tables),
             is_guarded,
         };
-        let mut unjudged = Some(Regressions::of_tables(facts, consumption.into_iter()));
-        let worse = unjudged.take_if(|_| request.fails_on_worse());
-        let judgement = conditions.map(|conditions| Judgement::of_tables(conditions, facts, worse));
+        let mut unjudged = Some(Regressions::of_tables(
+            facts,
+            consumption.into_iter(),
+            ignore,
+        ));
+        let worse = unjudged.take_if(|_| fails_on_worse);
+        let judgement =
+            conditions.map(|conditions| Judgement::of_tables(conditions, facts, worse, ignore));
         Ok(Self {
             changes,
             groups,

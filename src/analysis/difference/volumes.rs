@@ -33,9 +33,9 @@ pub struct ComparedVolumes {
 impl ComparedVolumes {
     /// `now` replaces the time of the second volume.
     #[must_use]
-    pub fn of(inputs: Inputs<'_, Volume>, now: Option<WallTime>, request: Request) -> Self {
+    pub fn of(inputs: Inputs<'_, Volume>, now: Option<WallTime>, mut request: Request) -> Self {
         let volumes @ [before, after] = inputs.pair;
-        let (conditions, ignore) = (request.conditions.as_ref(), &request.ignore);
+        let (conditions, ignore) = (request.conditions.clone(), &mut request.ignore);
         let mut diff = LazyDiff::of(before, after);
         // A guard knows the order of its copies, even if the step has put older files back.
         diff.reversed &= inputs.history.is_none();
@@ -52,8 +52,8 @@ impl ComparedVolumes {
             ),
         };
         let mut offsets = (!diff.reversed).then(|| history.offsets(unread_files(before)));
-        ignore.note_volume(before);
-        ignore.note_volume(after);
+        ignore.exempt_groups_of(before);
+        ignore.exempt_groups_of(after);
         let mut restore = Restore::default();
         if let Some(offsets) = &mut offsets {
             offsets.exempt(ignore);
@@ -67,7 +67,7 @@ impl ComparedVolumes {
             offsets.as_ref(),
             &history.counters,
             now,
-            &request,
+            &mut request,
         );
         let redaction = request.is_redacted.then(|| {
             Rc::new(Redaction::of(&Vec::from_iter(
@@ -86,7 +86,7 @@ impl ComparedVolumes {
         let judgement = conditions.map(|conditions| {
             let checked = conditions
                 .has_others()
-                .then(|| Checked::of_volumes(conditions, &diff, offsets.as_ref()));
+                .then(|| Checked::of_volumes(&conditions, &diff, offsets.as_ref()));
             Judgement::new(worse, checked, request.is_redacted)
         });
         Self {

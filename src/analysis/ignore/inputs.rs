@@ -10,16 +10,23 @@ use orrery_input::volume::Volume;
 use super::{Field, Ignore, LAG, Subject};
 
 impl Ignore {
-    pub(crate) fn exempts_group(&self, id: &str) -> bool {
-        !self.is_empty() && self.exempts(&Subject::of(Field::Group, id))
+    pub(crate) fn covers_group(&self, id: &str) -> bool {
+        !self.is_empty() && self.covers(&Subject::of(Field::Group, id))
     }
 
-    fn exempts_topic(&self, id: &str, topic: &str) -> bool {
-        self.exempts(&Subject::of(Field::Group, id).with(Field::Topic, topic))
+    pub(crate) fn exempt_group(&mut self, id: &str) -> bool {
+        !self.is_empty() && self.exempt(&Subject::of(Field::Group, id))
+    }
+
+    fn exempt_topic(&mut self, id: &str, topic: &str) -> bool {
+        self.exempt(&Subject::of(Field::Group, id).with(Field::Topic, topic))
     }
 
     /// The tables without what is exempt. A group whose topics are all exempt is removed from every copy.
-    pub fn filtered<'t, const N: usize>(&self, tables: [&'t Tables; N]) -> [Cow<'t, Tables>; N] {
+    pub fn filtered<'t, const N: usize>(
+        &mut self,
+        tables: [&'t Tables; N],
+    ) -> [Cow<'t, Tables>; N] {
         let mut copies = tables.map(Cow::Borrowed);
         if self.is_empty() {
             return copies;
@@ -27,9 +34,9 @@ impl Ignore {
         for id in BTreeSet::from_iter(tables.iter().flat_map(|copy| copy.groups.keys())) {
             let groups = tables.iter().filter_map(|copy| copy.groups.get(id));
             let rows = groups.flat_map(|group| &group.offsets);
-            let is_whole = self.exempts_group(id);
+            let is_whole = self.exempt_group(id);
             let mut topics = BTreeSet::from_iter(rows.clone().filter_map(topic));
-            topics.retain(|topic| !is_whole && self.exempts_topic(id, topic));
+            topics.retain(|topic| !is_whole && self.exempt_topic(id, topic));
             if !is_whole && topics.is_empty() {
                 continue;
             }
@@ -57,19 +64,19 @@ impl Ignore {
     }
 
     /// The tables without the groups whose lag is exempt.
-    pub(crate) fn without_lag<'t>(&self, mut tables: Cow<'t, Tables>) -> Cow<'t, Tables> {
+    pub(crate) fn without_lag<'t>(&mut self, mut tables: Cow<'t, Tables>) -> Cow<'t, Tables> {
         let ids = tables
             .groups
             .keys()
-            .filter(|id| !self.is_empty() && self.exempts(&Subject::of_group(id, LAG)));
+            .filter(|id| !self.is_empty() && self.exempt(&Subject::of_group(id, LAG)));
         for id in Vec::from_iter(ids.cloned()) {
             tables.to_mut().groups.remove(&id);
         }
         tables
     }
 
-    /// Notes the exempt groups and topics of a volume, so that their entries count as used.
-    pub(crate) fn note_volume(&self, volume: &Volume) {
+    /// Records the exempt groups and topics of a volume, so that their entries count as used.
+    pub(crate) fn exempt_groups_of(&mut self, volume: &Volume) {
         if self.is_empty() {
             return;
         }
@@ -79,13 +86,13 @@ impl Ignore {
             .flat_map(|assignment| &assignment.consumer_groups);
         let with_file = volume.groups.iter().map(|file| file.group_id.as_str());
         for id in BTreeSet::from_iter(with_file.chain(pinned.map(|entry| &*entry.group_id))) {
-            if self.exempts_group(id) {
+            if self.exempt_group(id) {
                 continue;
             }
             let file = volume.file_of(id).and_then(|file| file.content.loaded());
             let offsets = file.iter().flat_map(|file| &file.offsets);
             for topic in BTreeSet::from_iter(offsets.filter_map(|offset| Some(offset.place()?.0))) {
-                self.exempts_topic(id, topic);
+                self.exempt_topic(id, topic);
             }
         }
     }

@@ -8,7 +8,6 @@ mod line;
 mod pattern;
 mod subject;
 
-use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_model::base::cast::u32_of;
@@ -34,7 +33,9 @@ pub(crate) const CONSUMPTION_STOPPED: &str = "consumption-stopped";
 /// An answer prints at most this many entries. If there are more, those for lost offsets are joined by topic.
 const PRINTED_MAX: usize = 20;
 
-/// A list of entries. It notes what each of them has exempted.
+/// A list of entries, with what each of them has exempted.
+///
+/// The methods `covers*` only ask. The methods `exempt*` are for the code that leaves something out, and record it.
 #[derive(Clone, Debug, Default)]
 pub struct Ignore {
     entries: Vec<Entry>,
@@ -48,9 +49,7 @@ pub struct Ignore {
 struct Entry {
     text: String,
     patterns: Vec<(Field, Pattern)>,
-    exempted: RefCell<BTreeSet<String>>,
-    /// Whether it has exempted something in an earlier comparison. See [`Ignore::note_use`].
-    was_used: bool,
+    exempted: BTreeSet<String>,
     /// Unless this is empty, the entry matches only these subjects. See [`Ignore::confine_to`].
     confined: BTreeSet<Subject>,
 }
@@ -79,8 +78,7 @@ impl Entry {
         Some(Self {
             text: text.to_owned(),
             patterns,
-            exempted: RefCell::default(),
-            was_used: false,
+            exempted: BTreeSet::new(),
             confined: BTreeSet::new(),
         })
     }
@@ -178,18 +176,29 @@ impl Ignore {
             .collect()
     }
 
-    /// Whether an entry matches, without noting the subject as exempted.
+    /// Whether an entry matches.
     pub(crate) fn covers(&self, subject: &Subject) -> bool {
         self.matching(subject).next().is_some()
     }
 
-    fn matching(&self, subject: &Subject) -> impl Iterator<Item = &Entry> {
+    /// Whether there are subjects, and an entry matches each.
+    #[must_use]
+    pub fn covers_all(&self, subjects: &[Subject]) -> bool {
+        !subjects.is_empty() && subjects.iter().all(|subject| self.covers(subject))
+    }
+
+    /// The indexes of the entries that match.
+    fn matching(&self, subject: &Subject) -> impl Iterator<Item = usize> {
         let of_group = subject
             .get(Field::Group)
             .and_then(|id| self.by_group.get(id));
         let indexes = of_group.into_iter().flatten().chain(&self.others);
-        let entries = indexes.filter_map(|index| self.entries.get(*index));
-        entries.filter(|entry| entry.matches(subject))
+        let matches = |index: &usize| {
+            self.entries
+                .get(*index)
+                .is_some_and(|entry| entry.matches(subject))
+        };
+        indexes.copied().filter(matches)
     }
 
     /// Refuses entries for a redacted result.
@@ -208,38 +217,33 @@ impl Ignore {
         self.entries.is_empty()
     }
 
-    /// Whether the subject is exempt, which is then noted.
-    pub fn exempts(&self, subject: &Subject) -> bool {
-        let mut is_exempt = false;
-        for entry in self.matching(subject) {
-            entry
-                .exempted
-                .borrow_mut()
-                .insert(match entry.has(Field::Partition) {
+    /// Records the subject with each entry that matches it. Returns whether there is one.
+    pub(crate) fn exempt(&mut self, subject: &Subject) -> bool {
+        let indexes = Vec::from_iter(self.matching(subject));
+        for index in &indexes {
+            if let Some(entry) = self.entries.get_mut(*index) {
+                entry.exempted.insert(match entry.has(Field::Partition) {
                     true => subject.clone().naming_partition().entry(),
                     false => subject.entry(),
                 });
-            is_exempt = true;
+            }
         }
-        is_exempt
+        !indexes.is_empty()
     }
 
-    /// Like [`Self::exempts`], for a finding that needs all of its subjects to be exempt.
-    pub fn exempts_all(&self, subjects: &[Subject]) -> bool {
-        let is_matched = |subject| self.matching(subject).next().is_some();
-        !subjects.is_empty()
-            && subjects.iter().all(is_matched)
-            && subjects.iter().all(|subject| self.exempts(subject))
+    /// Like [`Self::exempt`], for a finding that needs all of its subjects to be exempt.
+    pub(crate) fn exempt_all(&mut self, subjects: &[Subject]) -> bool {
+        self.covers_all(subjects) && subjects.iter().all(|subject| self.exempt(subject))
     }
 
     pub(crate) fn has_exempted(&self) -> bool {
-        (self.entries.iter()).any(|entry| !entry.exempted.borrow().is_empty())
+        (self.entries.iter()).any(|entry| !entry.exempted.is_empty())
     }
 
-    /// Notes which entries have matched in `checked`, a clone of this list. They are then never reported as unused.
-    pub(crate) fn note_use(&mut self, checked: &Self) {
-        for (entry, checked) in self.entries.iter_mut().zip(&checked.entries) {
-            entry.was_used |= !checked.exempted.borrow().is_empty();
+    /// Adds what a clone of this list has exempted.
+    pub(crate) fn merge(&mut self, clone: &Self) {
+        for (entry, other) in self.entries.iter_mut().zip(&clone.entries) {
+            entry.exempted.extend(other.exempted.iter().cloned());
         }
     }
 
@@ -248,7 +252,7 @@ impl Ignore {
     pub fn ignored(&self) -> Vec<Ignored> {
         let ignored = |entry: &Entry| Ignored {
             entry: entry.text.clone(),
-            matches: entry.exempted.borrow().iter().cloned().collect(),
+            matches: entry.exempted.iter().cloned().collect(),
         };
         self.entries.iter().map(ignored).collect()
     }
@@ -270,9 +274,8 @@ impl Ignore {
                 .filter(|entry| !is_start(entry))
                 .map(|entry| word(entry)),
         );
-        let unused = (self.entries.iter()).filter(|entry| {
-            !self.is_shared && !entry.was_used && entry.exempted.borrow().is_empty()
-        });
+        let unused =
+            (self.entries.iter()).filter(|entry| !self.is_shared && entry.exempted.is_empty());
         let limits = [
             Message::new(keys::IGNORE_LISTED).naming("items", listed(shown)),
             Message::new(keys::IGNORE_UNUSED)
@@ -295,7 +298,7 @@ pub fn toggled(list: &str, subjects: &[Subject]) -> String {
         }
         _ => Some(line.to_owned()),
     };
-    let is_exempt = Ignore::parse([list]).is_ok_and(|ignore| ignore.exempts_all(subjects));
+    let is_exempt = Ignore::parse([list]).is_ok_and(|ignore| ignore.covers_all(subjects));
     let lines: Vec<_> = if is_exempt {
         lines.filter_map(reopened).collect()
     } else {

@@ -271,9 +271,9 @@ impl PlanOptions {
     /// Removes the exempt groups from the list of active groups, which would add them to the plan again.
     #[doc(hidden)]
     #[must_use]
-    pub fn ignoring(mut self, ignore: &Ignore) -> Self {
+    pub fn ignoring(mut self, ignore: &mut Ignore) -> Self {
         if let Active::These(ids) = &mut self.active {
-            ids.retain(|id| !ignore.exempts_group(id));
+            ids.retain(|id| !ignore.exempt_group(id));
         }
         self
     }

@@ -137,7 +137,7 @@ pub fn rollout_of_volume(
         changes,
         options,
         Proposals::default(),
-        &Ignore::default(),
+        &mut Ignore::default(),
         None,
     )?
     .rollout)
@@ -151,7 +151,7 @@ pub fn answered_rollout(
     changes: &[Change],
     options: &PlanOptions,
     proposals: Proposals,
-    ignore: &Ignore,
+    ignore: &mut Ignore,
     redaction: Option<&mut Redaction>,
 ) -> Result<AnsweredRollout, ArgumentError> {
     assignment_of(volume)?;

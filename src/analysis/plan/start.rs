@@ -176,13 +176,13 @@ impl PlanStart {
     }
 
     /// Leaves out the exempt groups and outages.
-    pub(super) fn exempt(&mut self, ignore: &Ignore) {
-        self.health.accepts_outage |= ignore.exempts_all(&self.absent_brokers());
-        self.health.is_rolling_out &= !ignore.exempts_all(self.rollout().as_slice());
+    pub(super) fn exempt(&mut self, ignore: &mut Ignore) {
+        self.health.accepts_outage |= ignore.exempt_all(&self.absent_brokers());
+        self.health.is_rolling_out &= !ignore.exempt_all(self.rollout().as_slice());
         if !ignore.is_empty() {
-            self.groups.retain(|id, _| !ignore.exempts_group(id));
+            self.groups.retain(|id, _| !ignore.exempt_group(id));
             let entries = &mut Arc::make_mut(&mut self.assignment).consumer_groups;
-            entries.retain(|entry| !ignore.exempts_group(&entry.group_id));
+            entries.retain(|entry| !ignore.exempt_group(&entry.group_id));
         }
     }
 

@@ -213,12 +213,12 @@ impl TrendConditions {
             offsets: &changes.offsets(&history, tables, &none, false),
             interruptions: &history.interruptions,
             counters: &history.counters,
-            ignore: &Ignore::default(),
             earlier: None,
             is_guarded: false,
         };
-        let worse =
-            (self.fails_on_worse).then(|| Regressions::of_tables(facts, consumption.into_iter()));
-        Judgement::of_tables(self, facts, worse).gate
+        let ignore = &mut Ignore::default();
+        let worse = (self.fails_on_worse)
+            .then(|| Regressions::of_tables(facts, consumption.into_iter(), ignore));
+        Judgement::of_tables(self, facts, worse, ignore).gate
     }
 }

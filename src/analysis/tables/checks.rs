@@ -13,11 +13,11 @@ use crate::volume::{Finding, Skew, catalog};
 /// All findings, worst first.
 #[must_use]
 pub fn findings(tables: &Tables) -> Vec<Finding> {
-    remaining(tables, tables, &Ignore::default())
+    remaining(tables, tables, &mut Ignore::default())
 }
 
 /// The findings that are not exempt. `judged` is `tables` without the exempt groups and topics.
-pub(crate) fn remaining(tables: &Tables, judged: &Tables, ignore: &Ignore) -> Vec<Finding> {
+pub(crate) fn remaining(tables: &Tables, judged: &Tables, ignore: &mut Ignore) -> Vec<Finding> {
     let mut all = replication::of_offsets(judged);
     all.extend(skewed_leaders(judged).or_else(|| skewed_groups(judged)));
     // Both maps are sorted by id, so one pass pairs their groups.
@@ -28,7 +28,7 @@ pub(crate) fn remaining(tables: &Tables, judged: &Tables, ignore: &Ignore) -> Ve
         }
     }
     all.sort_by_cached_key(|finding| finding.kind.rank().0);
-    all.retain(|finding| ignore.is_empty() || !ignore.exempts_all(&finding.subjects()));
+    all.retain(|finding| ignore.is_empty() || !ignore.exempt_all(&finding.subjects()));
     all
 }
 

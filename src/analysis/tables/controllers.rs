@@ -73,14 +73,14 @@ pub fn is_quorum_lost(extras: &Extras) -> bool {
 }
 
 /// The findings that are not exempt.
-pub fn findings(extras: &Extras, ignore: &Ignore) -> Vec<Finding> {
+pub fn findings(extras: &Extras, ignore: &mut Ignore) -> Vec<Finding> {
     let mut all = holds(extras, ignore);
-    all.retain(|finding| !ignore.exempts_all(&finding.subjects()));
+    all.retain(|finding| !ignore.exempt_all(&finding.subjects()));
     all
 }
 
 /// Like [`findings`], for a plan. No leader moves without a quorum, so a plan cannot ignore its loss.
-pub fn holds(extras: &Extras, ignore: &Ignore) -> Vec<Finding> {
+pub fn holds(extras: &Extras, ignore: &mut Ignore) -> Vec<Finding> {
     let manifest = Location {
         file: MANIFEST.into(),
         line: 1,
@@ -92,7 +92,7 @@ pub fn holds(extras: &Extras, ignore: &Ignore) -> Vec<Finding> {
     let lost = is_quorum_lost(extras).then(|| Finding::in_tables(catalog::QUORUM_LOST, at));
     let behind = Controllers::of(extras).and_then(|controllers| {
         let mut ids = controllers.behind.clone();
-        ids.retain(|id| !ignore.exempts(&subject(*id)));
+        ids.retain(|id| !ignore.exempt(&subject(*id)));
         let finding = Finding::in_tables(catalog::CONTROLLER_BEHIND, at)
             .in_parts(ids.iter().copied().map(subject))
             .with("count", u32_of(ids.len()))

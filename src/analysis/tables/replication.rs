@@ -25,7 +25,7 @@ pub fn of_offsets(tables: &Tables) -> Vec<Finding> {
 }
 
 /// The findings about the remaining partitions, without those that are exempt.
-pub fn of_topics(tables: &Tables, replicas: &Replicas, ignore: &Ignore) -> Vec<Finding> {
+pub fn of_topics(tables: &Tables, replicas: &Replicas, ignore: &mut Ignore) -> Vec<Finding> {
     let is_reported = |partition: &Partition| {
         let offsets = tables
             .offsets_topic
@@ -60,14 +60,14 @@ pub fn of_topics(tables: &Tables, replicas: &Replicas, ignore: &Ignore) -> Vec<F
 }
 
 /// The partitions that are being reassigned, without those that are exempt.
-pub fn reassignment(replicas: &Replicas, ignore: &Ignore) -> Option<Finding> {
+pub fn reassignment(replicas: &Replicas, ignore: &mut Ignore) -> Option<Finding> {
     let kind = catalog::REASSIGNMENT_RUNNING;
     let subject = |one: &Partition| {
         Subject::partition(&one.topic, one.row.index).with(Field::Code, kind.name())
     };
     let all = replicas.partitions.iter();
     let moving = Vec::from_iter(
-        all.filter(|one| one.is_being_reassigned() && !ignore.exempts(&subject(one))),
+        all.filter(|one| one.is_being_reassigned() && !ignore.exempt(&subject(one))),
     );
     let roles = moving.iter().flat_map(|one| &one.roles);
     let targets = BTreeSet::from_iter(roles.flat_map(|roles| &roles.adding));
@@ -85,26 +85,26 @@ pub fn reassignment(replicas: &Replicas, ignore: &Ignore) -> Option<Finding> {
 #[must_use]
 pub fn lacks_replicas(tables: &Tables, extras: &Extras) -> bool {
     let replicas = Replicas::of(tables, extras);
-    !holds(tables, &replicas, &Ignore::default()).is_empty()
+    !holds(tables, &replicas, &mut Ignore::default()).is_empty()
         || replicas
             .partitions
             .iter()
             .any(Partition::is_being_reassigned)
-        || !controllers::findings(extras, &Ignore::default()).is_empty()
+        || !controllers::findings(extras, &mut Ignore::default()).is_empty()
 }
 
 /// The findings about missing replicas, without those that are exempt.
-pub fn lacking(tables: &Tables, replicas: &Replicas, ignore: &Ignore) -> Vec<Finding> {
+pub fn lacking(tables: &Tables, replicas: &Replicas, ignore: &mut Ignore) -> Vec<Finding> {
     let mut findings = [of_offsets(tables), of_topics(tables, replicas, ignore)].concat();
-    findings.retain(|one| one.kind.lacks_replicas() && !ignore.exempts_all(&one.subjects()));
+    findings.retain(|one| one.kind.lacks_replicas() && !ignore.exempt_all(&one.subjects()));
     findings
 }
 
 /// The missing replicas that would have to be exempt for a restart to begin.
-pub fn holds(tables: &Tables, replicas: &Replicas, ignore: &Ignore) -> Vec<Subject> {
+pub fn holds(tables: &Tables, replicas: &Replicas, ignore: &mut Ignore) -> Vec<Subject> {
     let findings = lacking(tables, replicas, ignore);
     let subjects = findings.iter().flat_map(Finding::subjects);
-    subjects.filter(|one| !ignore.exempts(one)).collect()
+    subjects.filter(|one| !ignore.exempt(one)).collect()
 }
 
 /// Like [`holds`], with a subject for each partition. The finding about replicas has only one for each topic and broker.
@@ -148,12 +148,12 @@ fn unavailable(
     tables: &Tables,
     kind: &'static FindingKind,
     mut partitions: Vec<&Partition>,
-    ignore: &Ignore,
+    ignore: &mut Ignore,
 ) -> Option<Finding> {
     let subject = |one: &&Partition| {
         Subject::partition(&one.topic, one.row.index).with(Field::Code, kind.code())
     };
-    partitions.retain(|one| !ignore.exempts(&subject(one)));
+    partitions.retain(|one| !ignore.exempt(&subject(one)));
     let brokers = BTreeSet::from_iter(partitions.iter().flat_map(|one| missing(&one.row)));
     let mut finding = Finding::in_tables(kind, &partitions.first()?.row.at)
         .in_parts(partitions.iter().map(subject))
@@ -174,12 +174,12 @@ fn unavailable(
 fn under_replicated<'r>(
     partitions: impl Iterator<Item = &'r Partition>,
     replicas: &Replicas,
-    ignore: &Ignore,
+    ignore: &mut Ignore,
 ) -> Option<Finding> {
     let mut lagging =
         Vec::from_iter(partitions.flat_map(|one| missing(&one.row).map(move |id| (one, *id))));
     let subject = |(one, id): &(&Partition, u32)| subject_of_replicas(*id, Some(&one.topic));
-    lagging.retain(|(one, id)| !ignore.exempts(&subject_of_replica(*id, one.place())));
+    lagging.retain(|(one, id)| !ignore.exempt(&subject_of_replica(*id, one.place())));
     let places = BTreeSet::from_iter(lagging.iter().map(|(one, _)| one.place()));
     let topics = BTreeSet::from_iter(places.iter().map(|(topic, _)| *topic));
     let brokers = BTreeSet::from_iter(lagging.iter().map(|(_, id)| *id));

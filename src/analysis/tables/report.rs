@@ -105,7 +105,7 @@ pub struct GroupReport {
 /// Checks a cluster, and says which checks its tables do not allow.
 #[must_use]
 pub fn analyze(tables: &Tables) -> Report {
-    Analysis::new(tables, &Ignore::default()).report
+    Analysis::new(tables, &mut Ignore::default()).report
 }
 
 /// One analysis, which gives the report, the gate and the answer.
@@ -122,13 +122,13 @@ pub struct Analysis<'t> {
 impl<'t> Analysis<'t> {
     /// Like [`analyze`], without what is exempt.
     #[must_use]
-    pub fn new(tables: &'t Tables, ignore: &Ignore) -> Self {
+    pub fn new(tables: &'t Tables, ignore: &mut Ignore) -> Self {
         Self::of_copy(tables, &Extras::default(), ignore)
     }
 
     /// Like [`Self::new`], with what the copy shows beside its tables.
     #[must_use]
-    pub fn of_copy(tables: &'t Tables, extras: &Extras, ignore: &Ignore) -> Self {
+    pub fn of_copy(tables: &'t Tables, extras: &Extras, ignore: &mut Ignore) -> Self {
         let [judged] = ignore.filtered([tables]);
         let mut findings = remaining(tables, &judged, ignore);
         let replicas = Replicas::of(tables, extras);

@@ -176,8 +176,13 @@ fn a_go_is_not_plain_while_a_broker_is_down() {
 }
 
 fn answer(name: &str, ignored: &str) -> Answer {
-    let (volume, ignore) = (volume(name), Ignore::parse([ignored]).unwrap());
-    let report = LazyReport::of_copy(&volume, &Default::default(), Options::default(), &ignore);
+    let (volume, mut ignore) = (volume(name), Ignore::parse([ignored]).unwrap());
+    let report = LazyReport::of_copy(
+        &volume,
+        &Default::default(),
+        Options::default(),
+        &mut ignore,
+    );
     report.draft(&volume, None).finish().answer
 }
 
@@ -264,7 +269,7 @@ fn a_rebalance_elsewhere_does_not_hide_a_stalled_group() {
         File::new("b.txt", "GROUP  STATE\nother  PreparingRebalance\n"),
     ];
     let (tables, extras) = Tables::read_copy(&files).ok().unwrap();
-    let analysis = tables::Analysis::of_copy(&tables, &extras, &Ignore::default());
+    let analysis = tables::Analysis::of_copy(&tables, &extras, &mut Ignore::default());
     let answer = analysis.draft().finish().answer;
     assert_eq!(answer.urgency, Some(Urgency::ActNow));
     assert!(answer.conclusion.text().contains("\"mailer\" is stalled"));

@@ -116,7 +116,7 @@ fn kafka(random: &mut Random) -> (Cluster, Overview) {
         .unwrap();
     (
         cluster,
-        Overview::of_tables(&Analysis::new(&tables, &Ignore::default())),
+        Overview::of_tables(&Analysis::new(&tables, &mut Ignore::default())),
     )
 }
 

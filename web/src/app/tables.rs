@@ -66,7 +66,7 @@ impl OpenedTables {
     }
 
     fn new((tables, extras): (Tables, Extras)) -> Same<Self> {
-        let analysis = Analysis::of_copy(&tables, &extras, &Ignore::default());
+        let analysis = Analysis::of_copy(&tables, &extras, &mut Ignore::default());
         let mut answer = analysis.draft().finish();
         answer.answer.target = Target::of(&extras);
         Same::new(Self {

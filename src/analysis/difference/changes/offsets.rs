@@ -64,7 +64,7 @@ impl OffsetDiff {
     }
 
     /// Removes what is exempt.
-    pub(crate) fn exempt(&mut self, ignore: &Ignore) {
+    pub(crate) fn exempt(&mut self, ignore: &mut Ignore) {
         if !ignore.is_empty() {
             self.groups_with_losses = self
                 .lost
@@ -72,10 +72,10 @@ impl OffsetDiff {
                 .map(|change| change.group_id.clone())
                 .collect();
             self.lost
-                .retain(|change| !ignore.exempts(&change.subject(LOST)));
+                .retain(|change| !ignore.exempt(&change.subject(LOST)));
             self.reset
-                .retain(|change| !ignore.exempts(&change.subject(RESET)));
-            (self.not_compared).retain(|id| !ignore.exempts(&Subject::of_group(id, NOT_COMPARED)));
+                .retain(|change| !ignore.exempt(&change.subject(RESET)));
+            (self.not_compared).retain(|id| !ignore.exempt(&Subject::of_group(id, NOT_COMPARED)));
         }
     }
 

@@ -23,7 +23,7 @@ use crate::wording::listed;
 
 #[derive(Default)]
 pub(super) struct Evidence {
-    /// An `Ignore` records which entries have matched. Each check therefore gets a clone, and this one exempts nothing itself.
+    /// The entries, with what they have exempted in any comparison of the run.
     pub ignore: Ignore,
     pub history: OffsetHistory,
     pub last: Option<Rc<ClusterCopy>>,
@@ -88,7 +88,7 @@ impl Evidence {
         [before, copy]: [&Rc<ClusterCopy>; 2],
     ) -> Result<Regressions, Message> {
         let compared = Compared::of(earlier, [before, copy], &self.history, self.request(None))?;
-        self.ignore.note_use(&compared.request().ignore);
+        self.ignore.merge(&compared.request().ignore);
         let mut regressions = compared.into_regressions();
         for loss in regressions.problems.extract_if(.., |problem| {
             problem.fault.is_loss() && problem.status != Status::Changed

@@ -59,7 +59,7 @@ impl Preparation {
             return;
         };
         if !is_blocked(blocking) {
-            groups.record(copy, None, &ignore.clone());
+            groups.record(copy, None, ignore);
         } else if distorts_paces(blocking)
             && copy.is_whole()
             && !copy.shows_less_than(&groups.first)
@@ -85,7 +85,7 @@ impl Preparation {
             return Some(Awaited::Readiness(blocking.into()));
         }
         let watched_ms = copy.ended_ms.saturating_sub(groups.first.ended_ms);
-        let unknown = groups.with_unknown_pace(copy, &ignore.clone());
+        let unknown = groups.with_unknown_pace(copy, ignore);
         if !unknown.is_empty() {
             let enough_ms = if has_timed_out {
                 COMMIT_MS_MAX
@@ -174,9 +174,9 @@ fn single_broker(extras: &Extras) -> Option<Message> {
 }
 
 fn running_groups(Start { earlier, before }: &Start, ignore: &Ignore) -> Option<Message> {
-    let (earlier, ignore) = (earlier.volume()?, ignore.clone());
+    let earlier = earlier.volume()?;
     let running = before.volume()?.groups.iter().filter(|file| {
-        earlier.file_of(&file.group_id) != Some(file) && !ignore.exempts_group(&file.group_id)
+        earlier.file_of(&file.group_id) != Some(file) && !ignore.covers_group(&file.group_id)
     });
     Some(
         Message::new(keys::GUARD_RUNNING_GROUPS)

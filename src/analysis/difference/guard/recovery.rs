@@ -82,7 +82,7 @@ impl Recovery {
         period.record_problems(seen);
         period
             .groups
-            .record(seen.copy, Some(seen.start), &evidence.ignore.clone());
+            .record(seen.copy, Some(seen.start), &evidence.ignore);
     }
 
     /// What the guard still waits for after the copy that was recorded last. `None` if it stops waiting.
@@ -97,11 +97,10 @@ impl Recovery {
             return Some(Awaited::Recovery(problem.fault.summary()));
         }
         let harmed = seen.evidence.harmed_groups();
-        let mut groups = period.groups.not_recovered(
-            &seen.start.before,
-            seen.copy,
-            &seen.evidence.ignore.clone(),
-        );
+        let mut groups =
+            period
+                .groups
+                .not_recovered(&seen.start.before, seen.copy, &seen.evidence.ignore);
         groups.retain(|id| !harmed.contains(id.as_str()));
         if !groups.is_empty() {
             return Some(Awaited::Groups(groups));

@@ -81,8 +81,12 @@ impl Checked {
         objections.conclude(conditions, coverage, &diff.gaps, diff.is_damaged)
     }
 
-    pub fn of_tables(conditions: &TrendConditions, facts: TableFacts<'_>) -> Self {
-        let (groups, offsets, ignore) = (facts.groups, facts.offsets, facts.ignore);
+    pub fn of_tables(
+        conditions: &TrendConditions,
+        facts: TableFacts<'_>,
+        ignore: &mut Ignore,
+    ) -> Self {
+        let (groups, offsets) = (facts.groups, facts.offsets);
         let mut objections = Objections::default();
         if groups.is_empty() {
             let reversed = facts.changes.reversed;
@@ -163,8 +167,8 @@ impl Objections {
     }
 
     /// Adds the groups that are not exempt under `code` to the culprits, and lists them.
-    fn blame(&mut self, mut ids: Vec<&String>, code: &str, ignore: &Ignore) -> Option<String> {
-        ids.retain(|id| !ignore.exempts(&Subject::of_group(id, code)));
+    fn blame(&mut self, mut ids: Vec<&String>, code: &str, ignore: &mut Ignore) -> Option<String> {
+        ids.retain(|id| !ignore.exempt(&Subject::of_group(id, code)));
         self.culprits
             .extend(ids.iter().map(|id| Subject::of_group(id, code)));
         listed_groups(ids)

@@ -6,7 +6,7 @@ use super::conditions::TrendConditions;
 use super::worse::{ProblemReport, Regressions};
 use crate::coverage::Coverage;
 use crate::gate::Gate;
-use crate::ignore::Subject;
+use crate::ignore::{Ignore, Subject};
 
 /// The results of the conditions.
 pub struct Judgement {
@@ -25,10 +25,11 @@ impl Judgement {
         conditions: &TrendConditions,
         facts: TableFacts<'_>,
         worse: Option<Regressions>,
+        ignore: &mut Ignore,
     ) -> Self {
         let checked = conditions
             .has_others()
-            .then(|| Checked::of_tables(conditions, facts));
+            .then(|| Checked::of_tables(conditions, facts, ignore));
         let is_redacted = facts.whole.iter().any(|tables| tables.is_redacted);
         Self::new(worse, checked, is_redacted)
     }

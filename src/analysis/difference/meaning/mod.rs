@@ -15,7 +15,6 @@ use super::changes::counters::Counters;
 use super::changes::history::Interruptions;
 use super::changes::offsets::OffsetDiff;
 use super::changes::tables::TableChanges;
-use crate::ignore::Ignore;
 use crate::wording::listed;
 
 /// What the conditions are checked against in two sets of tables.
@@ -31,7 +30,6 @@ pub struct TableFacts<'a> {
     pub offsets: &'a OffsetDiff,
     pub counters: &'a Counters,
     pub interruptions: &'a Interruptions,
-    pub ignore: &'a Ignore,
     pub earlier: Option<&'a Tables>,
     pub is_guarded: bool,
 }

@@ -100,7 +100,7 @@ impl<'t> KafkaPlanner<'t> {
     /// # Errors
     /// The offsets topic is not described in full, or a change is invalid or applies only to kaas.
     pub fn new(tables: &'t Tables, changes: &Json) -> Result<Self, ArgumentError> {
-        Self::of_copy(tables, &Extras::default(), changes, &Ignore::default())
+        Self::of_copy(tables, &Extras::default(), changes, &mut Ignore::default())
     }
 
     /// Like [`Self::new`], with the other topics that the copy describes.
@@ -109,7 +109,7 @@ impl<'t> KafkaPlanner<'t> {
         tables: &'t Tables,
         extras: &Extras,
         changes: &Json,
-        ignore: &Ignore,
+        ignore: &mut Ignore,
     ) -> Result<Self, ArgumentError> {
         let topic = tables.offsets_topic.as_ref();
         let topic = topic.ok_or_else(|| Message::new(keys::TABLES_PLAN_NEEDS_TOPIC))?;

@@ -133,7 +133,7 @@ fn a_plan_agrees_with_a_count_of_replicas_in_every_step() {
             NamedText::new("list.txt", "GROUP STATE\nbilling Stable\n"),
         ];
         let (tables, extras) = Tables::read_texts(files, false).unwrap();
-        let (changes, ignore) = (changes.to_string(), &Ignore::default());
+        let (changes, ignore) = (changes.to_string(), &mut Ignore::default());
         let options = PlanOptions {
             limits: vec!["no-go".parse().unwrap()],
             ..PlanOptions::default()

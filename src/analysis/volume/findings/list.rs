@@ -116,10 +116,10 @@ impl FindingList {
     }
 
     /// Removes the exempt findings. Call it before [`Self::index_step`].
-    pub fn exempt(&mut self, source: Source<'_>, ignore: &Ignore) {
-        let is_kept = |finding: &Finding| !ignore.exempts_all(&finding.subjects());
-        self.built.retain(is_kept);
-        (self.deferred).retain(|deferred| source.build(deferred).as_ref().is_none_or(is_kept));
+    pub fn exempt(&mut self, source: Source<'_>, ignore: &mut Ignore) {
+        let mut is_kept = |finding: &Finding| !ignore.exempt_all(&finding.subjects());
+        self.built.retain(&mut is_kept);
+        (self.deferred).retain(|deferred| source.build(deferred).as_ref().is_none_or(&mut is_kept));
     }
 
     /// Whether a broker has no recent commits, without enough evidence for a warning.

@@ -120,7 +120,7 @@ impl Analysis {
     }
 
     /// Like [`Self::finish`], without the exempt findings.
-    pub(super) fn finish_ignoring(mut self, volume: &Volume, ignore: &Ignore) -> LazyReport {
+    pub(super) fn finish_ignoring(mut self, volume: &Volume, ignore: &mut Ignore) -> LazyReport {
         if !ignore.is_empty() {
             while !matches!(self.phase, Phase::Index) {
                 self.step(volume);
@@ -131,7 +131,7 @@ impl Analysis {
                 groups: &self.groups,
                 has_all_groups: self.has_all_groups,
             };
-            ignore.note_volume(volume);
+            ignore.exempt_groups_of(volume);
             self.findings.exempt(source, ignore);
         }
         self.finish(volume)

@@ -42,7 +42,12 @@ impl LazyReport {
     /// Like [`Self::of`], with the pods that the copy shows, and without the exempt findings.
     #[must_use]
     #[doc(hidden)]
-    pub fn of_copy(volume: &Volume, extras: &Extras, options: Options, ignore: &Ignore) -> Self {
+    pub fn of_copy(
+        volume: &Volume,
+        extras: &Extras,
+        options: Options,
+        ignore: &mut Ignore,
+    ) -> Self {
         Analysis::of_copy(volume, extras, options).finish_ignoring(volume, ignore)
     }
 

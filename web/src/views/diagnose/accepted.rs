@@ -22,7 +22,7 @@ pub struct Accepted {
 
 impl Accepted {
     pub fn has(&self, finding: &Finding) -> bool {
-        !self.ignore.is_empty() && self.ignore.exempts_all(&finding.subjects())
+        !self.ignore.is_empty() && self.ignore.covers_all(&finding.subjects())
     }
 
     /// Accepts or reopens a finding.
@@ -75,7 +75,7 @@ fn migrated(mut list: String, findings: &[Finding]) -> String {
     for finding in findings {
         if keys.iter().any(|key| key.starts_with(finding.code())) && keys.remove(&key(finding)) {
             let subjects = finding.subjects();
-            if !Ignore::parse([&list]).is_ok_and(|ignore| ignore.exempts_all(&subjects)) {
+            if !Ignore::parse([&list]).is_ok_and(|ignore| ignore.covers_all(&subjects)) {
                 list = toggled(&list, &subjects);
             }
         }

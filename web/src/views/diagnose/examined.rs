@@ -88,7 +88,7 @@ pub fn use_examined(source: &Source) -> Same<Examined> {
 
 impl Examined {
     fn new(source: Source, list: Same<Accepted>) -> Self {
-        let ignore: &Ignore = &list.ignore;
+        let ignore: &mut Ignore = &mut list.ignore.clone();
         let (mut accepted, mut changed) = (Vec::new(), None);
         let (mut found, overview, extras) = match &source {
             Source::Volume(opened, diagnosis) => {
@@ -142,7 +142,7 @@ impl Examined {
 }
 
 fn judge(opened: &OpenedVolume, diagnosis: &Diagnosis, list: &Accepted) -> Judged {
-    let (ignore, mut accepted) = (&list.ignore, Vec::new());
+    let (ignore, mut accepted) = (&mut list.ignore.clone(), Vec::new());
     let open = diagnosis.ranked().filter(|(index, finding)| {
         let is_accepted = list.has(finding);
         accepted.extend(is_accepted.then_some(*index));

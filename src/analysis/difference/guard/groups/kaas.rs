@@ -63,7 +63,7 @@ fn last_committed_between(
 ) -> Vec<String> {
     last_commits(copy)
         .filter(|(_, ms)| after_ms < *ms && *ms <= until_ms)
-        .filter(|(id, _)| !ignore.exempts(&Subject::of_group(id, PROGRESS_UNKNOWN)))
+        .filter(|(id, _)| !ignore.covers(&Subject::of_group(id, PROGRESS_UNKNOWN)))
         .map(|(id, _)| id.clone())
         .collect()
 }

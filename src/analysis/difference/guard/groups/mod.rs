@@ -114,6 +114,6 @@ fn pairs<'c>(
 }
 
 fn is_ignored(ignore: &Ignore, group: &str, topic: &str) -> bool {
-    let exempts = |code| ignore.exempts(&Subject::of_group(group, code).with(Field::Topic, topic));
-    !ignore.is_empty() && (exempts(CONSUMPTION_STOPPED) || exempts(PROGRESS_UNKNOWN))
+    let covers = |code| ignore.covers(&Subject::of_group(group, code).with(Field::Topic, topic));
+    !ignore.is_empty() && (covers(CONSUMPTION_STOPPED) || covers(PROGRESS_UNKNOWN))
 }

@@ -29,7 +29,7 @@ pub fn in_volumes([before, after]: [&Volume; 2], ignore: &Ignore) -> Option<Prob
         let known = old.iter().filter_map(|entry| entry.place());
         (new.len() > old.len()
             && has_more(known, committed.filter_map(|entry| entry.place()))
-            && !ignore.exempts_group(id))
+            && !ignore.covers_group(id))
         .then_some(id)
     }))
 }

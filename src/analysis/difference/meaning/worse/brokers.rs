@@ -16,7 +16,7 @@ use crate::wording::listed;
 
 /// The kaas brokers that are not alive, or have no Ready pod. Removing a dead broker from the list is no problem,
 /// and a scale-down is only a change.
-pub fn of_views(old: &View, new: &View, extras: [&Extras; 2], ignore: &Ignore) -> Vec<Problem> {
+pub fn of_views(old: &View, new: &View, extras: [&Extras; 2], ignore: &mut Ignore) -> Vec<Problem> {
     let rows = [old, new].map(|view| &view.assignment().brokers);
     let [old_extras, new_extras] = extras;
     let pods = &new_extras.pods;
@@ -52,7 +52,7 @@ pub fn of_views(old: &View, new: &View, extras: [&Extras; 2], ignore: &Ignore) -
         );
         if !is_removed {
             problems.push(problem);
-        } else if !ignore.exempts_all(&problem.subjects) {
+        } else if !ignore.exempt_all(&problem.subjects) {
             removed.push(id);
         }
     }

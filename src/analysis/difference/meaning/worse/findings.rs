@@ -116,7 +116,7 @@ pub fn drop_offsets_of(topics: &BTreeSet<Arc<str>>, findings: &mut Vec<Problem>)
 pub fn of_tables(facts: TableFacts<'_>, absent: &[Problem]) -> Vec<Problem> {
     let ([before, after], [judged_before, judged_after]) = (facts.whole, facts.judged);
     let findings = |whole, judged| {
-        let findings = remaining(whole, judged, &Ignore::default()).into_iter();
+        let findings = remaining(whole, judged, &mut Ignore::default()).into_iter();
         findings.filter(|finding| finding.kind.severity != Severity::Info)
     };
     let old =
@@ -157,11 +157,15 @@ pub fn of_tables(facts: TableFacts<'_>, absent: &[Problem]) -> Vec<Problem> {
 }
 
 /// The partitions of other topics that are offline or refuse writes. A new reassignment is only a change.
-pub fn of_topics(facts: TableFacts<'_>, [old, new]: [&Replicas; 2]) -> Vec<Problem> {
+pub fn of_topics(
+    facts: TableFacts<'_>,
+    [old, new]: [&Replicas; 2],
+    ignore: &mut Ignore,
+) -> Vec<Problem> {
     let [before, after] = facts.judged;
-    let old = replication::of_topics(before, old, &Ignore::default());
+    let old = replication::of_topics(before, old, &mut Ignore::default());
     let old = BTreeSet::from_iter(old.iter().flat_map(implied));
-    let mut new = replication::of_topics(after, new, facts.ignore);
+    let mut new = replication::of_topics(after, new, ignore);
     new.retain(|finding| finding.kind != catalog::UNDER_REPLICATED);
     let problem = |finding: Finding| {
         let is_reassignment = finding.kind == catalog::REASSIGNMENT_RUNNING;
@@ -175,11 +179,11 @@ pub fn of_topics(facts: TableFacts<'_>, [old, new]: [&Replicas; 2]) -> Vec<Probl
 }
 
 /// The controllers that are down or behind. If the first copy does not show them, they may have been so before.
-pub fn of_controllers(facts: TableFacts<'_>) -> Vec<Problem> {
+pub fn of_controllers(facts: TableFacts<'_>, ignore: &mut Ignore) -> Vec<Problem> {
     let [before, after] = facts.extras;
-    let old = controllers::findings(before, &Ignore::default());
+    let old = controllers::findings(before, &mut Ignore::default());
     let old = BTreeSet::from_iter(old.iter().flat_map(Finding::subjects));
-    let new = controllers::findings(after, facts.ignore).into_iter();
+    let new = controllers::findings(after, ignore).into_iter();
     let mut problems = Vec::from_iter(new.map(|finding| compare(finding, &old)));
     for problem in problems.iter_mut().filter(|_| before.quorum.is_none()) {
         problem.status = problem.status.max(Status::Unknown);

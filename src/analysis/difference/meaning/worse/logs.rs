@@ -60,7 +60,7 @@ pub fn problems(facts: TableFacts<'_>, replicas: &Replicas) -> impl Iterator<Ite
 }
 
 /// A topic that groups read and that was created again is a problem of its logs, unless the cluster was wiped.
-pub fn lost_topics(facts: TableFacts<'_>) -> Option<Problem> {
+pub fn lost_topics(facts: TableFacts<'_>, ignore: &mut Ignore) -> Option<Problem> {
     let lost = LostTopics::of(facts.whole, facts.extras);
     let (mut names, is_wiped) = (lost.deleted, lost.is_wiped);
     let read = BTreeSet::from_iter(facts.counters.damaged_logs().map(|(topic, _)| topic));
@@ -70,7 +70,7 @@ pub fn lost_topics(facts: TableFacts<'_>) -> Option<Problem> {
             .filter(|name| is_wiped || !read.contains(name)),
     );
     names.extend(is_wiped.then(|| OFFSETS_TOPIC.into()));
-    unless_exempt(names, is_wiped, System::Kafka, facts.ignore)
+    unless_exempt(names, is_wiped, System::Kafka, ignore)
 }
 
 /// One problem for the lost topics that are not exempt.
@@ -78,10 +78,10 @@ pub fn unless_exempt(
     mut names: BTreeSet<Arc<str>>,
     is_wiped: bool,
     system: System,
-    ignore: &Ignore,
+    ignore: &mut Ignore,
 ) -> Option<Problem> {
     let subject = Subject::of(Field::Code, TOPIC_LOST);
-    names.retain(|name| !ignore.exempts(&subject.clone().with(Field::Topic, name.clone())));
+    names.retain(|name| !ignore.exempt(&subject.clone().with(Field::Topic, name.clone())));
     let is_any = !names.is_empty();
     let fault = Fault::Topics {
         names,

@@ -105,7 +105,7 @@ impl Regressions {
         &mut self,
         offsets: &OffsetDiff,
         others: impl Iterator<Item = Problem>,
-        ignore: &Ignore,
+        ignore: &mut Ignore,
     ) {
         for (first, count) in by_topic(&offsets.lost).chain(by_topic(&offsets.reset)) {
             let first = first.clone();
@@ -113,7 +113,7 @@ impl Regressions {
                 .push(Problem::new(Status::Worse, Fault::Offsets { first, count }));
         }
         for mut problem in others {
-            problem.subjects.retain(|subject| !ignore.exempts(subject));
+            problem.subjects.retain(|subject| !ignore.exempt(subject));
             if !problem.subjects.is_empty() {
                 self.problems.push(problem);
             }

@@ -8,7 +8,7 @@ use orrery_model::base::cast::u32_of;
 use super::problem::{Fault, Problem, Status};
 use crate::answer::Assigned;
 use crate::difference::meaning::TableFacts;
-use crate::ignore::Subject;
+use crate::ignore::{Ignore, Subject};
 use crate::tables::replicas::{Partition, Replicas, missing};
 use crate::tables::replication::subject_of_replica;
 
@@ -17,6 +17,7 @@ pub fn problems(
     facts: TableFacts<'_>,
     replicas: [&Replicas; 2],
     absent: &[Problem],
+    ignore: &mut Ignore,
 ) -> Vec<Problem> {
     let ([old, new], [old_extras, _]) = (replicas.map(lagging), facts.extras);
     let mut brokers = BTreeMap::<_, BTreeSet<_>>::new();
@@ -24,10 +25,7 @@ pub fn problems(
         let is_absent = absent.iter().any(|problem| {
             matches!(problem.fault, Fault::KafkaBroker { id, is_unsynced: true, .. } if id == broker)
         });
-        let status = if is_absent
-            || facts
-                .ignore
-                .exempts(&subject_of_replica(broker, (topic, partition)))
+        let status = if is_absent || ignore.exempt(&subject_of_replica(broker, (topic, partition)))
         {
             continue;
         } else if old.contains(&replica) {

@@ -9,7 +9,7 @@ use crate::keys;
 use crate::wording::counted;
 
 impl Regressions {
-    pub(super) fn check_rollout(&mut self, extras: [&Extras; 2], ignore: &Ignore) {
+    pub(super) fn check_rollout(&mut self, extras: [&Extras; 2], ignore: &mut Ignore) {
         let [old, new] = extras.map(|extras| extras.rollout.as_ref());
         let Some(new) = new else {
             return match old {
@@ -30,7 +30,7 @@ impl Regressions {
         if old.is_some_and(|old| old != new || old_pods != new_pods) {
             problem.subjects.clear();
         }
-        if ignore.exempts_all(&problem.subjects) {
+        if ignore.exempt_all(&problem.subjects) {
             self.unseen.push(keys::PLAN_UNFINISHED_ROLLOUT.into());
         } else {
             self.problems.push(problem);

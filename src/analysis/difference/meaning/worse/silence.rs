@@ -136,7 +136,7 @@ impl<'v> Commits<'v> {
                     old.and_then(|old| first.written_ms(old.modified_ms)),
                     then_ms,
                 );
-            if !(has_advanced || was_active) || ignore.exempts_group(id) {
+            if !(has_advanced || was_active) || ignore.covers_group(id) {
                 continue;
             }
             let earlier = inputs.earlier.and_then(|(earlier, _)| earlier.file_of(id));

@@ -14,6 +14,7 @@ use crate::answer::sentence;
 use crate::difference::changes::progress::COMMIT_MS_MAX;
 use crate::difference::changes::reading::{cut_group, is_uncut};
 use crate::difference::meaning::{TableFacts, listed_groups};
+use crate::ignore::Ignore;
 use crate::keys;
 use crate::tables::replicas::{Replicas, missing};
 use crate::tables::{GroupData, Unchecked, unchecked, unseen};
@@ -24,6 +25,7 @@ impl Regressions {
     pub fn of_tables(
         facts: TableFacts<'_>,
         consumption: impl Iterator<Item = Consumption>,
+        ignore: &mut Ignore,
     ) -> Self {
         let changes = facts.changes;
         let mut worse = Self {
@@ -51,7 +53,7 @@ impl Regressions {
         worse.is_in_sync = facts.shows_all_topics() && lagging.next().is_none();
         let (brokers, followers) = brokers::of_tables(facts.judged, both, facts.shows_all_topics());
         worse.followers = followers;
-        let replicas = replicas::problems(facts, both, &brokers);
+        let replicas = replicas::problems(facts, both, &brokers, ignore);
         let findings = findings::of_tables(facts, &brokers);
         let reported = findings::lagging_groups(&findings);
         let (mut progress, mut finished) = (Vec::new(), Vec::new());
@@ -71,12 +73,12 @@ impl Regressions {
             let limit = Message::new(keys::WORSE_FINISHED).with("items", groups);
             worse.limits.push(limit);
         }
-        worse.problems.extend(logs::lost_topics(facts));
-        let problems = findings::of_topics(facts, both)
+        worse.problems.extend(logs::lost_topics(facts, ignore));
+        let problems = findings::of_topics(facts, both, ignore)
             .into_iter()
             .chain(interruptions::problems(facts, last))
             .chain(brokers)
-            .chain(findings::of_controllers(facts))
+            .chain(findings::of_controllers(facts, ignore))
             .chain(replicas)
             .chain(added::in_tables(facts.judged))
             .chain(traffic::problems(facts))
@@ -87,7 +89,7 @@ impl Regressions {
                 facts.whole.iter().any(|tables| tables.is_redacted),
             ))
             .chain(doubts(facts));
-        worse.add_problems(facts.offsets, problems, facts.ignore);
+        worse.add_problems(facts.offsets, problems, ignore);
         worse
     }
 

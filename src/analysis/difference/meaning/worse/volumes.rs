@@ -27,11 +27,11 @@ impl Regressions {
         offsets: Option<&OffsetDiff>,
         counters: &Counters,
         now: Option<WallTime>,
-        request: &Request,
+        request: &mut Request,
     ) -> Self {
         let ([before, after], [then, copied]) =
             (inputs.pair, inputs.extras.map(|extras| extras.time));
-        let (now, ignore) = (now.or(copied), &request.ignore);
+        let (now, ignore) = (now.or(copied), &mut request.ignore);
         let mut worse = Self {
             is_damaged: diff.is_damaged,
             ..Self::default()
@@ -75,12 +75,12 @@ impl Regressions {
             now,
             ..Options::default()
         };
-        let ([old_extras, new_extras], none) = (inputs.extras, Ignore::default());
-        let report = LazyReport::of_copy(after, new_extras, options(now), &none);
+        let ([old_extras, new_extras], none) = (inputs.extras, &mut Ignore::default());
+        let report = LazyReport::of_copy(after, new_extras, options(now), none);
         let mut findings = findings::of_volumes([
             (
                 before,
-                &LazyReport::of_copy(before, old_extras, options(then), &none),
+                &LazyReport::of_copy(before, old_extras, options(then), none),
             ),
             (after, &report),
         ]);
@@ -155,7 +155,7 @@ fn idle_moves(volumes: [&Volume; 2], diff: &LazyDiff, ignore: &Ignore) -> Option
     let (_, moved) = diff.without_created_and_deleted();
     let idle = moved.into_iter().filter(|id| {
         matches!(volumes.map(|volume| volume.file_of(id)), [Some(old), Some(new)] if !has_advanced(old, new))
-            && !ignore.exempts_group(id)
+            && !ignore.covers_group(id)
     });
     Problem::change(
         "idle-group-moved",

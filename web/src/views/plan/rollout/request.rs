@@ -162,7 +162,7 @@ impl Request {
                     &opened.tables,
                     &opened.extras,
                     &changes.into(),
-                    &Default::default(),
+                    &mut Default::default(),
                 )
                 .map_err(describe)?;
                 planner.answered(&self.plan_options()?, progress).await
