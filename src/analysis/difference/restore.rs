@@ -198,7 +198,10 @@ impl Restore {
     ) -> String {
         let mut csv = String::new();
         for ((topic, partition), [before, after]) in rows {
-            let code = if after.is_some() && after < before {
+            let code = if after
+                .zip(before)
+                .is_some_and(|(after, before)| after < before)
+            {
                 RESET
             } else {
                 LOST

@@ -36,7 +36,9 @@ impl Decision {
         let may_exceed = self.conditions.lag.map(|limit| may_exceed(tables, limit));
         let lags = |group: &Group| match &may_exceed {
             Some(may_exceed) => may_exceed(group),
-            None => self.conditions.require_healthy && group.lag() >= Some(LAG_MIN),
+            None => {
+                self.conditions.require_healthy && group.lag().is_some_and(|lag| lag >= LAG_MIN)
+            }
         };
         let lagging = tables.groups.iter().filter(|(_, group)| lags(group));
         let lagging = lagging.map(|(id, _)| Subject::of_group(id, LAG));
@@ -56,7 +58,9 @@ impl Decision {
     fn fails_on(&self, kind: &FindingKind) -> bool {
         let is_unhealthy =
             kind.severity != Severity::Info || kind == catalog::BROKER_WITHOUT_RECENT_COMMITS;
-        Some(kind.severity) <= self.conditions.severity()
+        self.conditions
+            .severity()
+            .is_some_and(|lowest| kind.severity <= lowest)
             || self.conditions.require_healthy && is_unhealthy
     }
 }

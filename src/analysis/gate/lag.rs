@@ -16,7 +16,7 @@ pub(super) fn check_lag(tables: &Tables, limit: u64) -> Option<Objection> {
             largest: lags.max().unwrap_or_default(),
         })
     };
-    if let Some(lagging) = select(&|group| group.lag() > Some(limit)) {
+    if let Some(lagging) = select(&|group| group.lag().is_some_and(|lag| lag > limit)) {
         return Some(Objection::LagExceeded(lagging));
     }
     if tables.groups.is_empty() && !tables.has_all_groups || !tables.failures.is_empty() {

@@ -30,7 +30,10 @@ impl Controllers {
         let oldest_ms = leader
             .caught_up_ms
             .map(|ms| ms.saturating_sub(BEHIND_MS_MIN));
-        let is_behind = |voter: &Voter| !voter.has_fetched || voter.caught_up_ms < oldest_ms;
+        let is_behind = |voter: &Voter| {
+            !voter.has_fetched
+                || oldest_ms.is_some_and(|oldest| voter.caught_up_ms.is_none_or(|ms| ms < oldest))
+        };
         let behind = quorum.voters.iter().filter(|(_, voter)| is_behind(voter));
         Some(Self {
             leader: *id,

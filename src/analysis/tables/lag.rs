@@ -206,7 +206,10 @@ pub(super) fn stopped(group: &Group) -> Option<Finding> {
         LAG_MIN.. => catalog::STOPPED_GROUP_LAG,
         _ => catalog::EMPTY_GROUP_LAG,
     };
-    let row = group.offsets.iter().find(|row| row.lag > Some(0));
+    let row = group
+        .offsets
+        .iter()
+        .find(|row| row.lag.is_some_and(|lag| lag > 0));
     let finding = Finding::in_tables(kind, row.map_or(&group.at, |row| &row.at))
         .with("lag", lag)
         .with(

@@ -63,11 +63,18 @@ impl State {
         }
     }
 
+    /// `other` is `None` for a partition that works.
+    pub fn is_worse_than(self, other: Option<Self>) -> bool {
+        other.is_none_or(|other| self > other)
+    }
+
     /// How a partition with `in_sync` in-sync replicas fails while one of them is down.
     pub fn without_one_of(in_sync: usize, min_isr: Option<u32>) -> Option<Self> {
         match u32_of(in_sync) {
             1 => Some(Self::Offline),
-            count => (Some(count) <= min_isr).then_some(Self::BelowMinIsr),
+            count => min_isr
+                .is_some_and(|min| count <= min)
+                .then_some(Self::BelowMinIsr),
         }
     }
 }

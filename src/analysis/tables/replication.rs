@@ -221,7 +221,7 @@ impl PartitionProblem {
         let replicas = u32_of(row.replicas.len());
         Some(if row.leader.is_none() {
             Self::Offline
-        } else if Some(replicas) < row.min_isr {
+        } else if row.min_isr.is_some_and(|min| replicas < min) {
             Self::FewerReplicasThanMinIsr
         } else if row.is_unwritable() {
             Self::BelowMinIsr

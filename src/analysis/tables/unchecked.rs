@@ -50,7 +50,7 @@ fn lacks(group: &Group, data: GroupData, has_offsets_table: bool) -> bool {
         }
         GroupData::Members => {
             has_offsets_table
-                && group.member_count() > Some(0)
+                && group.member_count().is_some_and(|count| count > 0)
                 && group.member_rows.is_empty()
                 && group.offsets.iter().all(|row| row.member.is_none())
         }

@@ -100,8 +100,11 @@ impl Extras {
     /// Whether the `StatefulSet` should no longer have this kaas broker.
     #[must_use]
     pub fn is_leaving(&self, broker: &str) -> bool {
-        let ordinal = split_number(broker).1.parse().ok();
-        (self.rollout.as_ref()).is_some_and(|set| ordinal >= Some(set.desired_replicas))
+        let ordinal = split_number(broker).1.parse::<u32>().ok();
+        self.rollout
+            .as_ref()
+            .zip(ordinal)
+            .is_some_and(|(set, ordinal)| ordinal >= set.desired_replicas)
     }
 
     /// The tables of Apache Kafka show their cluster themselves, and a context is only a local name.

@@ -33,7 +33,11 @@ impl Counters {
             *highest = end.max(*highest);
         }
         for (place, end) in ends {
-            if self.ends.insert(place.clone(), end) > Some(end) {
+            if self
+                .ends
+                .insert(place.clone(), end)
+                .is_some_and(|last| last > end)
+            {
                 self.shortened.insert(place.clone());
             }
         }

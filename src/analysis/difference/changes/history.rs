@@ -166,11 +166,11 @@ impl OffsetHistory {
         let mut unknown = BTreeSet::from_iter(partial.map(|id| Arc::from(id.as_str())));
         for (id, record) in &self.groups {
             for known in &record.partitions {
-                let change = |after| OffsetChange {
+                let change = |after: Option<u64>| OffsetChange {
                     group_id: id.clone(),
                     topic: known.topic.clone(),
                     partition: known.partition,
-                    before: if after < Some(known.restore_to) {
+                    before: if after.is_none_or(|offset| offset < known.restore_to) {
                         known.restore_to
                     } else {
                         known.highest

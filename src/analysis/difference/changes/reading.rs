@@ -214,7 +214,8 @@ pub(crate) fn cut_group<'t>(before: &'t Tables, after: &Tables) -> Option<&'t St
             .partition
             .as_ref()
             .and_then(|(topic, _)| produced.get(topic));
-        most.is_some() && row.end.as_ref() <= most && (row.committed.is_some() || row.end > Some(0))
+        most.is_some_and(|most| row.end.is_none_or(|end| end <= *most))
+            && (row.committed.is_some() || row.end.is_some_and(|end| end > 0))
     };
     let mut rows = new.offsets.iter().filter(|row| row.partition.is_some());
     rows.any(|row| !known.contains(&row.partition) && !is_added(row))

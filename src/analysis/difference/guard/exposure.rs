@@ -58,7 +58,11 @@ impl Exposure {
         into: &mut Interruptions,
     ) {
         let was_restarted = |id: &u32| restarted.contains(&id.to_string());
-        into.quorum = into.quorum.max(self.outage_of_quorum(copy, was_restarted));
+        into.quorum = into
+            .quorum
+            .into_iter()
+            .chain(self.outage_of_quorum(copy, was_restarted))
+            .max();
         for (place, now) in partitions_of(copy) {
             let before = self.partitions.get(&place);
             if let Some(outage) = before.and_then(|before| outage_of(before, &now, was_restarted)) {
@@ -109,8 +113,9 @@ impl Exposure {
 
 /// The state of an exposed partition while one of its in-sync replicas is down.
 fn state_if_exposed(partition @ Partition { row, .. }: &Partition) -> Option<State> {
-    let expected = State::of(row).max(partition.in_any_restart());
-    State::without_one_of(row.isr.len(), row.min_isr).filter(|state| Some(*state) > expected)
+    let expected = [State::of(row), partition.in_any_restart()];
+    State::without_one_of(row.isr.len(), row.min_isr)
+        .filter(|state| expected.iter().all(|usual| state.is_worse_than(*usual)))
 }
 
 fn outage_of(
@@ -118,12 +123,12 @@ fn outage_of(
     now: &Partition,
     was_restarted: impl Fn(&u32) -> bool,
 ) -> Option<(Interruption, State)> {
-    let seen = State::of(&now.row).filter(|state| Some(*state) > State::of(&before.row));
+    let seen = State::of(&now.row).filter(|state| state.is_worse_than(State::of(&before.row)));
     let has_caught_up = now.row.isr.iter().any(|id| !before.row.isr.contains(id));
     let inferred = state_if_exposed(before)
         .filter(|_| !has_caught_up && before.row.isr.iter().any(was_restarted));
-    let state = seen.max(inferred)?;
-    Some(match Some(state) > before.in_any_restart() {
+    let state = seen.into_iter().chain(inferred).max()?;
+    Some(match state.is_worse_than(before.in_any_restart()) {
         true => (Interruption::Avoidable, state),
         false => (Interruption::Unavoidable, state),
     })

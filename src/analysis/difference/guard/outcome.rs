@@ -186,7 +186,7 @@ impl Guard {
 /// If the rollout was paused since the last copy before the step, the advice that gives it its former `partition`.
 fn resumption(extras: [&Extras; 2]) -> Option<Step> {
     let [old, new] = extras.map(|copy| copy.rollout.as_ref()?.partition);
-    (new > old).then_some(Remedy::ResumeRollout(old?).step())
+    (new? > old?).then_some(Remedy::ResumeRollout(old?).step())
 }
 
 impl GuardResult {

@@ -222,7 +222,9 @@ fn lone_groups(facts: TableFacts<'_>, needs_lag: bool) -> Vec<&String> {
     };
     let is_caught_up = |id: &String| {
         let group = after.groups.get(id);
-        group.is_some_and(|group| !group.may_lag_more() && group.lag() < Some(LAG_MIN))
+        group.is_some_and(|group| {
+            !group.may_lag_more() && group.lag().is_none_or(|lag| lag < LAG_MIN)
+        })
     };
     let is_harmless = |id| before.has_all_groups && (!needs_lag || is_caught_up(id));
     let (gone, new) = (&facts.changes.only_before, &facts.changes.only_after);

@@ -102,7 +102,10 @@ const fn is_waiting(change: &Change<'_>) -> bool {
 
 /// Whether the partitions have commits, and lag by no more than what arrives in `ms`.
 fn keeps_up(flow: Flow, ms: u64, interval_ms: Option<u64>) -> bool {
-    flow.consumed > 0 && Some(flow.after) <= flow.arriving(ms, interval_ms)
+    flow.consumed > 0
+        && flow
+            .arriving(ms, interval_ms)
+            .is_some_and(|arriving| flow.after <= arriving)
 }
 
 /// The lagging partitions of one member whose committed offset has not advanced, unless the member may just be busy
@@ -115,7 +118,7 @@ fn stuck<'c, 'g>(share: &[&'c Change<'g>], interval_ms: Option<u64>) -> Vec<&'c 
         && (others.after < LAG_MIN || keeps_up(others, BETWEEN_COMMITS_MS, interval_ms));
     standing.retain(|change| change.after > MARKER_LAG);
     if !are_others_done || flow(&standing).after < LAG_MIN {
-        let has_had_turn = others.consumed == 0 || interval_ms >= Some(TURN_MS);
+        let has_had_turn = others.consumed == 0 || interval_ms.is_some_and(|ms| ms >= TURN_MS);
         standing.retain(|change| has_had_turn && is_waiting(change));
     }
     standing
@@ -144,7 +147,8 @@ impl GroupLag {
             interval_ms: pair.interval_ms,
             total: pair.total,
             flow: flow(&judged),
-            have_members_left: new.is_stopped() && (old.reported_members > Some(0) || had_owner()),
+            have_members_left: new.is_stopped()
+                && (old.reported_members.is_some_and(|count| count > 0) || had_owner()),
             has_uncompared_records: old_count > new_count || not_compared > empty.count(),
             ..Self::default()
         };
@@ -205,7 +209,7 @@ impl GroupLag {
         let looks_slow = after >= before || !growing.is_empty();
         // A rare commit covers more than the lag that follows it. Closer tables would show a lag that shrinks.
         let commits_rarely = looks_slow
-            && interval_ms >= Some(MINUTE_MS)
+            && interval_ms.is_some_and(|ms| ms >= MINUTE_MS)
             && consumed >= after
             && is_within(COMMIT_MS_MAX);
         let is_empty = changes.iter().all(|change| change.after <= MARKER_LAG);

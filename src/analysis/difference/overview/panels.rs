@@ -121,7 +121,10 @@ impl Source<'_> {
                     .and_then(growth)
                     .unwrap_or(1)
                     .clamp(1, WAITING_MIN);
-                for row in rows.iter_mut().filter(|row| growth(row) >= Some(least)) {
+                for row in rows
+                    .iter_mut()
+                    .filter(|row| growth(row).is_some_and(|rise| rise >= least))
+                {
                     row.tone = Some(if *status == Status::Worse {
                         Tone::Error
                     } else {

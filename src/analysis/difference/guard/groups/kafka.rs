@@ -31,7 +31,7 @@ const DRAINED_LAG: u64 = MARKER_LAG + 1;
 
 /// Whether the guard waits for this group before the step.
 pub fn has_unknown_pace(group: &GroupProgress, pair: &GroupPair<'_>) -> bool {
-    let is_early = pair.interval_ms < Some(COMMIT_MS_MAX);
+    let is_early = pair.interval_ms.is_none_or(|ms| ms < COMMIT_MS_MAX);
     has_too_few_commits(group, pair)
         || (is_early && (may_be_stuck(pair) || is_rebalancing(pair.new)))
 }

@@ -13,7 +13,9 @@ use crate::keys;
 pub fn in_tables([before, after]: [&Tables; 2]) -> Option<Problem> {
     problem(after.groups.iter().filter_map(|(id, new)| {
         let (old, new) = (&before.groups.get(id)?.offsets, &new.offsets);
-        let committed = new.iter().filter(|row| row.committed > Some(0));
+        let committed = new
+            .iter()
+            .filter(|row| row.committed.is_some_and(|offset| offset > 0));
         let known = old.iter().filter_map(|row| row.partition.clone());
         (new.len() > old.len()
             && has_more(known, committed.filter_map(|row| row.partition.clone())))

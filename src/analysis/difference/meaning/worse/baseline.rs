@@ -25,7 +25,7 @@ impl Pace {
     /// `pair` is the group in the earlier and in the first copy.
     pub(crate) fn of(change: &Change<'_>, pair: &GroupPair<'_>) -> Self {
         let is_old = change.flow().is_old(pair.interval_ms);
-        let is_overdue = pair.interval_ms >= Some(COMMIT_MS_MAX);
+        let is_overdue = pair.interval_ms.is_some_and(|ms| ms >= COMMIT_MS_MAX);
         let has_stopped = if change.new.member.is_some() || hides_owners(pair.new) {
             change.consumed == 0 && is_overdue && change.before > MARKER_LAG
         } else {
@@ -97,8 +97,11 @@ impl<'g> Baseline<'g> {
         let at_former_pace = former
             .saturating_mul(committed_ms)
             .checked_div(self.interval_ms.saturating_add(delay_ms));
-        let arrived = flow.arriving(committed_ms, Some(interval_ms)).max(Some(1));
-        let expected = at_former_pace.min(arrived).unwrap_or_default();
+        let arrived = flow
+            .arriving(committed_ms, Some(interval_ms))
+            .unwrap_or(0)
+            .max(1);
+        let expected = at_former_pace.map_or(0, |count| count.min(arrived));
         flow.after >= LAG_MIN && flow.consumed.saturating_mul(3) < expected.saturating_mul(2)
     }
 }

@@ -340,7 +340,10 @@ fn topics<'c>(
 
 fn has_risen(flow: Flow, interval_ms: Option<u64>) -> bool {
     let rise = flow.after.saturating_sub(flow.before);
-    rise >= WAITING_MIN && Some(rise) >= flow.arriving(GROWTH_MS, interval_ms)
+    rise >= WAITING_MIN
+        && flow
+            .arriving(GROWTH_MS, interval_ms)
+            .is_none_or(|arriving| rise >= arriving)
 }
 
 /// The partitions whose lag has grown and passes `test`: alone, or else by member, or else all
@@ -397,7 +400,9 @@ fn is_busy(share: &[&Change<'_>], interval_ms: Option<u64>) -> bool {
             && arriving.is_some_and(|arriving| change.before >= arriving.max(LAG_MIN))
     };
     let total = flow(share);
-    total.after < total.before && share.iter().any(is_worked_off) && interval_ms < Some(POLL_MS_MAX)
+    total.after < total.before
+        && share.iter().any(is_worked_off)
+        && interval_ms.is_none_or(|ms| ms < POLL_MS_MAX)
 }
 
 /// The topics that had an owner and have none. A rebalance hides the owners, and is a finding.
@@ -420,6 +425,10 @@ fn topics_without_owner<'g>(old: &'g Group, new: &'g Group) -> BTreeSet<&'g Arc<
 fn has_uncommitted_records(pair: &GroupPair<'_>, topic: &Arc<str>) -> bool {
     paired_rows(pair.old, pair.new).any(|(old, new)| {
         let is_of_topic = matches!(&new.partition, Some((name, _)) if name == topic);
-        is_of_topic && new.committed.is_none() && new.end > old.end
+        is_of_topic
+            && new.committed.is_none()
+            && new
+                .end
+                .is_some_and(|end| old.end.is_none_or(|former| end > former))
     })
 }

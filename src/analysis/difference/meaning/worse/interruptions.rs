@@ -14,7 +14,7 @@ pub fn problems(facts: TableFacts<'_>, last: &Replicas) -> impl Iterator<Item = 
     for one in &last.partitions {
         let place = (one.topic.clone(), one.row.index);
         if let Some(&outage @ (_, state)) = interruptions.partitions.get(&place)
-            && State::of(&one.row) < Some(state)
+            && state.is_worse_than(State::of(&one.row))
         {
             ended.entry(outage).or_default().insert(place);
         }
