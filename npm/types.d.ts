@@ -319,6 +319,8 @@ export interface DiffOptions extends AnswerOptions {
 export interface Restore {
   /** A CSV for `--from-file` with all of each group's offsets from before the loss, and then `restore.sh`, which has no group. */
   files: { name: string; groupId: string | null; text: string }[];
+  /** Like `files`, in the directory `not-cleared`, for the running groups of kaas whose move fell between distant snapshots. They may have lost nothing. */
+  notCleared?: Restore["files"];
   /** What is not restored. For kaas, a CSV keeps the second snapshot's offset of such a partition, which a reset could erase. */
   leftOut: { groupId: string; topic: string; partition: number; reason: "topic-deleted" | "topic-recreated" | "not-in-first-copy" | "ignored" }[];
 }

@@ -16,8 +16,9 @@ const next = (/** @type {() => string} */ event) => JSON.parse(ask(event));
 export class Guard {
   #handle;
 
-  constructor(/** @type {string[]} */ ignore, /** @type {number} */ timeoutMs) {
-    this.#handle = ask(() => new (core().StepGuard)(ignore, whole(timeoutMs)));
+  /** `restarts` is the number of nodes that must be seen to restart. */
+  constructor(/** @type {string[]} */ ignore, /** @type {number} */ timeoutMs, restarts = 0) {
+    this.#handle = ask(() => new (core().StepGuard)(ignore, whole(timeoutMs), restarts));
   }
 
   addVolume(/** @type {LoadedVolume} */ volume, /** @type {number} */ nowMs) {

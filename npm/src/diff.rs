@@ -66,8 +66,12 @@ impl VolumeDiff {
 
     /// The files that restore lost offsets, as JSON.
     pub fn restore(&self, language: &str) -> Result<String, JsValue> {
-        let files = self.0.restore.files(Locale::from_tag(language));
-        to_json(&json!({"files": files, "leftOut": self.0.restore.left_out}))
+        let (restore, locale) = (&self.0.restore, Locale::from_tag(language));
+        let mut result = json!({"files": restore.files(locale), "leftOut": restore.left_out});
+        if let Some((fields, files)) = result.as_object_mut().zip(restore.uncleared_files(locale)) {
+            fields.insert("notCleared".to_owned(), json!(files));
+        }
+        to_json(&result)
     }
 
     /// The answer, as JSON.

@@ -1,5 +1,7 @@
 //! The decisions of `guard`. Times are in milliseconds.
 
+use std::num::NonZeroUsize;
+
 use orrery::analysis::difference::guard::{Action, Compared, Contents, Guard};
 use orrery::input::copy::Extras;
 use serde_json::json;
@@ -22,10 +24,11 @@ pub struct StepGuard(Guard);
 
 #[wasm_bindgen]
 impl StepGuard {
-    /// Throws if an entry is invalid.
+    /// Throws if an entry is invalid. `restarts` is 0 if none is expected.
     #[wasm_bindgen(constructor)]
-    pub fn new(ignore: Vec<String>, timeout: u64) -> Result<Self, JsValue> {
-        Ok(Self(Guard::new(parse_ignore(&ignore, false)?, timeout)))
+    pub fn new(ignore: Vec<String>, timeout: u64, restarts: usize) -> Result<Self, JsValue> {
+        let guard = Guard::new(parse_ignore(&ignore, false)?, timeout);
+        Ok(Self(guard.expecting(NonZeroUsize::new(restarts))))
     }
 
     /// Frees the volume.

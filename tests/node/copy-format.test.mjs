@@ -149,5 +149,5 @@ test("a copy of kaas by release d6d55a7e opens whole, with its StatefulSet", () 
     ],
   );
   assert.deepEqual([brokers.length, assignmentVersion], [3, 22]);
-  assert.match(plan, /guard --release blue -n staging -- kubectl -n staging delete pod brokers-2/);
+  assert.match(plan, /guard --release blue -n staging --expect-restart -- kubectl -n staging delete pod brokers-2/);
 });

@@ -47,7 +47,8 @@ function longStep(script) {
 }
 
 test("an offset that is lost and committed again during the step decides the verdict and the restore", () => {
-  const run = longStep("touch down lost; copied; rm lost; echo step ends");
+  // A copy is saved before it is judged, so the step waits for one more.
+  const run = longStep("touch down; copied; touch lost; copied; copied; rm lost; echo step ends");
   const { answer, compared } = run.result;
   assert.deepEqual([run.status, ...diffOf(run)], [1, 1, answer.conclusion]);
   assert.match(compared.after, /during/);

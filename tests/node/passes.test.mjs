@@ -149,7 +149,8 @@ function copied(scripts, ...flags) {
 for (const [error, reason, isHidden] of [
   ["UnsupportedVersionException: The node does not support DESCRIBE_QUORUM", /ZooKeeper/, false],
   ["ClusterAuthorizationException: Cluster authorization failed.", /ACL Describe/, true],
-  ["TimeoutException: Timed out waiting for a node assignment.", /has failed/, false],
+  ["TimeoutException: Timed out waiting for a node assignment.", /has timed out/, false],
+  ["DisconnectException", /has failed/, false],
 ]) {
   test(`after ${error} a copy passes, and says why the controllers were not checked`, () => {
     const { path, status, stderr } = copied({ "kafka-metadata-quorum.sh": `echo '${error}' >&2; exit 1` });

@@ -41,7 +41,7 @@ test("an assignment that real brokers ignored is repaired by a new controller, a
   assert.match(stdout, /^Act now\. Brokers ignore assignment\.json.*\n {2}First: .*\n.* 3\/10, .* 3\/18\./);
   assert.doesNotMatch(stdout, /Every commit/);
   assert.deepEqual(printedCommands(stdout).slice(-2), [
-    "kaas-orrery guard --release prod -n kafka --ignore code=assignment-ignored -- kubectl -n kafka delete pod prod-kaas-0",
+    "kaas-orrery guard --release prod -n kafka --ignore code=assignment-ignored --expect-restart -- kubectl -n kafka delete pod prod-kaas-0",
     "kaas-orrery copy --release prod -n kafka | kaas-orrery analyze -",
   ]);
 });
@@ -107,16 +107,15 @@ test("the repairs that ran on real kaas keep their commands", () => {
     assert.match(repair, /--delete --topic orrery-recompute$/);
     assert.equal(last, check);
   }
-  assert.deepEqual(printed("frozen").slice(-3), [
-    "kaas-orrery guard --release prod -n kafka --ignore code=broker-not-back -- kubectl -n kafka delete pod prod-kaas-0",
-    "kubectl -n kafka wait --for=condition=Ready --timeout=10m pod prod-kaas-0",
+  assert.deepEqual(printed("frozen").slice(-2), [
+    "kaas-orrery guard --release prod -n kafka --ignore code=broker-not-back --expect-restart -- kubectl -n kafka delete pod prod-kaas-0",
     check,
   ]);
   assert.match(printed("wrong-slot")[0], /printenv KAAS_TXN_NUM_SLOTS$/);
   for (const [name, broker] of Object.entries({ lowered: "kaas-1", missing: "kaas-2", refused: "kaas-0" })) {
     const [write, ...rest] = printed(`ids-${name}`).slice(-3);
     assert.deepEqual(rest, [
-      `kaas-orrery guard --release prod -n kafka -- kubectl -n kafka delete pod prod-${broker}`,
+      `kaas-orrery guard --release prod -n kafka --expect-restart -- kubectl -n kafka delete pod prod-${broker}`,
       check,
     ]);
     const volume = folder();

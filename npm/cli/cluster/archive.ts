@@ -6,13 +6,18 @@ import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
 import { Header } from "tar/header";
 
+import type { ProgramError } from "./program.ts";
+
 const BLOCK_BYTES = 512;
 export const END_OF_TAR = Buffer.alloc(2 * BLOCK_BYTES);
 
-export interface Part {
-  name: string;
+export interface Times {
   startedAt: Date;
   endedAt: Date;
+}
+
+export interface Part extends Times {
+  name: string;
   outcome: "complete" | "changed" | "no-tool" | "failed";
 }
 
@@ -34,7 +39,7 @@ export interface Rollout {
   partition: number | null;
 }
 
-export type QuorumFailure = "no-tool" | "unsupported" | "denied" | "unanswered" | "other";
+export type QuorumFailure = "no-tool" | "unsupported" | "denied" | "unanswered" | "timed-out" | "other";
 
 /** What was read from a cluster. */
 export interface Contents {
@@ -44,6 +49,9 @@ export interface Contents {
   pods?: Record<string, Pod>;
   rollout?: Rollout;
   quorumFailure?: QuorumFailure;
+  quorumCall?: Times;
+  /** Why parts have failed. They are for the user, and not for the manifest. */
+  errors?: ProgramError[];
   /** The entries that follow the manifest, and the end of the archive. */
   tar: AsyncIterable<Buffer>;
 }
@@ -78,7 +86,7 @@ export function timedName(prefix: string): string {
   return `${prefix}-${new Date().toISOString().replaceAll(":", "")}`;
 }
 
-async function* entries({ tar, ...facts }: Contents): AsyncIterable<Buffer> {
+async function* entries({ tar, errors: _, ...facts }: Contents): AsyncIterable<Buffer> {
   const manifest = Buffer.from(`${JSON.stringify({ format: 1, ...facts }, null, 2)}\n`);
   yield* tarEntry("kaas-orrery.json", manifest.length, facts.parts[0].startedAt, [manifest]);
   yield* tar;

@@ -1,16 +1,15 @@
 // Reads Apache Kafka's admin tables through its scripts.
 import { createReadStream } from "node:fs";
-import { appendFile, readFile, stat } from "node:fs/promises";
+import { stat } from "node:fs/promises";
 import { join } from "node:path";
 
-import { ask } from "../../lib/error.js";
-import { openInput } from "../../lib/input.js";
 import { progress } from "../terminal.ts";
 import { type ClusterReader, END_OF_TAR, type Part, tarEntry } from "./archive.ts";
 import { fillCache } from "./class-cache.ts";
-import { failure, type Limits, NOT_FOUND, type ProgramError } from "./program.ts";
-import { quorumReader } from "./quorum.ts";
+import type { Limits } from "./program.ts";
+import { type QuorumReading, quorumReader } from "./quorum.ts";
 import { findScripts, type Scripts } from "./scripts.ts";
+import { type Reading, readTable, type Table } from "./table.ts";
 
 export interface KafkaFlags {
   bootstrapServer: string;
@@ -20,54 +19,28 @@ export interface KafkaFlags {
 /** All tables, or only those that `guard` needs. */
 export type Scope = "all" | "gate";
 
-interface Table {
-  name: string;
-  call: string;
-  isOptional?: boolean;
-  /**
-   * The outage in which the tool can fail. The copy is then kept, because another table shows the cause.
-   * The tools of Kafka 3 ask each leader for end offsets, and kafka-topics asks the controllers for reassignments.
-   */
-  failsWithout?: "leader" | "quorum";
-}
-
-interface Reading {
-  part: Part;
-  hasStreamsGroups?: boolean;
-  hasOfflinePartition?: boolean;
-  /** A failure that this outage would explain. */
-  failed?: { error: ProgramError; outage: NonNullable<Table["failsWithout"]> };
-}
-
-/** It is read after the others, so that it shows any failover during which they have omitted a group. */
-const TOPICS: Table = { name: "topic.txt", call: "kafka-topics --describe", failsWithout: "quorum" };
-const OFFSETS: Table = {
-  name: "groups.txt",
-  call: "kafka-consumer-groups --describe --all-groups",
-  failsWithout: "leader",
-};
+const TOPICS: Table = { name: "topic.txt", call: "kafka-topics --describe" };
+const OFFSETS: Table = { name: "groups.txt", call: "kafka-consumer-groups --describe --all-groups" };
 const GROUP_TYPES = { name: "all-groups.txt", call: "kafka-groups --list", isOptional: true };
 const TABLES: Table[] = [
   { name: "list.txt", call: "kafka-consumer-groups --list --state" },
   OFFSETS,
   { name: "state.txt", call: "kafka-consumer-groups --describe --all-groups --state" },
-  {
-    name: "under-replicated.txt",
-    call: "kafka-topics --describe --under-replicated-partitions",
-    failsWithout: "quorum",
-  },
+  { name: "under-replicated.txt", call: "kafka-topics --describe --under-replicated-partitions" },
   GROUP_TYPES,
 ];
 const STREAMS_TABLES = [
   { name: "streams.txt", call: "kafka-streams-groups --describe --all-groups --offsets --verbose", isOptional: true },
   { name: "streams-state.txt", call: "kafka-streams-groups --describe --all-groups --state", isOptional: true },
 ];
-/** The lines of stderr that belong to a table. In the others, a JVM may repeat options that hold passwords. */
-const NOTICES = /^(?:Error|Warning: \w+ group|\w+ group ').*$/gm;
-/** The tools list the groups and then describe them, and fail if one is deleted in between. */
-const ATTEMPTS_MAX = 3;
 /** The limit for each request. Its default is 5 s before Kafka 4, which is too short for thousands of groups. */
 const REQUEST_MS = { first: 30_000, least: 5000 };
+/** After its first copy, `guard` ends a local call that takes this many times as long as a whole copy. */
+const CALL_FACTOR = 4;
+/** The topics wait for the groups at least this long, or twice as long as a whole copy takes. */
+const PATIENCE_MS = 10_000;
+/** Without a quorum, kafka-groups waits six minutes for the brokers that are down. It gets this long once the loss is known. */
+const GRACE_MS = 10_000;
 
 export function kafkaReader(
   { bootstrapServer, commandConfig }: KafkaFlags,
@@ -80,88 +53,115 @@ export function kafkaReader(
     bootstrapServer,
     ...(commandConfig ? ["--command-config", commandConfig] : []),
   ];
+  const isLocal = prefix.length === 0;
   const readQuorum = quorumReader(connection);
   let found: Scripts | undefined;
-  /** Whether any copy has had a Streams group. Undefined until the first has told. */
+  /** Whether any copy has had a Streams group. Undefined until one has told. */
   let hasStreams: boolean | undefined;
-  let requestMs = REQUEST_MS.first;
+  /** How long the last whole copy took, or else the first. */
+  let usualMs: number | undefined;
+  /** Like that time, but doubled after each failure, because the limits that follow from it may have been too short. */
+  let expectedMs = REQUEST_MS.first;
   return async (scratch) => {
     progress("progress-running", { name: prefix[0] ?? "sh" });
     found ??= await findScripts(prefix, join(scratch, "search"), limits);
-    const [scripts, startMs] = [found, Date.now()];
-    const limitMs = requestMs;
-    // After a failure, the limit may have been too short.
-    requestMs = Math.min(2 * requestMs, REQUEST_MS.first);
+    const [startMs, isFirst] = [Date.now(), usualMs === undefined];
+    // A call that is ended here would go on in a broker's pod.
+    const scripts =
+      isLocal && !isFirst ? found.limited({ timeoutMs: Math.min(CALL_FACTOR * expectedMs, limits.timeoutMs) }) : found;
+    const cutOff = new AbortController();
+    // A request to a broker that has just stopped runs into its limit.
+    const requestMs = Math.min(expectedMs, REQUEST_MS.first);
     const read = (table: Table) => {
-      const limit = table.call.startsWith("kafka-consumer-groups") ? ["--timeout", String(limitMs)] : [];
-      return readTable(table, scripts, [...connection, ...limit], scratch);
+      const limit = table.call.startsWith("kafka-consumer-groups") ? ["--timeout", String(requestMs)] : [];
+      const own = table === GROUP_TYPES ? scripts.limited({ cutOff: cutOff.signal }) : scripts;
+      return readTable(table, own, [...connection, ...limit], scratch);
     };
-    const tables = scope === "all" ? TABLES : [OFFSETS, ...(hasStreams === false ? [] : [GROUP_TYPES])];
     // A broker's pod has little memory to spare.
-    const each = prefix.length > 0 ? inTurn : sideBySide;
-    const results = await each(tables, read);
-    const listsStreams = results.some(({ hasStreamsGroups }) => hasStreamsGroups);
-    if (listsStreams) results.push(...(await each(STREAMS_TABLES, read)));
-    const topics = await read(TOPICS);
-    results.unshift(topics);
-    const quorum = await readQuorum(scripts, scratch);
-    const outages = { leader: topics.hasOfflinePartition, quorum: quorum.failure === "unanswered" };
-    for (const { failed } of results) if (failed && !outages[failed.outage]) throw failed.error;
-    // A request to a broker that has just stopped runs into its limit, and no copy is taken meanwhile.
-    requestMs = Math.min(Math.max(Date.now() - startMs, REQUEST_MS.least), REQUEST_MS.first);
-    if (scope === "gate" && prefix.length === 0 && hasStreams === undefined) {
+    const each = isLocal ? sideBySide : inTurn;
+    const readEach = (tables: Table[]) => each(tables.map((table) => () => read(table)));
+    const readGroups = async () => {
+      const results = await readEach(
+        scope === "all" ? TABLES : [OFFSETS, ...(hasStreams === false ? [] : [GROUP_TYPES])],
+      );
+      return results.some(({ hasStreamsGroups }) => hasStreamsGroups)
+        ? results.concat(await readEach(STREAMS_TABLES))
+        : results;
+    };
+    const patienceMs = isLocal ? Math.max(PATIENCE_MS, 2 * (usualMs ?? 0)) : undefined;
+    const [results, quorum] = (await each<Reading[] | QuorumReading>([
+      () => withTopics(readGroups(), () => read(TOPICS), patienceMs),
+      async () => {
+        const reading = await readQuorum(scripts, scratch);
+        if (reading.failure === "unanswered") setTimeout(() => cutOff.abort(), GRACE_MS).unref();
+        return reading;
+      },
+    ])) as [Reading[], QuorumReading];
+
+    const failed = results.filter(({ error }) => error);
+    if (failed.length === 0 || usualMs === undefined) usualMs = Math.max(Date.now() - startMs, REQUEST_MS.least);
+    expectedMs = Math.max(usualMs, failed.length > 0 ? Math.min(2 * expectedMs, REQUEST_MS.first) : 0);
+    // The tools of Kafka 3 ask each leader for end offsets, and any tool can fail without a quorum.
+    const isExplained = ({ part, wasRefused }: Reading) =>
+      quorum.failure === "unanswered" || (part.name === OFFSETS.name && wasRefused && results[0].hasOfflinePartition);
+    // If the first copy fails, the options or the login are wrong. Later ones keep what has arrived.
+    const isKept = !isFirst && (quorum.part || results.some(({ hasTable }) => hasTable));
+    const unexplained = failed.find((reading) => !isExplained(reading));
+    if (unexplained && !isKept) throw unexplained.error;
+
+    if (scope === "gate" && isLocal && isFirst) {
       await fillCache((options) =>
         scripts.run("kafka-consumer-groups", [...connection, "--list"], join(scratch, "search"), options),
       );
     }
-    hasStreams ||= listsStreams;
+    if (failed.every(({ part }) => part.name !== GROUP_TYPES.name))
+      hasStreams ||= results.some(({ hasStreamsGroups }) => hasStreamsGroups);
     const parts = results.map(({ part }) => part);
-    // The manifest does not list the quorum, because older releases refuse a part that they do not know.
+    // The manifest does not list the quorum among the parts, because older releases refuse one that they do not know.
     const tar = packed(scratch, parts.concat(quorum.part ?? []));
-    const source = { bootstrapServer, commandConfig: commandConfig ?? null, usedExec: prefix.length > 0 };
+    const source = { bootstrapServer, commandConfig: commandConfig ?? null, usedExec: !isLocal };
     return {
       source: { system: "kafka", ...source, ...scripts.place },
       parts,
       quorumFailure: quorum.failure,
+      quorumCall: quorum.call,
+      errors: failed.flatMap(({ error }) => error ?? []),
       tar,
     };
   };
 }
 
-async function readTable(table: Table, scripts: Scripts, options: string[], scratch: string): Promise<Reading> {
-  const { name, call, isOptional, failsWithout } = table;
-  progress("progress-running", { name: call });
-  const [script, ...args] = call.split(" ");
-  const [file, startedAt] = [join(scratch, name), new Date()];
-  for (let attempt = 1; ; attempt += 1) {
-    const ended = await scripts.run(script, [...options, ...args], file);
-    const isMissing = isOptional && ended.status === NOT_FOUND;
-    const part: Part = { name, startedAt, endedAt: new Date(), outcome: isMissing ? "no-tool" : "complete" };
-    if (isMissing) return { part };
-
-    // The tools of Kafka 3.8 and 3.9 do not end their last line.
-    await appendFile(file, ["", ...(ended.stderr.match(NOTICES) ?? [])].join("\n\n").concat("\n"));
-    const input = await openInput(file, { expectsText: true });
-    const { hasFailed, lacksGroup, isUnreachable, ...facts } = ask(() => input.toolOutput());
-    if (!hasFailed && ended.status === 0) return { part, ...facts };
-    if (lacksGroup && attempt < ATTEMPTS_MAX) continue;
-    const stdout = await readFile(file, "utf8");
-    const error = failure(call, ended, stdout.match(/^Error.*$/gm)?.join("\n") ?? stdout);
-    if (failsWithout && hasFailed && !isUnreachable)
-      return { part: { ...part, outcome: "failed" }, failed: { error, outage: failsWithout } };
-    throw error;
-  }
+/**
+ * The topics come first in the result. They are read after the groups, so that they show any failover during which a
+ * group was omitted. If the groups take longer than `patienceMs`, the topics are also read in the meantime.
+ */
+async function withTopics(groups: Promise<Reading[]>, readTopics: () => Promise<Reading>, patienceMs?: number) {
+  let early: Promise<Reading> | undefined;
+  const startEarly = () => {
+    early = readTopics();
+    // It is awaited below.
+    early.catch(() => {});
+  };
+  const timer = patienceMs === undefined ? undefined : setTimeout(startEarly, patienceMs);
+  await Promise.allSettled([groups]);
+  clearTimeout(timer);
+  const [topics, results] = [await early, await groups];
+  if (topics && [topics, ...results].some(({ error }) => error)) return [topics, ...results];
+  const last = await readTopics();
+  // The part keeps the time for which the first call has blocked, because that is evidence.
+  if (topics) last.part.startedAt = new Date(+last.part.startedAt - (+topics.part.endedAt - +topics.part.startedAt));
+  return [last, ...results];
 }
 
-async function inTurn<T>(tables: Table[], read: (table: Table) => Promise<T>): Promise<T[]> {
+async function inTurn<T>(tasks: (() => Promise<T>)[]): Promise<T[]> {
   const results = [];
-  for (const table of tables) results.push(await read(table));
+  for (const task of tasks) results.push(await task());
   return results;
 }
 
 /** After a failure, no program is left running. */
-async function sideBySide<T>(tables: Table[], read: (table: Table) => Promise<T>): Promise<T[]> {
-  const results = tables.map(read);
+async function sideBySide<T>(tasks: (() => Promise<T>)[]): Promise<T[]> {
+  const results = tasks.map((task) => task());
   await Promise.allSettled(results);
   return Promise.all(results);
 }

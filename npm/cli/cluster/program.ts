@@ -15,6 +15,9 @@ export const NOT_FOUND = 127;
 
 /** A program has not delivered its part of a copy. */
 export class ProgramError extends Error {
+  /** The message if the rest of the copy is kept. */
+  readonly ofPart: string;
+
   /** `output` is the program's own explanation, which is quoted without the frames of a Java stack trace or the options of its JVM. */
   constructor(key: string, args: Record<string, unknown>, output = "") {
     const secret = new RegExp(core().secretLines(), "i");
@@ -22,13 +25,18 @@ export class ProgramError extends Error {
       (line) => !/^\s*$|^\s+(at |\.\.\. \d)/.test(line) && !secret.test(line),
     );
     if (lines.length > 2 * QUOTED_LINES) lines.splice(QUOTED_LINES, lines.length - 2 * QUOTED_LINES, "…");
-    super([sentence(key, args), ...lines].join("\n  "));
+    const text = (lost: string) =>
+      [sentence(key, { ...args, lost: sentence("copy-lost", { lost }) }), ...lines].join("\n  ");
+    super(text("all"));
+    this.ofPart = text("part");
   }
 }
 
 export interface Limits {
   timeoutMs: number;
   signal: AbortSignal;
+  /** Ends the program before its time is up, with the same error. */
+  cutOff?: AbortSignal;
 }
 
 export interface Ended {
@@ -46,14 +54,14 @@ export async function runProgram(
   name: string,
   [program, ...args]: string[],
   file: string,
-  { timeoutMs, signal }: Limits,
+  { timeoutMs, signal, cutOff }: Limits,
   env = process.env,
 ): Promise<Ended> {
   signal.throwIfAborted();
   // The program stays in this process group, so that it can ask for a login on the terminal.
   const child = spawn(program, args, { env, stdio: ["ignore", "pipe", "pipe"] });
   const timeout = AbortSignal.timeout(timeoutMs);
-  const limit = { signal: AbortSignal.any([signal, timeout]) };
+  const limit = { signal: AbortSignal.any([signal, timeout, cutOff ?? timeout]) };
   let stderr = "";
   child.stderr?.setEncoding("utf8").on("data", (text) => {
     stderr += text;
@@ -66,7 +74,8 @@ export async function runProgram(
     ]);
     return { status: code ?? signalName, stderr };
   } catch (error) {
-    if (timeout.aborted) throw new ProgramError("copy-timeout", { name, seconds: timeoutMs / 1000 }, stderr);
+    if (timeout.aborted || cutOff?.aborted)
+      throw new ProgramError("copy-timeout", { name, seconds: timeoutMs / 1000 }, stderr);
     const { code, syscall } = error as NodeJS.ErrnoException;
     if (!syscall?.startsWith("spawn")) throw error;
     const reason = sentence("copy-cannot-start", { name: program, reason: reasonOf(error) });

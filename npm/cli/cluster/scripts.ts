@@ -26,7 +26,11 @@ export interface Scripts {
   place: Place;
   /** `name` has no ending. On this machine, `javaOptions` replace those that read the cache of classes. */
   run(name: string, args: string[], file: string, javaOptions?: string): Promise<Ended>;
+  /** The same scripts, with other limits. */
+  limited(limits: Partial<Limits>): Scripts;
 }
+
+type Call = Parameters<Scripts["run"]>;
 
 /** `prefix` is empty for this machine. `file` is overwritten. */
 export async function findScripts(prefix: string[], file: string, limits: Limits): Promise<Scripts> {
@@ -51,7 +55,7 @@ export async function findScripts(prefix: string[], file: string, limits: Limits
   const place = process.platform === "win32" && !isRemote ? WINDOWS : await search();
   if (!place) throw new ProgramError(isRemote ? "copy-no-remote-scripts" : "copy-no-scripts", {});
 
-  const runLocal: Scripts["run"] = async (name, args, file, javaOptions) => {
+  const runLocal = async (limits: Limits, ...[name, args, file, javaOptions]: Call) => {
     const { KAFKA_OPTS = "", KAFKA_HEAP_OPTS = "" } = process.env;
     const env = {
       ...process.env,
@@ -65,7 +69,7 @@ export async function findScripts(prefix: string[], file: string, limits: Limits
     const wrapped = inShell(core().besideBroker(), ["env", `KAFKA_HEAP_OPTS=${KAFKA_HEAP_OPTS}`, ...command]);
     return runProgram(name, place === WINDOWS ? command : wrapped, file, limits, env);
   };
-  const runRemote: Scripts["run"] = async (name, args, file) => {
+  const runRemote = async (limits: Limits, ...[name, args, file]: Call) => {
     const command = ["sh", "-c", `"$@" && printf ${END_MARK}`, "sh", pathOf(name, place), ...args];
     const ended = await runProgram(name, inShell(core().besideBroker(), command), file, limits);
     if (ended.status !== 0) return ended;
@@ -74,7 +78,12 @@ export async function findScripts(prefix: string[], file: string, limits: Limits
     await truncate(file, end);
     return ended;
   };
-  return { place, run: isRemote ? runRemote : runLocal };
+  const scriptsWith = (own: Limits): Scripts => ({
+    place,
+    run: (...call) => (isRemote ? runRemote : runLocal)(own, ...call),
+    limited: (others) => scriptsWith({ ...own, ...others }),
+  });
+  return scriptsWith(limits);
 }
 
 function pathOf(name: string, { scriptDirectory, scriptEnding }: Place): string {

@@ -47,8 +47,9 @@ function warningOfGaps(read: ClusterReader): ClusterReader {
   return async (scratch) => {
     const contents = await read(scratch);
     const failed = contents.parts.filter(({ outcome }) => outcome === "failed").map(({ name }) => name);
-    if (failed.includes("groups.txt")) warn(sentence("copy-without-offsets"));
-    if (failed.includes("topic.txt")) warn(sentence("copy-without-topics"));
+    if (contents.quorumFailure === "unanswered" && failed.length > 0)
+      warn(sentence("copy-without-quorum", { items: failed.join(", ") }));
+    else if (failed.length > 0) warn(sentence("copy-without-offsets"));
     if (contents.quorumFailure === "denied") warn(sentence("copy-hidden-groups"));
     return contents;
   };

@@ -1,3 +1,4 @@
+import { dirname, join } from "node:path";
 import { Command, Option } from "commander";
 
 import { core } from "../../lib/core.js";
@@ -111,7 +112,12 @@ async function diff(before: string, after: string, options: Options): Promise<vo
 function save({ restore }: Pick<OffsetComparison, "restore">, options: Options): void {
   if (!restore || !options.restore) return;
   writeRestore(options.restore, restore);
-  warn(sentence(restore.files.length > 0 ? "diff-restore-written" : "diff-restore-nothing", { path: options.restore }));
+  const scripts = [...restore.files, ...(restore.notCleared ?? [])].filter(({ groupId }) => groupId === null);
+  for (const { name } of scripts) {
+    const path = name.includes("/") ? join(options.restore, dirname(name)) : options.restore;
+    warn(sentence("diff-restore-written", { path }));
+  }
+  if (scripts.length === 0) warn(sentence("diff-restore-nothing", { path: options.restore }));
 }
 
 /** On a terminal, the answer has given the reasons. */

@@ -26,11 +26,11 @@ import { openCluster } from "../input.ts";
 import { log, type OutputOptions, printResult, timeOfDay } from "../output.ts";
 import { writeRestore } from "../restore-files.ts";
 import { progress } from "../terminal.ts";
-import { allOption, formatOption, UsageError } from "../usage.ts";
+import { allOption, formatOption, invalidValue, UsageError } from "../usage.ts";
 import { answerBlocks } from "../views/answer.ts";
 import { diffDocument } from "../views/diff.ts";
 
-type Options = ClusterFlags & IgnoreFlags & OutputOptions;
+type Options = ClusterFlags & IgnoreFlags & OutputOptions & { expectRestart?: string | true };
 
 interface Run {
   guard: Guard;
@@ -52,6 +52,7 @@ export function guardCommand(): Command {
     .argument("<command...>", sentence("help-guard-command"))
     .addOption(ignoreOption())
     .addOption(ignoreFileOption())
+    .option("--expect-restart [count]", sentence("help-guard-expect-restart"))
     .option("--timeout <time>", sentence("help-guard-timeout"))
     .option("-o, --output <directory>", sentence("help-guard-output"))
     .addOption(formatOption())
@@ -64,7 +65,7 @@ async function guardStep(command: string[], options: Options): Promise<void> {
   if (process.argv.indexOf("--") !== process.argv.length - command.length - 1 || !command[0])
     throw new UsageError("usage-step");
   const timeoutMs = parseTimeout(options.timeout ?? "10m");
-  const guard = new Guard(await readIgnored(options), timeoutMs);
+  const guard = new Guard(await readIgnored(options), timeoutMs, expectedRestarts(options));
   const directory = join(options.output ?? ".", timedName("guard"));
   await untilInterrupted(directory, async (signal) => {
     const read = clusterReader(options, { timeoutMs: Math.min(timeoutMs, parseTimeout(CALL_TIMEOUT)), signal }, "gate");
@@ -82,6 +83,12 @@ async function guardStep(command: string[], options: Options): Promise<void> {
     }
     await report(run, options);
   });
+}
+
+function expectedRestarts({ expectRestart }: Options): number {
+  if (typeof expectRestart !== "string") return expectRestart ? 1 : 0;
+  if (!/^[1-9]\d{0,3}$/.test(expectRestart)) throw invalidValue("--expect-restart", expectRestart, "2");
+  return Number(expectRestart);
 }
 
 /** Does what the core says, until it has ended. */
@@ -115,20 +122,29 @@ async function follow(run: Run, command: string[]): Promise<void> {
 async function addCopy(run: Run): Promise<Action> {
   const { guard, copies, phase, signal } = run;
   const path = join(run.directory, `${String(copies.length + 1).padStart(4, "0")}-${phase}.tar.gz`);
+  const read: ClusterReader = async (scratch) => {
+    const contents = await run.read(scratch);
+    noteFailure(run, contents.errors?.[0]?.ofPart);
+    return contents;
+  };
   try {
-    await writeCopy(run.read, path, signal);
+    await writeCopy(read, path, signal);
   } catch (error) {
     // Programs fail while a broker is down. If the first copy fails, the options or the login are wrong.
     if (!(error instanceof ProgramError) || copies.length === 0 || signal.aborted) throw error;
-    const [failure] = error.message.split("\n");
-    if (failure !== run.failure) log(error.message);
-    run.failure = failure;
+    noteFailure(run, error.message);
     return guard.copyFailed(performance.now());
   }
-  run.failure = undefined;
   copies.push(path);
   const { tables, volume } = await openCluster([path]);
   return tables ? guard.addTables(readInputs(tables), performance.now()) : guard.addVolume(volume, performance.now());
+}
+
+/** Prints why a copy or a part of it has failed, unless the last one failed in the same way. */
+function noteFailure(run: Run, message?: string): void {
+  const failure = message?.split("\n")[0];
+  if (message && failure !== run.failure) log(message);
+  run.failure = failure;
 }
 
 async function report(run: Run, options: Options): Promise<void> {

@@ -9,6 +9,7 @@ use serde_json::json;
 use super::shell::{Shell, Target, Variable, path_word, word};
 use super::{Guarded, exec_function};
 
+const ALL_OFFSETS: &str = "all-offsets.csv";
 const BACKUP_NAME_MAX: usize = 60;
 /// Ends a line, so that a pasted command is read whole and stops at its first failure.
 pub(super) const AND: &str = " &&\n";
@@ -54,8 +55,6 @@ pub enum Command {
     /// Lists the `KafkaTopic` resources of kaas.
     ListTopicResources,
     DescribePod(Name),
-    /// Waits until the pod is Ready. `rollout status` would refuse a `StatefulSet` with the strategy `OnDelete`.
-    AwaitPod(Name),
     PodLog(Name),
     PrintSlots,
     ListFile(Name),
@@ -74,6 +73,14 @@ pub enum Command {
     /// Lists the partitions of all topics that this flag selects.
     Topics(&'static str),
     DescribeQuorum,
+    /// Removes the voter with this node id and directory id from a dynamic quorum.
+    RemoveVoter(u32, String),
+    /// Adds the controller whose configuration the user names. The tool reads its directory id from its disk.
+    AddVoter,
+    /// Saves the offsets of all groups in a file with the group in its first column.
+    ExportOffsets,
+    /// Commits that file.
+    ImportOffsets,
     ListReassignments,
     /// Gives partitions these replicas. Without any, the user names a file that has them.
     Reassign(Vec<Assigned>),
@@ -248,10 +255,6 @@ impl Command {
             }
             Self::ListTopicResources => kubectl("get kafkatopics.kaas.rs".to_owned()),
             Self::DescribePod(id) => kubectl(format!("describe pod {}", shell.pod(id.as_deref()))),
-            Self::AwaitPod(id) => kubectl(format!(
-                "wait --for=condition=Ready --timeout=10m pod {}",
-                shell.pod(id.as_deref())
-            )),
             Self::PodLog(id) => kubectl(format!(
                 "logs {} -c broker --since=1h",
                 shell.pod(id.as_deref())
@@ -298,6 +301,36 @@ impl Command {
             }
             Self::Topics(filter) => topics(&format!("--describe {filter}")),
             Self::DescribeQuorum => shell.tool("kafka-metadata-quorum", "describe --replication"),
+            Self::RemoveVoter(id, directory) => {
+                let arguments = format!(
+                    "remove-controller --controller-id {id} --controller-directory-id={}",
+                    word(directory)
+                );
+                shell.tool("kafka-metadata-quorum", &arguments)
+            }
+            Self::AddVoter => {
+                let (brokers, config) = (
+                    shell.bootstrap(),
+                    shell.variable(Variable::ControllerConfig),
+                );
+                shell.script(
+                    "kafka-metadata-quorum",
+                    &format!("{brokers} --command-config {config} add-controller"),
+                )
+            }
+            Self::ExportOffsets => {
+                let arguments =
+                    "--reset-offsets --all-groups --all-topics --to-current --dry-run --export";
+                format!(
+                    "{} | tee {ALL_OFFSETS}",
+                    shell.tool("kafka-consumer-groups", arguments)
+                )
+            }
+            Self::ImportOffsets => {
+                let arguments =
+                    format!("--reset-offsets --all-groups --from-file {ALL_OFFSETS} --execute");
+                shell.tool("kafka-consumer-groups", &arguments)
+            }
             Self::ListReassignments => shell.tool("kafka-reassign-partitions", "--list"),
             Self::Reassign(partitions) => {
                 let arguments = "--execute --reassignment-json-file /dev/stdin";

@@ -21,7 +21,16 @@ pub enum BrokerAction {
     /// Deletes the pods of one batch after another.
     DeletePods(Vec<Vec<Name>>),
     /// Restarts one batch after another with the user's command.
-    Restart(Vec<Vec<Name>>, Election),
+    Restart {
+        batches: Vec<Vec<Name>>,
+        election: Election,
+        /// The nodes whose restart may leave no sign in a snapshot.
+        unseen: Vec<String>,
+    },
+    /// Returns the Helm release to its previous revision.
+    RollBackRelease,
+    /// Returns the `StatefulSet` alone to its previous revision.
+    UndoRollout,
     /// Sets the number of pods of the `StatefulSet`.
     Scale(u32),
     /// Resumes a paused rollout, by setting the `partition` of the `StatefulSet` to this ordinal.
@@ -58,16 +67,49 @@ impl Guarded {
             .filter(|entry| !shell.target.ignore.contains(entry));
         let accepts = String::from_iter(accepts.map(|entry| format!(" --ignore {}", word(entry))));
         let (options, ignore) = (self.system.options(shell), shell.ignore());
-        let guard =
-            |program: String| format!("kaas-orrery guard {options}{ignore}{accepts} -- {program}");
+        let expecting = |restarts: usize, program: &str| {
+            let expected = match restarts {
+                0 => String::new(),
+                1 => " --expect-restart".to_owned(),
+                count => format!(" --expect-restart {count}"),
+            };
+            format!("kaas-orrery guard {options}{ignore}{accepts}{expected} -- {program}")
+        };
+        let guard = |program: String| expecting(0, &program);
+        // Consecutive batches that expect as many restarts have the same line.
+        let restart = |program: String, batches: &[Vec<Name>], election, unseen: &[String]| {
+            let is_seen = |id: &&Name| id.as_ref().is_none_or(|id| !unseen.contains(id));
+            let restarts = |batch: &Vec<Name>| batch.iter().filter(is_seen).count();
+            let runs = batches.chunk_by(|one, next| restarts(one) == restarts(next));
+            let lines = runs.map(|run| {
+                let guard = expecting(run.first().map_or(0, restarts), &program);
+                self.in_batches(shell, &guard, run, election)
+            });
+            Vec::from_iter(lines).join(AND)
+        };
         match &self.action {
             BrokerAction::DeletePods(batches) => {
-                let guard = guard(format!("kubectl{} delete pod", shell.scope()));
-                self.in_batches(shell, &guard, batches, Election::None)
+                let program = format!("kubectl{} delete pod", shell.scope());
+                restart(program, batches, Election::None, &[])
             }
-            BrokerAction::Restart(batches, election) => {
-                let guard = guard(format!("sh -c {} sh", shell.variable(Variable::Restart)));
-                self.in_batches(shell, &guard, batches, *election)
+            BrokerAction::Restart {
+                batches,
+                election,
+                unseen,
+            } => {
+                let program = format!("sh -c {} sh", shell.variable(Variable::Restart));
+                restart(program, batches, *election, unseen)
+            }
+            BrokerAction::RollBackRelease => {
+                let (scope, release) = (
+                    shell.scope_with("--kube-context"),
+                    shell.release("", "", Ok("")),
+                );
+                expecting(1, &format!("helm{scope} rollback {release}"))
+            }
+            BrokerAction::UndoRollout => {
+                let (scope, set) = (shell.scope(), shell.stateful_set());
+                expecting(1, &format!("kubectl{scope} rollout undo {set}"))
             }
             BrokerAction::Scale(pods) => {
                 let (scope, set) = (shell.scope(), shell.stateful_set());

@@ -110,6 +110,9 @@ harms! {
 
     // No single finding shows these.
     TopicLost            ActNow  Allows Topics;
+    VolumeWentBack       ActNow  Allows Topics;
+    OffsetsTopicGrown    ActNow  Allows Topics;
+    UnlistedLeader       ActNow  Allows Files;
     LogTruncated         ActNow  Allows Records;
     OffsetLost           ActNow  Allows Offsets;
     OffsetReset          ActNow  Allows Offsets;
@@ -118,6 +121,8 @@ harms! {
     TransactionStateLost ActNow  Allows Rest;
     Interrupted          ActSoon Allows Rest;
     ReplicasReduced      ActSoon Allows Rest;
+    VotersRemoved        ActSoon Allows Rest;
+    VotersLeft           ActSoon Allows Rest;
     OffsetsAtRisk        ActSoon Allows Rest;
     ReplicasLeft         ActSoon Allows Rest;
 }

@@ -11,7 +11,7 @@ use orrery_model::base::names::first_few;
 
 use super::{Assigned, BrokerAction, Command, Election, Fix, Step, System, then};
 use crate::keys;
-use crate::wording::listed;
+use crate::wording::{counted, listed};
 
 const NAMES_SHOWN: usize = 12;
 /// More edits than these are too long to paste.
@@ -77,6 +77,11 @@ pub enum Remedy<'a> {
     /// Resumes the rollout with the `partition` that the `StatefulSet` had before the pause.
     ResumeRollout(u32),
 
+    // Controllers
+    /// Removes voters from a dynamic quorum, before their nodes stop for good. A static quorum has no directory ids.
+    RemoveVoters(Vec<(u32, String)>),
+    AddVoters(&'a [u32]),
+
     // Replicas
     AddReplicas,
     AddReplicasOrAccept,
@@ -113,6 +118,19 @@ pub enum Remedy<'a> {
 }
 
 impl Remedy<'_> {
+    /// The steps for voters whose nodes run with a new disk. There are none without such a voter.
+    pub(crate) fn replace_voters(voters: &[(u32, String)]) -> Vec<Step> {
+        let ids = Vec::from_iter(voters.iter().map(|(id, _)| *id));
+        let Some(remove) = counted(keys::STEP_REMOVE_OLD_VOTERS, ids.len()) else {
+            return Vec::new();
+        };
+        vec![
+            Step::new(remove.with("items", listed(&ids))).running(remove_voters(voters)),
+            Remedy::AddVoters(&ids).step(),
+            Step::new(keys::STEP_CHECK_VOTERS).running(Command::DescribeQuorum),
+        ]
+    }
+
     #[must_use]
     pub fn step(&self) -> Step {
         let run = |key, command| Step::new(Message::new(key)).running(command);
@@ -208,6 +226,15 @@ impl Remedy<'_> {
             )
             .under(keys::GUARD_HEADING_FINISH),
 
+            Self::RemoveVoters(voters) if voters.is_empty() => Step::new(keys::STEP_STATIC_QUORUM),
+            Self::RemoveVoters(voters) => run(keys::STEP_REMOVE_VOTERS, remove_voters(voters)),
+            Self::AddVoters(ids) => {
+                let text = Message::new(keys::STEP_ADD_VOTERS)
+                    .with("count", u32_of(ids.len()))
+                    .with("items", listed(*ids));
+                Step::new(text).running(Command::AddVoter)
+            }
+
             Self::AddReplicas => reassign(keys::TABLES_PLAN_DO_REPLICAS.into()),
             Self::AddReplicasOrAccept => reassign(keys::TABLES_PLAN_DO_UNLESS.into()),
             Self::RestoreReplicas(former) => {
@@ -262,6 +289,13 @@ impl Remedy<'_> {
             Self::PlanAgain(system) => run(keys::PLAN_DO_AGAIN, Command::Copy(*system)),
         }
     }
+}
+
+fn remove_voters(voters: &[(u32, String)]) -> Command {
+    let each = voters
+        .iter()
+        .map(|(id, directory)| Command::RemoveVoter(*id, directory.clone()));
+    Command::All(each.collect())
 }
 
 fn reassign(text: Message) -> Step {

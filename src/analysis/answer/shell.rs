@@ -90,6 +90,7 @@ pub enum Variable {
     Datetime,
     OffsetsFile,
     Reassignment,
+    ControllerConfig,
     NextBlock,
     Copy,
     Earlier,
@@ -282,6 +283,11 @@ impl<'t> Shell<'t> {
 
     /// The options that kubectl, `copy` and `guard` share.
     pub(super) fn scope(&self) -> String {
+        self.scope_with("--context")
+    }
+
+    /// `context_option` is the program's name for the option that takes the context.
+    pub(super) fn scope_with(&self, context_option: &str) -> String {
         let (namespace, context) = match &self.target.source {
             Some(Source::Kaas {
                 namespace, context, ..
@@ -289,7 +295,8 @@ impl<'t> Shell<'t> {
             _ => (None, None),
         };
         let context = self.resolve(Variable::Context, context);
-        option("-n", self.resolve(Variable::Namespace, namespace)) + &option("--context", context)
+        option("-n", self.resolve(Variable::Namespace, namespace))
+            + &option(context_option, context)
     }
 
     /// Runs a program in any one broker pod.
@@ -304,19 +311,24 @@ impl<'t> Shell<'t> {
 
     /// `login` is the option that takes the file of the login.
     fn connection_with(&self, login: &str) -> String {
-        let (address, config) = match &self.target.source {
+        let config = match &self.target.source {
+            Some(Source::Kafka { command_config, .. }) => command_config.as_deref(),
+            _ => None,
+        };
+        self.bootstrap() + &option(login, self.resolve(Variable::CommandConfig, config))
+    }
+
+    pub(super) fn bootstrap(&self) -> String {
+        let address = match &self.target.source {
             Some(Source::Kafka {
-                bootstrap_server,
-                command_config,
-                ..
-            }) => (Some(bootstrap_server.as_str()), command_config.as_ref()),
-            _ => (None, None),
+                bootstrap_server, ..
+            }) => Some(bootstrap_server.as_str()),
+            _ => None,
         };
         let address = self
             .resolve(Variable::Bootstrap, address)
             .map_or_else(|| self.unset(Variable::Bootstrap), self.quote);
-        let config = self.resolve(Variable::CommandConfig, config.map(String::as_str));
-        format!("--bootstrap-server {address}{}", option(login, config))
+        format!("--bootstrap-server {address}")
     }
 
     /// The options with which `copy`, `guard` and the restore script run Kafka's tools.
@@ -344,14 +356,19 @@ impl<'t> Shell<'t> {
 
     /// Runs one of Kafka's scripts.
     pub(super) fn tool(&self, name: &str, arguments: &str) -> String {
-        let (directory, ending) = self.script_affixes();
         // In Kafka 3, these two tools know only their own names for the option. Kafka 4.4 accepts either.
         let connection = match name {
             "kafka-console-consumer" => self.connection_with("--consumer.config"),
             "kafka-leader-election" => self.connection_with("--admin.config"),
             _ => self.connection(),
         };
-        let call = format!("{directory}{name}{ending} {connection} {arguments}");
+        self.script(name, &format!("{connection} {arguments}"))
+    }
+
+    /// Like [`Self::tool`], without the options that connect.
+    pub(super) fn script(&self, name: &str, arguments: &str) -> String {
+        let (directory, ending) = self.script_affixes();
+        let call = format!("{directory}{name}{ending} {arguments}");
         if !self.target.uses_exec() {
             return call;
         }

@@ -18,6 +18,8 @@ use crate::answer::{SECRET_LINES, Shell, Target, Variable, exec_function};
 use crate::ignore::{Field, Ignore, Subject};
 
 pub(crate) const SCRIPT: &str = "restore.sh";
+/// The directory, beside that script, with the restore of the groups that are not cleared.
+pub(crate) const UNCLEARED: &str = "not-cleared";
 const NAME_MAX: usize = 60;
 
 /// What can and cannot be restored for the groups with lost or lower offsets.
@@ -36,6 +38,8 @@ pub struct Restore {
     pub(crate) is_wiped: bool,
     /// The groups that had no members before the step, and have none after it.
     pub(crate) idle: BTreeSet<Arc<str>>,
+    /// The restore that the user may choose for the groups that can have lost offsets unseen.
+    pub uncleared: Option<Box<Self>>,
 }
 
 #[derive(Clone, Debug)]
@@ -87,12 +91,29 @@ impl Restore {
         offsets: &OffsetDiff,
         ignore: &Ignore,
     ) -> Self {
+        let uncleared = history
+            .uncleared()
+            .map(|(id, _)| &**id)
+            .filter(|id| !ignore.covers_group(id));
+        let uncleared = Self::of_kaas_groups(inputs, history, uncleared.collect(), ignore);
+        Self {
+            uncleared: (!uncleared.groups.is_empty()).then(|| uncleared.into()),
+            ..Self::of_kaas_groups(inputs, history, offsets.harmed(), ignore)
+        }
+    }
+
+    fn of_kaas_groups(
+        inputs: &Inputs<'_, Volume>,
+        history: &OffsetHistory,
+        harmed: BTreeSet<&str>,
+        ignore: &Ignore,
+    ) -> Self {
         let mut restore = Self {
             is_kaas: true,
             has_earlier: inputs.earlier.is_some(),
             ..Self::default()
         };
-        let ([before, after], harmed) = (inputs.pair, offsets.harmed());
+        let [before, after] = inputs.pair;
         let assignment = after.accepted().filter(|_| !harmed.is_empty());
         let topics = assignment.map(|assignment| {
             BTreeSet::from_iter(assignment.partitions.iter().map(|row| &*row.topic))
@@ -252,6 +273,20 @@ impl Restore {
             hash.wrapping_mul(31) ^ fnv1a_32(text.as_bytes())
         });
         format!("restore-{hash:08x}")
+    }
+
+    /// The files of [`Self::uncleared`], with their paths from the directory of the restore.
+    #[must_use]
+    pub fn uncleared_files(&self, locale: Locale) -> Option<Vec<RestoreFile>> {
+        let files = self.uncleared.as_ref()?.files(locale).into_iter();
+        Some(
+            files
+                .map(|file| RestoreFile {
+                    name: format!("{UNCLEARED}/{}", file.name),
+                    ..file
+                })
+                .collect(),
+        )
     }
 
     /// The CSV files and then the script, or nothing if no offset can be restored.

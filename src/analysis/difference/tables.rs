@@ -137,6 +137,7 @@ impl ComparedTables {
             offsets: &offsets,
             counters: &history.counters,
             interruptions: &history.interruptions,
+            gaps: &history.gaps,
             earlier: earlier.map(|(tables, _)| tables),
             is_guarded,
         };
@@ -174,7 +175,7 @@ impl ComparedTables {
             restore: &self.restore,
             restore_steps: advice::restore::steps(&self.restore, &self.request, false),
         };
-        advice::answer(&incident, judgement, &self.request.ignore, |checked| {
+        advice::answer(&incident, judgement, &self.request, |checked| {
             let restore = incident.restore_steps.clone();
             advice::tables::answer(&self.changes, &self.groups, &self.offsets, checked, restore)
         })

@@ -37,8 +37,12 @@ impl ComparedVolumes {
         let volumes @ [before, after] = inputs.pair;
         let (conditions, ignore) = (request.conditions.clone(), &mut request.ignore);
         let mut diff = LazyDiff::of(before, after);
-        // A guard knows the order of its copies, even if the step has put older files back.
-        diff.reversed &= inputs.history.is_none();
+        // A guard and the manifests know the order of the copies, even if the step has put older files back.
+        let times = inputs
+            .extras
+            .map(|extras| extras.time.map(WallTime::unix_ms));
+        diff.reversed &=
+            inputs.history.is_none() && !matches!(times, [Some(old), Some(new)] if old < new);
         let earlier = inputs
             .earlier
             .filter(|(earlier, _)| !is_older(before, earlier));
@@ -61,14 +65,8 @@ impl ComparedVolumes {
         }
 
         // `worse` looks groups up in the volumes, so it runs before their names are replaced.
-        let mut worse = Regressions::of_volumes(
-            inputs,
-            &diff,
-            offsets.as_ref(),
-            &history.counters,
-            now,
-            &mut request,
-        );
+        let mut worse =
+            Regressions::of_volumes(inputs, &diff, offsets.as_ref(), history, now, &mut request);
         let redaction = request.is_redacted.then(|| {
             Rc::new(Redaction::of(&Vec::from_iter(
                 volumes.into_iter().chain(earlier.map(|(volume, _)| volume)),
@@ -121,7 +119,7 @@ impl ComparedVolumes {
                 self.has_changed_pods,
             ),
         };
-        advice::answer(&incident, judgement, &self.request.ignore, |checked| {
+        advice::answer(&incident, judgement, &self.request, |checked| {
             let restore = incident.restore_steps.clone();
             advice::volumes::answer(&self.diff, offsets, checked, redaction, restore)
         })

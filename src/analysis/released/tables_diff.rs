@@ -212,6 +212,7 @@ impl TrendConditions {
             groups: &groups,
             offsets: &changes.offsets(&history, tables, &none, false),
             interruptions: &history.interruptions,
+            gaps: &history.gaps,
             counters: &history.counters,
             earlier: None,
             is_guarded: false,

@@ -1,6 +1,6 @@
 //! Kafka's controllers. `analyze`, `plan`, `diff` and `guard` share this reading of the quorum.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::copy::{Extras, MANIFEST};
 use orrery_input::tables::{Location, QuorumFailure, Voter};
@@ -20,6 +20,10 @@ pub struct Controllers {
     pub voters: BTreeSet<u32>,
     /// The voters that are down, or have not caught up with the leader.
     pub behind: BTreeSet<u32>,
+    /// The directory id of each voter. Only a dynamic quorum has them, and only there can voters be added or removed.
+    pub directories: BTreeMap<u32, String>,
+    /// The voters that are behind because their node runs with a new disk, as an observer.
+    pub replaced: BTreeSet<u32>,
 }
 
 impl Controllers {
@@ -31,11 +35,28 @@ impl Controllers {
             .caught_up_ms
             .map(|ms| ms.saturating_sub(BEHIND_MS_MIN));
         let is_behind = |voter: &Voter| {
-            !voter.has_fetched
+            voter.end_offset.is_none()
                 || oldest_ms.is_some_and(|oldest| voter.caught_up_ms.is_none_or(|ms| ms < oldest))
         };
         let behind = quorum.voters.iter().filter(|(_, voter)| is_behind(voter));
+        let has_new_disk = |(id, voter): &(&u32, &Voter)| {
+            let mut observers = quorum.observers.iter();
+            voter.directory.is_some()
+                && observers.any(|(node, own)| {
+                    node == *id && own.directory != voter.directory && !is_behind(own)
+                })
+        };
+        let directories = quorum
+            .voters
+            .iter()
+            .filter_map(|(id, voter)| Some((*id, voter.directory.clone()?)));
         Some(Self {
+            directories: directories.collect(),
+            replaced: behind
+                .clone()
+                .filter(has_new_disk)
+                .map(|(id, _)| *id)
+                .collect(),
             leader: *id,
             voters: quorum.voters.keys().copied().collect(),
             behind: behind.map(|(id, _)| *id).collect(),
@@ -50,6 +71,20 @@ impl Controllers {
     pub fn restarted_by<'c>(&'c self, later: &'c Self) -> impl Iterator<Item = &'c u32> {
         let former_leader = (later.leader != self.leader).then_some(&self.leader);
         later.behind.difference(&self.behind).chain(former_leader)
+    }
+
+    /// These voters with their directory ids. It is empty for a static quorum.
+    pub fn with_directories<'c>(
+        &self,
+        ids: impl IntoIterator<Item = &'c u32>,
+    ) -> Vec<(u32, String)> {
+        let known = |id: &u32| Some((*id, self.directories.get(id)?.clone()));
+        ids.into_iter().filter_map(known).collect()
+    }
+
+    /// Whether the restart of any one voter costs the quorum.
+    pub fn is_too_small(&self) -> bool {
+        self.majority() == self.voters.len()
     }
 
     pub fn majority(&self) -> usize {
@@ -97,6 +132,9 @@ pub fn holds(extras: &Extras, ignore: &mut Ignore) -> Vec<Finding> {
         let mut ids = controllers.behind.clone();
         ids.retain(|id| !ignore.exempt(&subject(*id)));
         let finding = Finding::in_tables(catalog::CONTROLLER_BEHIND, at)
+            .with_replaced_voters(
+                controllers.with_directories(ids.intersection(&controllers.replaced)),
+            )
             .in_parts(ids.iter().copied().map(subject))
             .with("count", u32_of(ids.len()))
             .with("items", listed(&ids))

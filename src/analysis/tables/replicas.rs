@@ -189,6 +189,17 @@ impl Partition {
         State::without_one_of(target.saturating_sub(observers), self.row.min_isr)
     }
 
+    /// The replicas that were out of sync together when the leader of a `later` row was elected.
+    ///
+    /// Kafka elects the first replica in the list that is in sync, so a new leader shows that none before it was.
+    pub fn passed_over<'p>(&self, later: &'p Self) -> &'p [u32] {
+        let (old, new) = (&self.row, &later.row);
+        let rank = new.replicas.iter().position(|id| Some(*id) == new.leader);
+        rank.filter(|_| old.replicas == new.replicas && old.leader != new.leader)
+            .and_then(|rank| new.replicas.get(..rank))
+            .unwrap_or_default()
+    }
+
     pub fn holds_offsets(&self) -> bool {
         *self.topic == *OFFSETS_TOPIC
     }

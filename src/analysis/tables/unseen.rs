@@ -32,7 +32,8 @@ pub(crate) fn controllers(extras: &Extras) -> Option<Message> {
         Some(QuorumFailure::NoTool) => "no-tool",
         Some(QuorumFailure::Unsupported) => "unsupported",
         Some(QuorumFailure::Denied) => "denied",
-        Some(QuorumFailure::Unanswered | QuorumFailure::Other) => "failed",
+        Some(QuorumFailure::Unanswered | QuorumFailure::TimedOut) => "timed-out",
+        Some(QuorumFailure::Other) => "failed",
         None => "absent",
     };
     Some(Message::new(keys::UNSEEN_CONTROLLERS).with("why", why))

@@ -44,6 +44,7 @@ pub(super) fn assess(
         summary.push(Line::NoCommits);
     }
     Assessment {
+        upgrade: None,
         status,
         headline,
         errors: totals.errors,

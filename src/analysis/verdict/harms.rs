@@ -217,6 +217,9 @@ fn down(assessment: &Assessment, redaction: Option<&dyn Redact>) -> Option<Harm>
     let names = BTreeSet::from_iter(ids.iter().map(|id| shown(id)));
     let fact = phrase(Noun::Broker, &names, true);
     let harm = Harm::of(HarmKind::BrokerNotBack, Tone::Warning, [fact]);
-    let harm = harm.repaired_by(vec![Remedy::CheckPods.step()]);
+    let harm = harm.repaired_by(match &assessment.upgrade {
+        Some(upgrade) => upgrade.steps(redaction.is_some()),
+        None => vec![Remedy::CheckPods.step()],
+    });
     (!ids.is_empty()).then(|| harm.described_if(assessment.headline == Headline::Degraded))
 }

@@ -7,6 +7,7 @@ mod answer;
 mod harms;
 mod headline;
 mod problem;
+mod rollback;
 mod summary;
 mod tables;
 mod unchecked;
@@ -18,6 +19,7 @@ pub use self::answer::{Draft, Redact, ReportAnswer};
 pub(crate) use self::harms::{Sample, found};
 pub(crate) use self::headline::Headline;
 pub(crate) use self::problem::{NAMES_MAX, SAMPLE_MAX, listing};
+pub(crate) use self::rollback::WaitingUpgrade;
 pub(crate) use self::summary::{Line, Outage};
 pub use self::tables::Table;
 pub use self::unchecked::{GroupData, GroupNames, Unchecked};
@@ -26,6 +28,7 @@ use crate::keys;
 
 /// What an analysis concludes from its findings and from the gaps in its input.
 pub(crate) struct Assessment {
+    pub upgrade: Option<WaitingUpgrade>,
     pub status: Status,
     pub headline: Headline,
     pub errors: u32,

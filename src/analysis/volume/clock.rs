@@ -67,10 +67,7 @@ impl Clock {
 
     /// The snapshot's time in RFC 3339, in whole seconds.
     pub fn snapshot_time(&self) -> Option<String> {
-        let time = time::UtcDateTime::from_unix_timestamp(self.snapshot_ms?.div_euclid(1_000));
-        time.ok()?
-            .format(&time::format_description::well_known::Rfc3339)
-            .ok()
+        crate::wording::utc_time(self.snapshot_ms?)
     }
 }
 

@@ -2,16 +2,16 @@
 
 use std::collections::BTreeMap;
 
-use orrery_model::base::cast::u64_of;
+use orrery_model::base::cast::{u32_of, u64_of};
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::WallTime;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer};
 
-use super::{Extras, Rollout, plain_name};
+use super::{Call, Extras, Rollout, Tool, plain_name};
 use crate::keys;
-use crate::tables::QuorumFailure;
+use crate::tables::{GROUPS, QuorumFailure, TOPICS};
 use crate::text::BYTE_ORDER_MARK;
 
 /// The name of the manifest.
@@ -30,6 +30,8 @@ pub(crate) struct Manifest {
     rollout: Option<Rollout>,
     #[serde(rename = "quorumFailure")]
     quorum_failure: Option<QuorumFailure>,
+    #[serde(rename = "quorumCall")]
+    quorum_call: Option<Times>,
 }
 
 /// The pod of a kaas broker.
@@ -72,8 +74,27 @@ pub enum Source {
 struct Part {
     name: String,
     outcome: Outcome,
+    #[serde(flatten)]
+    times: Times,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct Times {
+    started_at: Option<String>,
     #[serde(deserialize_with = "time")]
     ended_at: WallTime,
+}
+
+impl Times {
+    fn call(&self, tool: Tool, is_answered: bool) -> Option<Call> {
+        Some(Call {
+            tool,
+            started_ms: WallTime::parse(self.started_at.as_ref()?)?.unix_ms(),
+            ended_ms: self.ended_at.unix_ms(),
+            is_answered,
+        })
+    }
 }
 
 #[derive(PartialEq, Eq, Deserialize)]
@@ -84,7 +105,7 @@ enum Outcome {
     Changed,
     /// The tool is not installed, so the part has no file.
     NoTool,
-    /// The tool has failed while a partition was offline, or the controllers had no quorum. The file has its error.
+    /// The tool has failed or hung, and the other parts were kept. The file has its error.
     Failed,
 }
 
@@ -124,7 +145,7 @@ impl Manifest {
             let is_part =
                 |path: &&str| plain_name(path) == part.name && folder(path) == folder(own_path);
             match paths.iter().position(is_part) {
-                Some(index) => Ok((index, part.ended_at.unix_ms())),
+                Some(index) => Ok((index, part.times.ended_at.unix_ms())),
                 None => Err(Message::new(keys::MANIFEST_NO_PART).with("name", quoted(&part.name))),
             }
         };
@@ -142,12 +163,27 @@ impl Manifest {
     }
 
     pub fn extras(&self) -> Extras {
-        let times = self.parts.iter().map(|part| part.ended_at);
+        let times = self.parts.iter().map(|part| part.times.ended_at);
+        let call = |name, tool| {
+            let part = self.parts.iter().find(|part| part.name == name)?;
+            part.times.call(tool, part.outcome != Outcome::Failed)
+        };
+        let calls = [
+            call(GROUPS, Tool::Groups),
+            call(TOPICS, Tool::Topics),
+            (self.quorum_call.as_ref())
+                .and_then(|times| times.call(Tool::Quorum, self.quorum_failure.is_none())),
+        ];
+        let ready_pods = self.pods.iter().flatten().filter(|(_, pod)| pod.ready);
         Extras {
+            calls: calls.into_iter().flatten().collect(),
             source: self.source.clone().checked(),
             time: times.max_by_key(|time| time.unix_ms()),
             pods: self.pods.clone(),
-            rollout: self.rollout.clone(),
+            rollout: self.rollout.clone().map(|rollout| Rollout {
+                ready_replicas: u32_of(ready_pods.count()),
+                ..rollout
+            }),
             quorum_failure: self.quorum_failure,
             has_login: matches!(
                 self.source,

@@ -1,6 +1,7 @@
 //! What a copy of a cluster shows beyond the released [`Volume`](crate::volume::Volume) and
 //! [`Tables`](crate::tables::Tables). docs/INPUT.md describes the archive of `kaas-orrery copy`.
 
+mod calls;
 mod manifest;
 mod rollout;
 mod search;
@@ -12,6 +13,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::split_number;
 use orrery_model::base::time::WallTime;
 
+pub use self::calls::{Call, Tool};
 pub(crate) use self::manifest::Manifest;
 pub use self::manifest::{MANIFEST, Pod, Source, is_manifest};
 pub use self::rollout::Rollout;
@@ -35,6 +37,8 @@ pub struct Extras {
     pub quorum: Option<Quorum>,
     /// Why `copy` could not read them.
     pub quorum_failure: Option<QuorumFailure>,
+    /// The calls of Kafka's tools that a manifest dates.
+    pub calls: Vec<Call>,
     /// Whether Kafka's tools ran with `--command-config`, which usually holds a login.
     pub has_login: bool,
     /// The described topics other than `__consumer_offsets`. Their rows have the same form.
@@ -59,6 +63,41 @@ impl Extras {
     pub fn topic_id(&self, name: &str) -> Option<&str> {
         let id = self.topics.get(name)?.id.as_deref();
         id.filter(|id| id.contains(|ch| ch != 'A'))
+    }
+
+    /// Whether Kafka's tools reach the cluster through one broker only.
+    #[must_use]
+    pub fn depends_on_one_broker(&self) -> bool {
+        self.uses_exec()
+            || matches!(&self.source, Some(Source::Kafka { bootstrap_server, .. }) if !bootstrap_server.contains(','))
+    }
+
+    /// Whether Kafka's tools ran through `--exec`, and so one after another.
+    #[must_use]
+    pub const fn uses_exec(&self) -> bool {
+        matches!(
+            self.source,
+            Some(Source::Kafka {
+                used_exec: true,
+                ..
+            })
+        )
+    }
+
+    /// Before 0.7.0, a manifest had no times for the quorum. That table was read last, and has the time of its answer.
+    pub(crate) fn date_quorum_call(&mut self) {
+        let leader = self.quorum.as_ref().and_then(Quorum::leader);
+        if let Some(ended_ms) = leader.and_then(|(_, leader)| leader.caught_up_ms)
+            && let Some(time) = self.time
+            && self.calls.iter().all(|call| call.tool != Tool::Quorum)
+        {
+            self.calls.push(Call {
+                tool: Tool::Quorum,
+                started_ms: time.unix_ms(),
+                ended_ms,
+                is_answered: true,
+            });
+        }
     }
 
     /// Whether it has a row of any partition.

@@ -16,6 +16,9 @@ pub struct Rollout {
     pub replicas: u32,
     /// The pods of `update_revision` that are not terminating.
     pub updated_replicas: u32,
+    /// The pods that are Ready and not terminating.
+    #[serde(skip)]
+    pub ready_replicas: u32,
     pub current_revision: String,
     pub update_revision: String,
     /// Pods with a lower ordinal are not updated. `None` for the strategy `OnDelete`, which updates none.
@@ -32,9 +35,13 @@ impl Rollout {
     }
 
     /// Whether a rolling update has pods left, as opposed to a scaling or the return of a deleted pod.
+    ///
+    /// A rollback reuses the older revision, so that both are equal. It shows in pods that are Ready and not updated.
     #[must_use]
     pub fn is_rolling(&self) -> bool {
-        self.current_revision != self.update_revision && self.has_pods_to_update()
+        let has_old_pods = self.current_revision != self.update_revision
+            || self.ready_replicas > self.updated_replicas;
+        has_old_pods && self.has_pods_to_update()
     }
 
     /// The number of pods that a finished rollout leaves at an old revision, because of its strategy.

@@ -1,5 +1,6 @@
 //! Decides which files belong to a set of tables.
 
+use super::QuorumFailure;
 use super::interruption::is_only_interruption;
 use super::lines::{is_group_list, is_table, time};
 use crate::copy::{Manifest, Source, is_manifest, plain_name};
@@ -9,8 +10,8 @@ use crate::text::is_notice;
 /// The part of a copy that lists all consumer groups.
 pub(super) const LIST: &str = "list.txt";
 /// The parts that describe all topics, and all consumer groups.
-pub(super) const TOPICS: &str = "topic.txt";
-pub(super) const GROUPS: &str = "groups.txt";
+pub(crate) const TOPICS: &str = "topic.txt";
+pub(crate) const GROUPS: &str = "groups.txt";
 pub(super) const QUORUM: &str = "quorum.txt";
 const PARTS: [&str; 9] = [
     TOPICS,
@@ -71,6 +72,7 @@ pub fn belongs_to_tables(path: &str, text: &str, has_manifest: bool) -> bool {
         || is_table(text)
         || is_group_list(path, text)
         || is_only_interruption(text)
+        || saved_quorum_failure(path, text).is_some()
         || lists_under_replicated(path, text) && is_blank(text)
 }
 
@@ -85,6 +87,15 @@ pub fn is_part(path: &str) -> bool {
 pub(super) fn lists_under_replicated(path: &str, text: &str) -> bool {
     let name = plain_name(path).to_lowercase().replace(['-', '_', ' '], "");
     name.contains("underreplicated") && !text.contains("PartitionCount")
+}
+
+/// The error of `kafka-metadata-quorum`, if it was saved in place of the table.
+pub(super) fn saved_quorum_failure(
+    path: &str,
+    text: &str,
+) -> Option<(&'static str, QuorumFailure)> {
+    let is_named = plain_name(path).to_lowercase().contains("quorum");
+    is_named.then(|| QuorumFailure::find(text))?
 }
 
 /// Whether the text has at most a time and kubectl's notices.

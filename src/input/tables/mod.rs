@@ -39,6 +39,7 @@ use orrery_model::protocol::api::offsets_topic::{
     OFFSETS_PARTITIONS, OFFSETS_TOPIC, partition_for,
 };
 
+pub(crate) use self::files::{GROUPS, TOPICS};
 pub use self::files::{belongs_to_tables, is_part, is_table_name, may_hold_tables};
 pub use self::group::{Group, Member, Offset};
 pub(crate) use self::interruption::is_only_interruption;
@@ -52,7 +53,7 @@ pub use self::quorum::{Quorum, QuorumFailure, Voter};
 pub use self::topic::ReplicaRoles;
 pub use self::topic::{OffsetsPartition, OffsetsTopic};
 use super::volume::File;
-use crate::copy::{Extras, Manifest, is_manifest};
+use crate::copy::{Extras, Manifest, Tool, is_manifest};
 use crate::keys;
 
 /// Stands for the id of a group that neither its table nor a pasted command names.
@@ -196,7 +197,18 @@ impl Tables {
         }
         tables.has_all_groups &= tables.failures.is_empty() && !tables.has_unread_groups();
         extras.are_streams_listed &= tables.has_all_groups;
-        if tables.is_empty() && !extras.describes_partitions() && extras.quorum.is_none() {
+        extras.date_quorum_call();
+        // An empty description shows nothing of the replicas.
+        for call in extras
+            .calls
+            .iter_mut()
+            .filter(|call| call.tool == Tool::Topics)
+        {
+            call.is_answered &= tables.offsets_topic.is_some() || !extras.topics.is_empty();
+        }
+        let shows_controllers =
+            extras.quorum.is_some() || extras.quorum_failure == Some(QuorumFailure::Unanswered);
+        if tables.is_empty() && !extras.describes_partitions() && !shows_controllers {
             let failure = tables.failures.first();
             let failure = failure.map(|at| at.error(Message::new(keys::TABLES_COMMAND_FAILED)));
             let start = first.unwrap_or_else(|| Location::start_of(""));

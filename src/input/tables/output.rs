@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::lines::{failure, remark};
+use super::lines::{failure, is_table, remark};
 use super::{Group, Tables};
 
 const NO_GROUP: [&str; 2] = ["' does not exist", "GroupIdNotFoundException"];
@@ -21,6 +21,8 @@ pub struct ToolOutput {
     pub lacks_group: bool,
     /// Whether the error is that no broker gave the first list, so that other tools would wait in vain too.
     pub is_unreachable: bool,
+    /// Whether it has a table at all.
+    pub has_table: bool,
     /// Whether it is a list with a Streams group.
     pub has_streams_groups: bool,
     /// Whether it describes a partition without a leader.
@@ -39,6 +41,7 @@ impl ToolOutput {
                 .lines()
                 .any(|line| is_error(line) && NO_GROUP.iter().any(|words| line.contains(words))),
             is_unreachable: FIRST_CALLS.iter().any(|call| text.contains(call)),
+            has_table: is_table(text),
             has_offline_partition: text.contains("Leader: none"),
             has_streams_groups: text.contains(" Streams ")
                 && Tables::read([("", text)]).is_ok_and(has_streams),

@@ -6,22 +6,26 @@ use serde::{Deserialize, Serialize};
 
 use super::Location;
 
-/// The controllers that vote. The table's observers, which are the brokers, are left out.
+/// The nodes that replicate the metadata log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Quorum {
     /// The header.
     pub at: Location,
-    /// By node id.
+    /// The controllers that vote, by node id.
     pub voters: BTreeMap<u32, Voter>,
+    /// The brokers, and the controllers that do not vote. A node is listed twice for some minutes after it got a new disk.
+    pub observers: Vec<(u32, Voter)>,
 }
 
-/// One controller, as the leader sees it.
+/// One node, as the leader sees it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Voter {
     /// Whether it is the active controller.
     pub is_leader: bool,
-    /// Whether it has fetched from the current leader at all.
-    pub has_fetched: bool,
+    /// The id of its metadata directory. A static quorum has none.
+    pub directory: Option<String>,
+    /// The end of its metadata log. `None` if it has not fetched from the current leader.
+    pub end_offset: Option<u64>,
     /// When it last had the leader's whole log. Only the difference between two voters has a meaning.
     pub caught_up_ms: Option<i64>,
 }
@@ -38,6 +42,8 @@ pub enum QuorumFailure {
     Denied,
     /// A broker took the request, and no controller answered it.
     Unanswered,
+    /// The request reached no broker in time.
+    TimedOut,
     /// The tool has failed in another way.
     #[serde(other)]
     Other,
@@ -47,6 +53,11 @@ impl QuorumFailure {
     /// Reads the tool's standard error.
     #[must_use]
     pub fn of(stderr: &str) -> Self {
+        Self::find(stderr).map_or(Self::Other, |(_, failure)| failure)
+    }
+
+    /// The first known failure in the text, with the words that show it.
+    pub(super) fn find(text: &str) -> Option<(&'static str, Self)> {
         let exceptions = [
             ("ClusterAuthorizationException", Self::Denied),
             ("UnsupportedVersionException", Self::Unsupported),
@@ -55,11 +66,11 @@ impl QuorumFailure {
                 Self::Unanswered,
             ),
             ("TimeoutException: The request timed out", Self::Unanswered),
+            ("TimeoutException", Self::TimedOut),
         ];
-        let found = exceptions
+        exceptions
             .into_iter()
-            .find(|(text, _)| stderr.contains(text));
-        found.map_or(Self::Other, |(_, failure)| failure)
+            .find(|(words, _)| text.contains(words))
     }
 }
 
@@ -85,22 +96,36 @@ impl Quorum {
         let cells = row
             .split_whitespace()
             .filter(|word| !["ms", "ago"].contains(word));
-        let [id, .., end, _lag, _fetched, caught_up, status] = *Vec::from_iter(cells) else {
+        let cells = Vec::from_iter(cells);
+        let [
+            id,
+            ref directory @ ..,
+            end,
+            _lag,
+            _fetched,
+            caught_up,
+            status,
+        ] = *cells
+        else {
             return None;
         };
-        let is_leader = match status {
-            "Leader" => true,
-            "Follower" => false,
-            "Observer" => return Some(()),
-            _ => return None,
-        };
+        let id = id.parse().ok()?;
+        let directory = directory
+            .first()
+            .filter(|uuid| uuid.contains(|ch| ch != 'A'));
+        let directory = directory.map(|uuid| (*uuid).to_owned());
         let time: i64 = caught_up.parse().ok()?;
         let voter = Voter {
-            is_leader,
-            has_fetched: end.parse::<i64>().ok()? >= 0,
+            is_leader: status == "Leader",
+            directory,
+            end_offset: end.parse::<i64>().ok()?.try_into().ok(),
             caught_up_ms: (time >= 0).then(|| sign * time),
         };
-        self.voters.insert(id.parse().ok()?, voter);
+        match status {
+            "Leader" | "Follower" => _ = self.voters.insert(id, voter),
+            "Observer" => self.observers.push((id, voter)),
+            _ => return None,
+        }
         Some(())
     }
 

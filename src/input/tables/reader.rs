@@ -77,8 +77,14 @@ pub(super) fn read(
         paragraph: Vec::new(),
     };
     reader.read_lines(&text)?;
-    let kept = reader.kept;
-    if kept.lines == 0 && lists_under_replicated && (is_part || files::is_blank(&text)) {
+    let mut kept = reader.kept;
+    if kept.lines == 0
+        && let Some((words, failure)) = files::saved_quorum_failure(name, &text)
+    {
+        extras.quorum_failure = Some(failure);
+        kept.add(&start, words);
+        tables.skipped.retain(|at| at.file != start.file);
+    } else if kept.lines == 0 && lists_under_replicated && (is_part || files::is_blank(&text)) {
         extras.under_replicated = Some(Vec::new());
     } else if is_part && plain_name(name) == files::QUORUM && extras.quorum.is_none() {
         (tables.unread).push(start.error(keys::TABLES_QUORUM_CUT.into()));

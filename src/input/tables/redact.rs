@@ -45,6 +45,7 @@ impl Redaction {
     }
 
     fn topic(&mut self, topic: &mut OffsetsTopic) {
+        topic.hide_settings(|value| self.of("value", value));
         let rows = topic.partitions.iter_mut().map(|row| &mut row.at);
         rows.chain([&mut topic.at]).for_each(|at| self.location(at));
     }

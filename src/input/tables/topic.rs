@@ -30,6 +30,9 @@ pub struct OffsetsTopic {
     /// By partition. Most have none.
     roles: BTreeMap<u32, ReplicaRoles>,
     throttles: Vec<&'static str>,
+    replication_factor: Option<u32>,
+    /// The value of `Configs`.
+    settings: Option<String>,
 }
 
 /// The columns of a row for which the released [`OffsetsPartition`] has no fields.
@@ -94,6 +97,48 @@ impl OffsetsTopic {
         &self.throttles
     }
 
+    /// What its first line gives as the replication factor.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn replication_factor(&self) -> Option<u32> {
+        self.replication_factor
+    }
+
+    /// The settings that differ from their defaults, if the output shows them.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn settings(&self) -> Option<BTreeMap<&str, String>> {
+        let mut settings = Vec::<(&str, String)>::new();
+        for part in self.settings.as_ref()?.split(',') {
+            match (part.split_once('='), settings.last_mut()) {
+                (Some((name, value)), _) => settings.push((name, value.to_owned())),
+                // A value can be a list, as in `cleanup.policy=compact,delete`.
+                (None, Some((_, value))) => value.extend([",", part]),
+                (None, None) => {}
+            }
+        }
+        Some(settings.into_iter().collect())
+    }
+
+    /// Replaces the values of its settings that can hold a name.
+    pub(super) fn hide_settings(&mut self, mut pseudonym: impl FnMut(&str) -> String) {
+        const KEYWORDS: [&str; 3] = [
+            "cleanup.policy",
+            "compression.type",
+            "message.timestamp.type",
+        ];
+        let is_plain =
+            |value: &str| value.parse::<bool>().is_ok() || !value.contains(char::is_alphabetic);
+        let setting =
+            |(name, value): (&str, String)| match KEYWORDS.contains(&name) || is_plain(&value) {
+                true => format!("{name}={value}"),
+                false => format!("{name}={}", pseudonym(&value)),
+            };
+        self.settings = self
+            .settings()
+            .map(|all| Vec::from_iter(all.into_iter().map(setting)).join(","));
+    }
+
     /// A description that starts with a row, such as a filtered one.
     pub(super) fn without_header(at: &Location) -> Self {
         Self {
@@ -114,6 +159,8 @@ impl OffsetsTopic {
             count: Some(NonZeroU32::new(count).ok_or_else(|| invalid("PartitionCount"))?),
             min_isr: fields.min_isr(),
             throttles: fields.throttles(),
+            replication_factor: fields.number("ReplicationFactor").ok(),
+            settings: fields.get("Configs").map(str::to_owned),
             ..Self::without_header(at)
         })
     }

@@ -15,6 +15,7 @@ export const PATH = installTools(folder(), {
     if [ -e denied ]; then echo "SaslAuthenticationException: Authentication failed" >&2; exit 1; fi
     if [ -e down ]; then rm down; echo "Connection to node 2 could not be established" >&2; exit 1; fi
     if [ -e interrupt ]; then rm interrupt; kill -INT $PPID; exec sleep 60; fi
+    if [ -e unanswered ] && [ "$SKIPPED_S" -le "$(cat unanswered)" ]; then echo "TimeoutException" >&2; exit 1; fi
     if [[ $* != *--under-replicated* ]]; then
       cat "$TOPIC"
       [ ! -e lagging ] || printf 'Topic: clicks\\tPartitionCount: 1\\tReplicationFactor: 3\\tConfigs: \\n'

@@ -48,9 +48,10 @@ help-guard-details =
     Exit codes: 0 passed, 1 the cluster was not ready, the command failed or something got worse, 2 it cannot tell.
 
     Example:
-      kaas-orrery guard --release prod -n kafka -- \
+      kaas-orrery guard --release prod -n kafka --expect-restart -- \
         kubectl -n kafka delete pod prod-kaas-2
 help-guard-command = the step, which runs without a shell
+help-guard-expect-restart = pass only if a node is seen to restart; give the count if the step restarts several together
 help-guard-timeout = the longest wait before, for and after the step, and for each pod of a rollout (default: 10m each)
 help-guard-output = where to create the directory of snapshots (default: .)
 
@@ -402,13 +403,17 @@ usage-step = put the step's command after --
 
 ## Snapshots of a running cluster
 
-copy-failed = no snapshot was written, because { $name } failed with status { $status }:
-copy-without-topics = This snapshot lacks the topics, because kafka-topics failed while the controllers do not answer. kaas-orrery analyze says what to do.
+copy-failed = { $lost }, because { $name } failed with status { $status }:
+copy-lost = { $lost ->
+    [part] a snapshot lacks a part
+   *[all] no snapshot was written
+}
+copy-without-quorum = This snapshot lacks { $items }, because Kafka's tools failed while the controllers do not answer. kaas-orrery analyze says what to do.
 copy-hidden-groups = This snapshot may lack groups. The login lacks the ACL Describe on the cluster, so Kafka lists only the groups that it may describe.
 copy-without-offsets = This snapshot lacks the committed offsets, because kafka-consumer-groups failed while a partition is offline. kaas-orrery analyze names that partition.
 copy-several-sets = the release has several StatefulSets of brokers: { $items }. Give the name of the one that runs kaas as --release.
-copy-timeout = no snapshot was written, because { $name } did not end within { $seconds } s
-copy-cut = no snapshot was written, because the output of { $name } was cut short or damaged
+copy-timeout = { $lost }, because { $name } did not end within { $seconds } s
+copy-cut = { $lost }, because the output of { $name } was cut short or damaged
 copy-cannot-start = { $name } cannot be started: { $reason ->
     [ENOENT] it was not found on PATH
    *[other] { $reason }

@@ -54,9 +54,10 @@ help-guard-details =
     退出码：0 通过，1 集群未就绪、命令失败或有情况变差，2 无法判断。
 
     示例：
-      kaas-orrery guard --release prod -n kafka -- \
+      kaas-orrery guard --release prod -n kafka --expect-restart -- \
         kubectl -n kafka delete pod prod-kaas-2
 help-guard-command = 要运行的步骤，不经过 shell
+help-guard-expect-restart = 只有观察到节点重启才算通过；若该步骤同时重启多个节点，请给出数量
 help-guard-timeout = 步骤之前、期间和之后，以及滚动更新中每个 Pod 的最长等待 （默认：各 10m）
 help-guard-output = 在何处创建存放快照的目录（默认：.）
 
@@ -408,13 +409,17 @@ usage-step = 请将步骤的命令写在 -- 之后
 
 ## Copies of a running cluster
 
-copy-failed = 未写入快照，因为 { $name } 失败，状态为 { $status }：
-copy-without-topics = 控制器没有响应，kafka-topics 执行失败，因此这份快照没有主题信息。kaas-orrery analyze 会说明该怎么做。
+copy-failed = { $lost }，因为 { $name } 失败，状态为 { $status }：
+copy-lost = { $lost ->
+    [part] 快照缺少一部分
+   *[all] 未写入快照
+}
+copy-without-quorum = 控制器没有应答，Kafka 的工具执行失败，因此这份快照缺少 { $items }。kaas-orrery analyze 会说明该怎么做。
 copy-hidden-groups = 这份快照可能缺少消费者组。账号对集群没有 Describe 的 ACL，因此 Kafka 只列出它有权查看的组。
 copy-without-offsets = 有分区离线，kafka-consumer-groups 执行失败，因此这份快照没有已提交的 Offset。kaas-orrery analyze 会指出该分区。
 copy-several-sets = 该 release 有多个 broker 的 StatefulSet：{ $items }。请把运行 kaas 的那个名称作为 --release 的值。
-copy-timeout = 未写入快照，因为 { $name } 未在 { $seconds } 秒内结束
-copy-cut = 未写入快照，因为 { $name } 的输出被截断或已损坏
+copy-timeout = { $lost }，因为 { $name } 未在 { $seconds } 秒内结束
+copy-cut = { $lost }，因为 { $name } 的输出被截断或已损坏
 copy-cannot-start = 无法启动 { $name }：{ $reason ->
     [ENOENT] 在 PATH 中未找到
    *[other] { $reason }

@@ -51,7 +51,17 @@ impl Incident<'_> {
             }
             let harm = of_problems(self.worse, kind, &problems);
             problems.retain(|one| can_show(one) && !self.is_reset(one));
-            harm.repaired_by(repair(&problems, worse()))
+            let mut steps = repair(&problems, worse());
+            // Consumers must stay stopped until their offsets are restored.
+            if !self.restore_steps.is_empty() {
+                for step in steps
+                    .iter_mut()
+                    .filter(|step| **step == Remedy::StartConsumers.step())
+                {
+                    *step = Step::new(keys::WORSE_DO_START_OTHERS);
+                }
+            }
+            harm.repaired_by(steps)
         });
         harms.collect()
     }
@@ -271,8 +281,33 @@ pub(super) fn steps(problem: &Problem) -> Vec<Step> {
         Fault::Interrupted { .. } => Remedy::AvoidOutage,
         Fault::QuorumInterrupted { .. } => return catalog::CONTROLLER_BEHIND.step_templates(),
         Fault::FewerReplicas { former, .. } => Remedy::RestoreReplicas(former),
-        Fault::TransactionLost(_) => Remedy::RestartProducers,
+        Fault::TransactionLost { .. } => Remedy::RestartProducers,
+        Fault::KaasBroker { repair, .. } if !repair.is_empty() => return repair.clone(),
         Fault::KaasBroker { .. } => Remedy::CheckPods,
+        Fault::UnlistedLeader { .. } => {
+            let recompute = Step::new(keys::STEP_RECOMPUTE).running(Command::Recompute);
+            return vec![
+                Remedy::SaveOffsets.step(),
+                recompute,
+                Remedy::CompareAgain(System::Kaas).step(),
+            ];
+        }
+        Fault::VolumeWentBack => return vec![Step::new(keys::WORSE_DO_CHECK_VOLUME)],
+        Fault::OffsetsTopicGrown { .. } => {
+            return vec![
+                Step::new(keys::WORSE_DO_SAVE_GROWN).running(Command::ExportOffsets),
+                Step::new(keys::WORSE_DO_RESTART_GROWN),
+                Step::new(keys::WORSE_DO_COMMIT_GROWN).running(Command::ImportOffsets),
+                Remedy::StartConsumers.step(),
+            ];
+        }
+        Fault::VotersRemoved { before, after } => {
+            let add = Remedy::AddVoters(&Vec::from_iter(before - after)).step();
+            return vec![add.unless(keys::WORSE_UNLESS_VOTERS)];
+        }
+        Fault::Gap(_) => {
+            return vec![Step::new(keys::WORSE_DO_CHECK_GAP).under(keys::HEADING_EVIDENCE)];
+        }
         Fault::KafkaBroker { is_unsynced, .. } if !*is_unsynced => Remedy::ElectLeaders,
         Fault::KafkaBroker { id, .. } | Fault::Replicas { broker: id, .. } => {
             Remedy::StartBrokers(vec![*id])

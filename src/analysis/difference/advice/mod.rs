@@ -11,11 +11,12 @@ pub mod volumes;
 pub mod worse;
 
 use self::harms::Incident;
+use super::Request;
 use super::meaning::checks::Checked;
 use super::meaning::judgement::Judgement;
 use super::meaning::worse::Status;
 use super::meaning::worse::problem::{Fault, Problem};
-use crate::answer::{Answer, GateStatus, Side, Tone, Urgency, Worse};
+use crate::answer::{Answer, GateStatus, Side, Tone, Urgency, Worse, then};
 use crate::coverage::Conclusion;
 use crate::ignore::Ignore;
 use crate::keys;
@@ -24,6 +25,28 @@ use crate::volume::Severity;
 /// Builds the answer for the condition that decided the gate. `describe` builds an answer that disregards the condition
 /// `worse`, from the result of the other conditions if it is given one.
 pub fn answer(
+    incident: &Incident<'_>,
+    judgement: Option<&Judgement>,
+    request: &Request,
+    describe: impl FnOnce(Option<&Checked>) -> Answer,
+) -> Answer {
+    let mut answer = judged(incident, judgement, &request.ignore, describe);
+    let uncleared = incident.worse.uncleared.clone();
+    let uncleared = uncleared.map(|groups| restore::choice(request).into_iter().fold(groups, then));
+    // Without the condition, only the differences are changes to review.
+    let is_shown =
+        |problem: &&Problem| request.fails_on_worse() || matches!(problem.fault, Fault::Differs(_));
+    let changes = worse::changes(
+        incident.worse,
+        incident.worse.with(Status::Changed).filter(is_shown),
+    );
+    answer
+        .limits
+        .splice(..0, uncleared.into_iter().chain(changes));
+    request.ignore.noted(answer)
+}
+
+fn judged(
     incident: &Incident<'_>,
     judgement: Option<&Judgement>,
     ignore: &Ignore,
@@ -36,7 +59,7 @@ pub fn answer(
         answer
     };
     let Some(judgement) = judgement else {
-        return ignore.noted(without_gate(incident, || describe(None)));
+        return without_gate(incident, || describe(None));
     };
     let (answer, is_stated) = match (&judgement.worse, &judgement.overriding) {
         (Some(worse), None) => {
@@ -54,12 +77,12 @@ pub fn answer(
             _ => Worse::Unknown,
         });
     }
-    ignore.noted(match judgement.gate.status {
+    match judgement.gate.status {
         GateStatus::Unknown if !answer.steps.is_empty() => {
             answer.accepting_on_request(&judgement.culprits)
         }
         _ => answer.accepting(&judgement.culprits),
-    })
+    }
 }
 
 /// Builds the answer without `--fail-on`. It describes what has changed, unless that would omit the worst new problem.

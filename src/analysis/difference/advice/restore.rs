@@ -11,7 +11,7 @@ use orrery_model::base::messages::{Key, Message};
 
 use crate::answer::{Command, Remedy, ResetTo, Step, then, under};
 use crate::difference::Request;
-use crate::difference::restore::{LeftOut, Obstacle, Restore, SCRIPT};
+use crate::difference::restore::{LeftOut, Obstacle, Restore, SCRIPT, UNCLEARED};
 use crate::keys;
 use crate::wording::listed;
 
@@ -60,6 +60,18 @@ pub fn steps(restore: &Restore, request: &Request, has_changed_pods: bool) -> Ve
         }));
     }
     under(&heading, steps)
+}
+
+/// How to restore the groups that are not cleared. Neither a redacted answer nor the page, which asks for times, has files for that.
+pub fn choice(request: &Request) -> Option<Message> {
+    let directory = request.restore_directory.as_deref();
+    let script = format!(
+        "{}/{UNCLEARED}/{SCRIPT}",
+        directory.unwrap_or("DIR").trim_end_matches('/')
+    );
+    let choice = Message::new(keys::WORSE_NOT_CLEARED_CHOICE)
+        .with("written", u32::from(directory.is_some()));
+    (!request.asks_for_times && !request.is_redacted).then(|| choice.with("path", script))
 }
 
 /// The offsets that the steps do not restore.

@@ -8,7 +8,7 @@ use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::{first_few, shown};
 
 use super::harms;
-use crate::answer::{Amount, Answer, GateStatus, Metric, Remedy, Tone, then};
+use crate::answer::{Amount, Answer, Metric, Remedy, Tone, then};
 use crate::difference::meaning::worse::Regressions;
 use crate::difference::meaning::worse::problem::{Fault, Problem, Status};
 use crate::ignore::{Ignore, Subject, by_partition};
@@ -17,7 +17,9 @@ use crate::verdict::listing;
 use crate::volume::{Finding, worst_problem};
 use crate::wording::listed;
 
-/// An answer describes at most this many changes, and names at most this many subjects for each code.
+/// An answer describes at most this many changes.
+const CHANGES_SHOWN: usize = 5;
+/// It names at most this many subjects for each code.
 const NAMES_SHOWN: usize = 3;
 
 /// `describe` gives the answer without a condition, which begins with any lost or lower offsets.
@@ -48,22 +50,26 @@ pub fn answer(worse: &Regressions, ignore: &Ignore, describe: impl FnOnce() -> A
         answer.reason = read
             .chain(worse.followers.iter().map(follower))
             .reduce(then);
-        let mut changes = worse.with(Status::Changed);
-        for problem in changes.by_ref().take(NAMES_SHOWN) {
-            let change = worse.redacted(problem.fault.message());
-            answer
-                .limits
-                .push(Message::new(keys::WORSE_CHANGED).with("rest", vec![change]));
-        }
-        answer
-            .limits
-            .extend(by_code(keys::WORSE_MORE_CHANGES, changes));
         answer.limits.extend_from_slice(&worse.limits);
         answer.limits.extend_from_slice(&worse.unseen);
     }
     answer.limits.extend(gaps.chain(known(worse)));
     answer.notes.extend_from_slice(&worse.coverage.assumed);
     answer
+}
+
+/// Describes the first few of these changes, and names the kinds of the others.
+pub fn changes<'w>(
+    worse: &Regressions,
+    mut changes: impl Iterator<Item = &'w Problem>,
+) -> Vec<Message> {
+    let described = |problem: &Problem| {
+        Message::new(keys::WORSE_CHANGED)
+            .with("rest", vec![worse.redacted(problem.fault.message())])
+    };
+    let mut all = Vec::from_iter(changes.by_ref().take(CHANGES_SHOWN).map(described));
+    all.extend(by_code(keys::WORSE_MORE_CHANGES, changes));
+    all
 }
 
 /// The answer whose conclusion is a problem that has got worse. `harms.rs` adds the steps.
@@ -113,7 +119,7 @@ pub fn not_ready(worse: &Regressions) -> Answer {
     answer = answer.with_harms(harms::of_all(worse));
     if worse.lacks_input() {
         answer.steps.clear();
-        return answer.gated(GateStatus::Unknown, None);
+        return answer;
     }
     let subjects = worse
         .problems
@@ -123,9 +129,7 @@ pub fn not_ready(worse: &Regressions) -> Answer {
         .problems
         .iter()
         .flat_map(Problem::subjects_by_partition);
-    answer
-        .accepting(&by_partition(each.collect()).unwrap_or_else(|| subjects.collect()))
-        .gated(GateStatus::Failed, None)
+    answer.accepting(&by_partition(each.collect()).unwrap_or_else(|| subjects.collect()))
 }
 
 fn of_problem(worse: &Regressions, problem: &Problem) -> Answer {
@@ -158,7 +162,12 @@ fn of_problem(worse: &Regressions, problem: &Problem) -> Answer {
             Some(keys::WORSE_QUORUM_INTERRUPTED.into())
         }
         Fault::FewerReplicas { .. } => named(keys::WORSE_FEWER_REPLICAS),
-        Fault::TransactionLost(_) => named(keys::WORSE_TRANSACTION),
+        Fault::TransactionLost { .. } => named(keys::WORSE_TRANSACTION),
+        Fault::UnlistedLeader { .. } => named(keys::WORSE_UNLISTED_LEADER),
+        Fault::VolumeWentBack => named(keys::WORSE_WENT_BACK),
+        Fault::OffsetsTopicGrown { .. } => named(keys::WORSE_GROWN),
+        Fault::VotersRemoved { .. } => named(keys::WORSE_VOTERS),
+        Fault::Gap(_) => named(keys::WORSE_NO_EVIDENCE),
         Fault::ProducerIds { .. } => named(keys::WORSE_PRODUCER_IDS),
         Fault::StreamsStopped(_) => named(keys::WORSE_STREAMS_STOPPED),
         Fault::Topics { .. } => named(keys::WORSE_TOPICS),

@@ -19,7 +19,10 @@ pub struct Counters {
     blocks: BTreeMap<String, i64>,
     /// The brokers whose `nextBlock` went back, with both values.
     pub reset_blocks: BTreeMap<String, [i64; 2]>,
-    transactions: BTreeSet<String>,
+    /// The last producer id and epoch of each transactional id.
+    transactions: BTreeMap<String, (i64, i16)>,
+    /// The transactional ids whose epoch went back although they kept their producer id, with both values.
+    pub fallen_epochs: BTreeMap<String, [i16; 2]>,
     /// The transactional ids whose state a later copy has lacked. kaas itself never removes one.
     pub lost_transactions: BTreeSet<String>,
 }
@@ -60,14 +63,28 @@ impl Counters {
     fn add_transactions(&mut self, volume: &Volume, extras: &Extras) {
         let mut slots = volume.slots.iter().map(|file| &file.content);
         let loaded = slots.clone().filter_map(Content::loaded);
-        let ids = BTreeSet::from_iter(loaded.flat_map(|slot| slot.entries.keys()).cloned());
+        // An id can be in several slots after their number has changed.
+        let mut ids = BTreeMap::new();
+        for (id, entry) in loaded.flat_map(|slot| &slot.entries) {
+            let own = (entry.producer_id, entry.epoch);
+            let highest = ids.entry(id.clone()).or_insert(own);
+            *highest = own.max(*highest);
+        }
         let has_all_files =
             volume.gaps().is_empty() && (extras.time.is_some() || !volume.slots.is_empty());
         if has_all_files && slots.all(|slot| matches!(slot, Content::Loaded(_) | Content::Empty)) {
-            self.lost_transactions
-                .extend(self.transactions.difference(&ids).cloned());
+            let gone = self.transactions.keys().filter(|id| !ids.contains_key(*id));
+            self.lost_transactions.extend(gone.cloned());
         }
-        self.transactions.extend(ids);
+        for (id, (producer, epoch)) in ids {
+            if let Some((last_producer, last)) =
+                self.transactions.insert(id.clone(), (producer, epoch))
+                && last_producer == producer
+                && epoch < last
+            {
+                self.fallen_epochs.entry(id).or_insert([last, epoch]);
+            }
+        }
     }
 
     /// Without its file, a broker starts at block 0.

@@ -14,9 +14,11 @@ use orrery_input::tables::Tables;
 use orrery_input::volume::Volume;
 
 use super::counters::Counters;
+use super::gaps::Gaps;
+use super::interruptions::Interruptions;
+use super::moves::Moves;
 use super::offsets::{OffsetChange, OffsetDiff};
 use super::reading::{Reading, TableReader, Value, VolumeReader};
-use crate::tables::replicas::State;
 
 #[derive(Default)]
 pub struct OffsetHistory {
@@ -26,23 +28,8 @@ pub struct OffsetHistory {
     has_step_started: bool,
     pub(crate) counters: Counters,
     pub(crate) interruptions: Interruptions,
-}
-
-/// The outages during a guarded step.
-#[derive(Default)]
-pub struct Interruptions {
-    pub partitions: BTreeMap<(Arc<str>, u32), (Interruption, State)>,
-    pub quorum: Option<Interruption>,
-}
-
-/// How an outage during a guarded step is classified, mildest first.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Interruption {
-    /// There are so few replicas or controllers that any restart causes the outage.
-    Unavoidable,
-    /// No copy has shown the outage itself, and the evidence for it can have another cause.
-    Suspected,
-    Avoidable,
+    pub(crate) gaps: Gaps,
+    pub(crate) moves: Moves,
 }
 
 #[derive(Default)]
@@ -50,6 +37,8 @@ struct GroupOffsets {
     /// Sorted by topic and partition.
     partitions: Vec<PartitionOffset>,
     is_streams: bool,
+    /// Whether the last copy shows an offset that the one before it did not.
+    has_committed: bool,
     coordinator: Option<u32>,
     /// Whether the last copy omits the group, and a failover may explain that.
     is_omitted: bool,
@@ -112,6 +101,14 @@ impl OffsetHistory {
         let reader = VolumeReader::new(volume, extras);
         let files = volume.groups.iter().chain(&volume.nested_groups);
         self.add(files.map(|file| &file.group_id), |id, _| reader.read(id));
+        let groups = self
+            .groups
+            .iter()
+            .filter(|(_, record)| self.has_step_started && !record.partitions.is_empty());
+        self.moves.add(
+            (volume, extras),
+            groups.map(|(id, record)| (id, record.has_committed)),
+        );
     }
 
     pub(crate) fn add_tables(&mut self, (tables, extras): (&Tables, &Extras)) {
@@ -120,6 +117,10 @@ impl OffsetHistory {
             reader.read(id, was_streams)
         });
         self.counters.add_tables(tables, extras);
+        match self.has_step_started {
+            true => self.gaps.add(extras),
+            false => self.gaps.learn(extras),
+        }
     }
 
     fn add<'c>(
@@ -136,6 +137,19 @@ impl OffsetHistory {
             record.record_known(&reading);
             record.record_new(&reading, self.has_step_started, &mut self.topics);
         }
+    }
+
+    /// The groups that may have lost offsets unseen, without those that have a known loss.
+    pub(crate) fn uncleared(&self) -> impl Iterator<Item = (&Arc<str>, Option<u64>)> {
+        let is_harmed = |id: &str| {
+            self.groups
+                .get(id)
+                .is_some_and(|record| record.partitions.iter().any(PartitionOffset::is_harmed))
+        };
+        let groups = self.moves.uncleared.iter();
+        groups
+            .filter(move |(id, _)| !is_harmed(id))
+            .map(|(id, apart_ms)| (id, *apart_ms))
     }
 
     /// Whether the next copy has to decide on a group that the last one omits.
@@ -210,10 +224,12 @@ impl GroupOffsets {
             self.lose_all();
         }
         (self.coordinator, self.is_streams) = (reading.coordinator, reading.is_streams);
+        self.has_committed = false;
         for known in &mut self.partitions {
             let value = reading.value(known.place());
             known.state = known.state_after(value, self.is_gone);
             if let (OffsetState::Kept, Value::At(offset)) = (known.state, value) {
+                self.has_committed |= known.highest != offset;
                 known.highest = offset;
             }
         }

@@ -1,7 +1,11 @@
 //! What changed between two copies. Nothing here judges a change.
 
 pub mod counters;
+pub mod differences;
+pub mod gaps;
 pub mod history;
+pub mod interruptions;
+pub mod moves;
 pub mod offsets;
 pub mod progress;
 pub mod reading;

@@ -165,6 +165,28 @@ impl LazyDiff {
     }
 }
 
+/// Whether a `later` copy has an older volume. Times alone do not show that, because the newest file may be a temporary one,
+/// and the clock of a new controller can be behind.
+pub fn has_gone_back(volume: &Volume, later: &Volume) -> bool {
+    let version = |volume: &Volume| {
+        volume
+            .accepted()
+            .map(|own| (own.controller_epoch, own.assignment_version))
+    };
+    let has_older_file = || {
+        let mut times = volume.groups.iter().filter_map(|file| {
+            file.modified_ms
+                .zip(later.file_of(&file.group_id)?.modified_ms)
+        });
+        times.any(|(old, new)| old.saturating_sub(new) > PRECISION_MS)
+    };
+    is_older(later, volume)
+        && (version(volume)
+            .zip(version(later))
+            .is_some_and(|(old, new)| new < old)
+            || has_older_file())
+}
+
 /// Compares the times of the assignments, then those of the last writes.
 #[doc(hidden)]
 #[must_use]

@@ -19,6 +19,8 @@ pub(super) enum Awaited {
     Paces(Vec<String>),
     /// The exit of the user's command.
     Step,
+    /// A sign of each restart that the user expects, and the return of those nodes.
+    Restart,
     /// The end of a change of kaas' `StatefulSet`.
     Rollout(Message),
     /// The return of a broker, a controller, a replica or a partition.
@@ -52,6 +54,7 @@ impl Awaited {
     pub fn object(&self) -> Message {
         let (what, groups) = match self {
             Self::Step => ("step", None),
+            Self::Restart => ("restart", None),
             Self::Copy => ("copy", None),
             Self::Readiness(_) => ("readiness", None),
             Self::SecondCopy => ("pace", None),

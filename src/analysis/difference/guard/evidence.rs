@@ -31,13 +31,12 @@ pub(super) struct Evidence {
     pub first_loss: Option<(usize, Rc<ClusterCopy>)>,
     /// What the user has yet to be told.
     pub notices: Vec<Message>,
-    /// The brokers and controllers that have been down, or were restarted, added or removed, since the step.
-    pub restarted: BTreeSet<String>,
     /// The subjects of all losses.
     pub losses: BTreeSet<Subject>,
     pub exposure: Exposure,
-    /// The longest time between two copies since the last one before the step.
+    /// The longest time between two whole copies since the last one before the step, and when the last of them ended.
     gap_ms: u64,
+    whole_ms: u64,
 }
 
 impl Evidence {
@@ -66,7 +65,10 @@ impl Evidence {
                 require_same_cluster(pair.into(), [&last.extras, &copy.extras])?;
             }
             copy.index = last.index + 1;
-            self.gap_ms = self.gap_ms.max(now_ms.saturating_sub(last.ended_ms));
+        }
+        if copy.is_whole() {
+            self.gap_ms = self.gap_ms.max(now_ms.saturating_sub(self.whole_ms));
+            self.whole_ms = now_ms;
         }
         match &copy.contents {
             Contents::Volume(volume) => self.history.add_volume((volume, &copy.extras)),
@@ -79,6 +81,34 @@ impl Evidence {
         self.exposure = Exposure::of(before);
         self.history.start_step();
         self.gap_ms = 0;
+    }
+
+    /// No copy could be taken between these times, during the step.
+    pub fn add_failure(&mut self, times_ms: [u64; 2]) {
+        if let Some(last) = &self.last
+            && let Some(time) = last.extras.time
+        {
+            let [started_ms, ended_ms] = times_ms.map(|ms| {
+                time.unix_ms()
+                    .saturating_add_unsigned(ms.saturating_sub(last.ended_ms))
+            });
+            self.history.gaps.add_failure(started_ms, ended_ms);
+        }
+    }
+
+    /// The nodes with a sign of a restart since the step.
+    pub const fn restarted(&self) -> &BTreeSet<String> {
+        &self.history.interruptions.restarted
+    }
+
+    /// Whether a restart that the user expects has yet to be seen, or to end. An entry of `--ignore` does not end it.
+    pub fn awaits_restart(&self, extras: &Extras) -> bool {
+        let mut restarted = self.restarted().iter().filter(|id| !extras.is_leaving(id));
+        let expected = self.history.interruptions.expected;
+        expected.is_some_and(|count| {
+            restarted.clone().count() < count.get()
+                || restarted.any(|id| extras.is_ready(id) == Some(false))
+        })
     }
 
     /// Notes the losses up to `copy`, and returns its other problems.
@@ -100,7 +130,9 @@ impl Evidence {
             {
                 continue;
             }
-            self.first_loss.get_or_insert((copy.index, before.clone()));
+            if loss.status == Status::Worse {
+                self.first_loss.get_or_insert((copy.index, before.clone()));
+            }
             self.losses.extend(loss.subjects.iter().cloned());
             self.notices.push(loss.fault.message());
         }
@@ -114,23 +146,40 @@ impl Evidence {
         copy: &Rc<ClusterCopy>,
     ) -> Result<Regressions, Message> {
         let regressions = self.record_losses(Some(earlier), [before, copy])?;
-        self.restarted
-            .extend(regressions.followers.iter().map(u32::to_string));
-        self.restarted.extend(
-            regressions
-                .open()
-                .filter_map(|problem| match &problem.fault {
-                    Fault::KaasBroker { id, .. } => Some(id.clone()),
-                    Fault::KafkaBroker { id, .. } => Some(id.to_string()),
-                    _ => None,
-                }),
-        );
-        if let [Some(old), Some(new)] = [before, copy].map(|copy| Controllers::of(&copy.extras)) {
-            (self.restarted).extend(old.restarted_by(&new).map(u32::to_string));
+        let interruptions = &mut self.history.interruptions;
+        for problem in &regressions.problems {
+            if let Fault::Differs(difference) = &problem.fault
+                && difference.is_setting()
+            {
+                interruptions.settings.insert(difference.clone());
+            }
         }
-        self.restarted
-            .extend(before.extras.changed_pods(&copy.extras));
-        (self.exposure).record(copy, &self.restarted, &mut self.history.interruptions);
+        let absent = regressions
+            .open()
+            .filter_map(|problem| match &problem.fault {
+                Fault::KaasBroker { id, is_leaving, .. } => {
+                    // The assignment lists a broker as dead for some seconds after its pod is Ready.
+                    Some((
+                        id.clone(),
+                        !is_leaving && copy.extras.is_ready(id) != Some(true),
+                    ))
+                }
+                Fault::KafkaBroker {
+                    id, is_unsynced, ..
+                } => Some((id.to_string(), *is_unsynced)),
+                _ => None,
+            });
+        let absent = Vec::from_iter(absent);
+        let down = absent.iter().filter(|(_, is_down)| *is_down);
+        interruptions.add_down(down.map(|(id, _)| id.clone()).collect());
+        let restarted = &mut interruptions.restarted;
+        restarted.extend(absent.into_iter().map(|(id, _)| id));
+        restarted.extend(regressions.followers.iter().map(u32::to_string));
+        if let [Some(old), Some(new)] = [before, copy].map(|copy| Controllers::of(&copy.extras)) {
+            restarted.extend(old.restarted_by(&new).map(u32::to_string));
+        }
+        restarted.extend(before.extras.changed_pods(&copy.extras));
+        self.exposure.record(copy, interruptions);
         Ok(regressions)
     }
 
@@ -189,7 +238,7 @@ impl Evidence {
     /// What a pass rests on.
     pub fn basis_of_pass(&self, extras: [&Extras; 2]) -> Message {
         let is_in_both = |id: &&String| !extras.iter().any(|copy| copy.is_scaled_away(id));
-        let restarted = Vec::from_iter(self.restarted.iter().filter(is_in_both));
+        let restarted = Vec::from_iter(self.restarted().iter().filter(is_in_both));
         let seen = Message::new(keys::GUARD_SEEN)
             .with("restarts", u32::from(!restarted.is_empty()))
             .with(

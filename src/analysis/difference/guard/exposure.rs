@@ -10,7 +10,7 @@ use std::sync::Arc;
 use orrery_model::base::messages::Message;
 
 use super::copy::ClusterCopy;
-use crate::difference::changes::history::{Interruption, Interruptions};
+use crate::difference::changes::interruptions::{Interruption, Interruptions};
 use crate::keys;
 use crate::tables::controllers::{Controllers, is_quorum_lost};
 use crate::tables::replicas::{Partition, Replicas, State};
@@ -50,24 +50,26 @@ impl Exposure {
         Message::new(keys::GUARD_EXPOSED_UNSEEN).naming("items", listed(nodes))
     }
 
-    /// `restarted` has the nodes with a sign of a restart in any copy so far.
-    pub fn record(
-        &self,
-        copy: &ClusterCopy,
-        restarted: &BTreeSet<String>,
-        into: &mut Interruptions,
-    ) {
+    pub fn record(&self, copy: &ClusterCopy, into: &mut Interruptions) {
+        let restarted = into.restarted.clone();
         let was_restarted = |id: &u32| restarted.contains(&id.to_string());
         into.quorum = into
             .quorum
             .into_iter()
             .chain(self.outage_of_quorum(copy, was_restarted))
             .max();
-        for (place, now) in partitions_of(copy) {
-            let before = self.partitions.get(&place);
-            if let Some(outage) = before.and_then(|before| outage_of(before, &now, was_restarted)) {
-                let worst = into.partitions.entry(place).or_insert(outage);
-                *worst = outage.max(*worst);
+        let partitions = Vec::from_iter(partitions_of(copy));
+        let pairs = partitions
+            .iter()
+            .filter_map(|(place, now)| Some([self.partitions.get(place)?, now]));
+        let pairs = Vec::from_iter(pairs);
+        into.add_elections(&pairs);
+        for [before, now] in pairs {
+            let has_caught_up = now.row.isr.iter().any(|id| !before.row.isr.contains(id));
+            let inferred = state_if_exposed(before)
+                .filter(|_| !has_caught_up && before.row.isr.iter().any(was_restarted));
+            for state in State::of(&now.row).into_iter().chain(inferred) {
+                into.add_outage(before, state);
             }
         }
     }
@@ -79,9 +81,9 @@ impl Exposure {
     ) -> Option<Interruption> {
         let before = self.controllers.as_ref()?;
         if is_quorum_lost(&copy.extras) {
-            return Some(match before.majority() < before.voters.len() {
-                true => Interruption::Avoidable,
-                false => Interruption::Unavoidable,
+            return Some(match before.is_too_small() {
+                true => Interruption::Unavoidable,
+                false => Interruption::Avoidable,
             });
         }
         // The sign is a new leader, which an election can also bring about without a restart.
@@ -116,22 +118,6 @@ fn state_if_exposed(partition @ Partition { row, .. }: &Partition) -> Option<Sta
     let expected = [State::of(row), partition.in_any_restart()];
     State::without_one_of(row.isr.len(), row.min_isr)
         .filter(|state| expected.iter().all(|usual| state.is_worse_than(*usual)))
-}
-
-fn outage_of(
-    before: &Partition,
-    now: &Partition,
-    was_restarted: impl Fn(&u32) -> bool,
-) -> Option<(Interruption, State)> {
-    let seen = State::of(&now.row).filter(|state| state.is_worse_than(State::of(&before.row)));
-    let has_caught_up = now.row.isr.iter().any(|id| !before.row.isr.contains(id));
-    let inferred = state_if_exposed(before)
-        .filter(|_| !has_caught_up && before.row.isr.iter().any(was_restarted));
-    let state = seen.into_iter().chain(inferred).max()?;
-    Some(match state.is_worse_than(before.in_any_restart()) {
-        true => (Interruption::Avoidable, state),
-        false => (Interruption::Unavoidable, state),
-    })
 }
 
 fn partitions_of(copy: &ClusterCopy) -> impl Iterator<Item = ((Arc<str>, u32), Partition)> {

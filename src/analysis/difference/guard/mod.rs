@@ -5,15 +5,15 @@
 //! | Prepare | The cluster is ready, and each group's pace is known or 300 s have passed; see `preparation` |
 //! | Run | The command has exited |
 //! | Settle | The `StatefulSet` has finished, and brokers, replicas and groups are back; see `recovery` |
-//! | Judge | `outcome` gives one answer for the `evidence` of all copies |
+//! | Judge | `verdict` decides on the `evidence` of all copies, and `outcome` puts that into words |
 //!
 //! The step passes, with exit code 0, only if all of these hold:
 //!
 //! 1. The cluster was ready, so the command has run.
 //! 2. The command has exited with 0.
-//! 3. The cluster has settled before the timeout.
+//! 3. The cluster has settled before the timeout, and any restart that the user expects was seen.
 //! 4. No copy, from the first to the last, has shown a truncated log, or a loss of offsets, producer ids or transaction
-//!    state. Nor has one shown an avoidable outage during the step.
+//!    state. Nor has one shown an avoidable outage, or a stretch without evidence, during the step.
 //! 5. Compared with the last copy before the step, the last copy has no new problem and leaves none in doubt.
 //!    That is the condition `worse` of `diff`, whose problems are listed in `meaning/worse`.
 //!
@@ -30,7 +30,9 @@ mod outcome;
 mod preparation;
 mod recovery;
 mod rollout;
+mod verdict;
 
+use std::num::NonZeroUsize;
 use std::rc::Rc;
 
 use orrery_input::copy::Extras;
@@ -51,6 +53,8 @@ use crate::ignore::Ignore;
 const KAAS_PERIOD_MS: u64 = 1_000;
 /// Each of Kafka's tools starts a JVM. With this period, a loss that lasts 30 s is in a copy.
 const KAFKA_PERIOD_MS: u64 = 20_000;
+/// The period while a node of Kafka may stop or is down, which can last less than the usual period.
+const KAFKA_RESTART_PERIOD_MS: u64 = 10_000;
 /// The default of `auto.commit.interval.ms`.
 const COMMIT_MS: u64 = 5_000;
 
@@ -136,6 +140,13 @@ impl Guard {
         }
     }
 
+    /// The step passes only if this many nodes are seen to restart.
+    #[must_use]
+    pub const fn expecting(mut self, restarts: Option<NonZeroUsize>) -> Self {
+        self.evidence.history.interruptions.expected = restarts;
+        self
+    }
+
     /// # Errors
     /// The copy is from another cluster.
     pub fn add(
@@ -187,6 +198,7 @@ impl Guard {
                 let elapsed_ms = self.due_ms.saturating_sub(self.phase_start_ms);
                 let seen = Observation {
                     start,
+                    exit: *exit,
                     copy: &copy,
                     regressions: &regressions,
                     elapsed_ms,
@@ -209,8 +221,11 @@ impl Guard {
         Ok(self.wait(awaited, now_ms))
     }
 
-    /// Copies often fail while a broker is down.
+    /// No part of the copy has arrived.
     pub fn copy_failed(&mut self, now_ms: u64) -> Action {
+        if let Phase::Run(_) | Phase::Settle(..) = self.phase {
+            self.evidence.add_failure([self.due_ms, now_ms]);
+        }
         if let Phase::Settle(.., recovery) = &mut self.phase {
             *recovery = Recovery::default();
         }
@@ -276,6 +291,9 @@ impl Guard {
             Awaited::Copy => COMMIT_MS.saturating_sub(copy_ms),
             _ if self.evidence.history.has_omission() => pause(COMMIT_MS),
             Awaited::SecondCopy => COMMIT_MS,
+            Awaited::Step | Awaited::Restart | Awaited::Brokers(_) => {
+                pause(KAFKA_RESTART_PERIOD_MS)
+            }
             _ => pause(KAFKA_PERIOD_MS),
         };
         self.due_ms = now_ms + pause_ms.min(self.left_ms(now_ms));

@@ -1,13 +1,15 @@
-//! The answer of a guard.
+//! Puts the verdict of a guard into words.
 
 use orrery_input::copy::Extras;
 use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 
+use super::verdict::{Facts, Ground, Verdict, decide};
 use super::{Awaited, Cause, Compared, Ending, Exit, Guard, Phase, Start};
 use crate::answer::{Answer, Command, GateStatus, Remedy, Step, System, Target, Tone, Worse, then};
 use crate::difference::advice;
 use crate::difference::meaning::worse::problem::PROGRESS_UNKNOWN;
+use crate::gate::Gate;
 use crate::ignore::Subject;
 use crate::keys;
 
@@ -19,10 +21,6 @@ pub struct GuardResult {
     pub compared: Option<Compared>,
     /// The indexes of the earlier copy, the one before the step, and the first with a loss or else the last.
     pub copies: Option<[usize; 3]>,
-    /// The first reason why the comparison does not pass.
-    problem: Option<Message>,
-    /// What would have to be exempt for a pass.
-    culprits: Vec<Subject>,
 }
 
 impl Guard {
@@ -37,141 +35,194 @@ impl Guard {
         let Phase::Judge(ending) = &self.phase else {
             return None;
         };
-        let mut outcome = GuardResult {
-            exit_code: 2,
-            answer: Answer::new(Tone::Warning, keys::WORSE_UNKNOWN),
-            compared: None,
-            copies: None,
-            problem: None,
-            culprits: Vec::new(),
-        };
-        let (last, mut named) = (self.evidence.last.as_ref()?, Vec::new());
-        if let Ending::Harmed(start) | Ending::Unsettled(start, ..) | Ending::Settled(start, ..) =
-            ending
-        {
-            let Start { earlier, before } = start;
-            let after = self
-                .evidence
-                .first_loss
-                .as_ref()
-                .map_or(last.index, |(index, _)| *index);
-            named.extend([before.index, after]);
-            named.extend((earlier.index < before.index).then_some(earlier.index));
-            if let Some(compared) = self.evidence.judge(start, restore_directory) {
-                outcome.copies = Some([earlier.index, before.index, after]);
-                outcome.adopt(compared);
-            }
-        }
+        let (evidence, start) = (&self.evidence, ending.start());
+        let last = evidence.last.as_ref()?;
+        let mut compared = start.and_then(|start| evidence.judge(start, restore_directory));
+        // The entries that would accept the problems stand at the end of the guard's own advice.
+        let judgement = compared.as_mut().and_then(|one| one.judgement().as_mut());
+        let (gate, culprits) = judgement
+            .map(|one| (one.gate.clone(), std::mem::take(&mut one.culprits)))
+            .unzip();
+        let verdict = decide(self.facts(ending, gate.as_ref()));
+
+        let mut answer = self.conclude(
+            ending,
+            verdict,
+            compared.as_ref().map(Compared::answer),
+            gate.as_ref(),
+        );
         match ending {
-            Ending::NotRun(awaited) => self.not_run(&mut outcome, awaited),
-            Ending::Harmed(_) => outcome.overrule(GateStatus::Failed, keys::GUARD_HARMED.into()),
+            Ending::NotRun(_) | Ending::Harmed(_) => {}
             Ending::Unsettled(start, exit, cause) => {
-                self.unsettled(&mut outcome, *exit, cause);
-                (outcome.answer.steps).extend(resumption([&start.before.extras, &last.extras]));
+                self.advise_unsettled(&mut answer, verdict, *exit, cause);
+                (answer.steps).extend(resumption([&start.before.extras, &last.extras]));
             }
             Ending::Settled(start, exit, limits) => {
-                self.settled(
-                    &mut outcome,
+                self.advise_settled(
+                    &mut answer,
+                    verdict,
                     [&start.before.extras, &last.extras],
                     *exit,
                     limits,
                 );
             }
         }
-        let paths = named
-            .into_iter()
-            .filter_map(|index| paths.get(index).cloned());
-        let target = Target::new(
-            &[&last.extras],
-            paths.collect(),
-            self.evidence.ignore.texts(),
-        );
-        outcome.answer = outcome.answer.accepting(&outcome.culprits).at(target);
-        Some(outcome)
+        let after = evidence
+            .first_loss
+            .as_ref()
+            .map_or(last.index, |(index, _)| *index);
+        let copies = start.map(|Start { earlier, before }| [earlier.index, before.index, after]);
+        let named = copies.into_iter().flat_map(|[earlier, before, after]| {
+            [before, after]
+                .into_iter()
+                .chain((earlier < before).then_some(earlier))
+        });
+        let paths = named.filter_map(|index| paths.get(index).cloned());
+        let target = Target::new(&[&last.extras], paths.collect(), evidence.ignore.texts());
+        Some(GuardResult {
+            exit_code: verdict.exit_code(),
+            answer: answer
+                .accepting(&acceptable(ending, culprits.unwrap_or_default()))
+                .at(target),
+            copies: copies.filter(|_| compared.is_some()),
+            compared,
+        })
     }
 
-    fn not_run(&self, outcome: &mut GuardResult, awaited: &Awaited) {
-        outcome.problem = Some(match awaited {
-            Awaited::Readiness(regressions) => {
-                outcome.answer = advice::worse::not_ready(regressions);
-                outcome.exit_code = if regressions.lacks_input() { 2 } else { 1 };
-                return;
+    fn facts(&self, ending: &Ending, gate: Option<&Gate>) -> Facts {
+        match ending {
+            Ending::NotRun(Awaited::Readiness(blocking)) => Facts::NotReady {
+                lacks_input: blocking.lacks_input(),
+            },
+            Ending::NotRun(_) => Facts::NotPrepared,
+            Ending::Harmed(_) => Facts::HarmedBefore,
+            Ending::Unsettled(_, exit, _) | Ending::Settled(_, exit, _) => Facts::Ran {
+                exit: *exit,
+                has_settled: matches!(ending, Ending::Settled(..)),
+                has_loss: self.evidence.first_loss.is_some(),
+                comparison: gate.map(|gate| gate.status),
+            },
+        }
+    }
+
+    /// The answer of the comparison, under the conclusion that the verdict calls for. It keeps its harms, steps and limits.
+    fn conclude(
+        &self,
+        ending: &Ending,
+        verdict: Verdict,
+        compared: Option<Answer>,
+        gate: Option<&Gate>,
+    ) -> Answer {
+        let mut answer =
+            compared.unwrap_or_else(|| Answer::new(Tone::Warning, keys::WORSE_UNKNOWN));
+        answer.conclusion = match (verdict.ground, ending) {
+            (_, Ending::NotRun(Awaited::Readiness(blocking))) => {
+                return advice::worse::not_ready(blocking).gated(verdict.status, None);
             }
-            Awaited::Copy => keys::GUARD_NO_COPY.into(),
-            _ => keys::GUARD_NEEDS_TIME.into(),
+            (Ground::LossBeforeStep, _) => keys::GUARD_HARMED.into(),
+            (Ground::FailedCommand, _) => keys::GUARD_COMMAND_FAILED.into(),
+            (Ground::Unfinished, Ending::NotRun(awaited)) => self.timed_out(awaited, false),
+            (Ground::Unfinished, Ending::Unsettled(.., cause)) => self.interruption(cause),
+            (Ground::Unfinished, _) => keys::WORSE_UNKNOWN.into(),
+            (Ground::Readiness | Ground::Comparison, _) => return answer,
+        };
+        answer.reason = Some(match (ending, gate) {
+            (Ending::NotRun(Awaited::Paces(_) | Awaited::SecondCopy), _) => {
+                keys::GUARD_NEEDS_TIME.into()
+            }
+            (_, Some(gate)) => gate
+                .reasons
+                .first()
+                .cloned()
+                .unwrap_or(keys::GUARD_NO_HARM_YET.into()),
+            (_, None) => keys::GUARD_NO_COPY.into(),
         });
-        outcome.overrule(GateStatus::Unknown, self.timed_out(awaited, false));
+        let has_problem = gate.is_some_and(|gate| gate.status != GateStatus::Passed);
+        answer.worse = answer
+            .worse
+            .filter(|_| has_problem)
+            .or(Some(Worse::Unknown));
+        for harm in &mut answer.harms {
+            harm.is_described = false;
+        }
+        answer.gated(verdict.status, None)
     }
 
     /// The rollout step has not been checked, so the advice ends with a command that checks it, and does not say to continue.
-    fn unsettled(&self, outcome: &mut GuardResult, exit: Exit, cause: &Cause) {
-        let conclusion = match cause {
-            Cause::Timeout(awaited) => self.timed_out(awaited, true),
-            Cause::Aborted(text) => Message::new(keys::GUARD_ABORTED).with("reason", text.as_str()),
-        };
-        if let Cause::Timeout(Awaited::Groups(ids)) = cause {
-            outcome
-                .culprits
-                .extend(ids.iter().map(|id| Subject::of_group(id, PROGRESS_UNKNOWN)));
-        } else if !matches!(
-            cause,
-            Cause::Timeout(Awaited::Brokers(_) | Awaited::Recovery(_))
-        ) {
-            // A broker may merely be restarting, and its exemption would let the next one restart.
-            outcome.culprits.clear();
+    fn advise_unsettled(&self, answer: &mut Answer, verdict: Verdict, exit: Exit, cause: &Cause) {
+        if verdict.ground != Ground::Unfinished {
+            let limit =
+                Message::new(keys::GUARD_UNSETTLED).with("rest", vec![self.interruption(cause)]);
+            answer.limits.insert(0, limit);
         }
-        if self.evidence.first_loss.is_none() && exit != Exit::Failed {
-            outcome.overrule(GateStatus::Unknown, conclusion);
-        } else {
-            let limit = Message::new(keys::GUARD_UNSETTLED).with("rest", vec![conclusion]);
-            outcome.answer.limits.insert(0, limit);
+        self.advise_on_command(answer, exit);
+        if matches!(cause, Cause::Timeout(Awaited::Restart)) && self.evidence.restarted().is_empty()
+        {
+            answer
+                .steps
+                .push(Step::new(keys::GUARD_DO_FIND_RESTART).under(keys::GUARD_HEADING_COMMAND));
         }
-        outcome.note_exit(exit, self.evidence.system());
+        answer.limits.push(keys::GATE_OFFSETS_REPLACED.into());
         let check = Remedy::CompareAgain(self.evidence.system()).step();
-        let check = check.under(keys::GUARD_HEADING_CHECK);
-        outcome
-            .answer
-            .limits
-            .push(keys::GATE_OFFSETS_REPLACED.into());
-        let steps = &mut outcome.answer.steps;
-        if !steps.iter().any(|step| step.command == check.command) {
-            steps.push(check);
+        if !answer
+            .steps
+            .iter()
+            .any(|step| step.command == check.command)
+        {
+            answer.steps.push(check.under(keys::GUARD_HEADING_CHECK));
         }
     }
 
-    fn settled(
+    fn advise_settled(
         &self,
-        outcome: &mut GuardResult,
+        answer: &mut Answer,
+        verdict: Verdict,
         extras: [&Extras; 2],
         exit: Exit,
         limits: &[Message],
     ) {
-        outcome.note_exit(exit, self.evidence.system());
-        let answer = &mut outcome.answer;
+        self.advise_on_command(answer, exit);
+        let finishing = |step: Step| step.under(keys::GUARD_HEADING_FINISH).routine();
         let load = Remedy::LoadOffsets.step();
         let is_in_restore = answer.steps.iter().any(|step| step.command == load.command);
         if self.evidence.system() == System::Kaas
-            && !self.evidence.restarted.is_empty()
+            && !self.evidence.restarted().is_empty()
             && !is_in_restore
         {
-            answer
-                .steps
-                .push(load.under(keys::GUARD_HEADING_FINISH).routine());
+            answer.steps.push(finishing(load));
         }
-        if outcome.exit_code == 0 {
-            answer.reason = answer
-                .reason
-                .take()
-                .map(|read| then(self.evidence.basis_of_pass(extras), read));
+        if verdict.status == GateStatus::Passed {
+            let basis = self.evidence.basis_of_pass(extras);
+            answer.reason = answer.reason.take().map(|read| then(basis, read));
             answer.limits.extend_from_slice(limits);
             answer.limits.extend(self.evidence.exposure.limit());
         } else if let Some(resume) = resumption(extras) {
             answer.steps.push(resume);
         } else if exit == Exit::Succeeded {
-            let next = Step::new(keys::GUARD_DO_CONTINUE);
             answer
                 .steps
-                .push(next.under(keys::GUARD_HEADING_FINISH).routine());
+                .push(finishing(Step::new(keys::GUARD_DO_CONTINUE)));
+        }
+    }
+
+    /// A command that has not succeeded may have left a broker down.
+    fn advise_on_command(&self, answer: &mut Answer, exit: Exit) {
+        if exit != Exit::Succeeded {
+            let brokers = match self.evidence.system() {
+                System::Kaas => Command::ListPods,
+                System::Kafka => Command::UNDER_REPLICATED,
+            };
+            let check = Step::new(keys::GUARD_DO_FINISH).running(brokers);
+            answer
+                .steps
+                .insert(0, check.under(keys::GUARD_HEADING_COMMAND));
+        }
+    }
+
+    fn interruption(&self, cause: &Cause) -> Message {
+        match cause {
+            Cause::Timeout(awaited) => self.timed_out(awaited, true),
+            Cause::Aborted(text) => Message::new(keys::GUARD_ABORTED).with("reason", text.as_str()),
         }
     }
 
@@ -183,58 +234,33 @@ impl Guard {
     }
 }
 
+impl Ending {
+    const fn start(&self) -> Option<&Start> {
+        match self {
+            Self::NotRun(_) => None,
+            Self::Harmed(start) | Self::Unsettled(start, ..) | Self::Settled(start, ..) => {
+                Some(start)
+            }
+        }
+    }
+}
+
+/// What the user may accept. `culprits` would have to be exempt for the comparison to pass.
+fn acceptable(ending: &Ending, mut culprits: Vec<Subject>) -> Vec<Subject> {
+    match ending {
+        Ending::Unsettled(.., Cause::Timeout(Awaited::Groups(ids))) => {
+            culprits.extend(ids.iter().map(|id| Subject::of_group(id, PROGRESS_UNKNOWN)));
+        }
+        Ending::Unsettled(.., Cause::Timeout(Awaited::Brokers(_) | Awaited::Recovery(_))) => {}
+        // A broker may merely be restarting, and its exemption would let the next one restart.
+        Ending::Unsettled(..) => culprits.clear(),
+        _ => {}
+    }
+    culprits
+}
+
 /// If the rollout was paused since the last copy before the step, the advice that gives it its former `partition`.
 fn resumption(extras: [&Extras; 2]) -> Option<Step> {
     let [old, new] = extras.map(|copy| copy.rollout.as_ref()?.partition);
     (new? > old?).then_some(Remedy::ResumeRollout(old?).step())
-}
-
-impl GuardResult {
-    /// Takes the verdict of the comparison. The entries that would accept its problems are kept for the end of the advice.
-    fn adopt(&mut self, mut compared: Compared) {
-        if let Some(judgement) = compared.judgement() {
-            self.exit_code = judgement.gate.exit_code;
-            self.problem = judgement.gate.reasons.first().cloned();
-            self.culprits = std::mem::take(&mut judgement.culprits);
-        }
-        self.answer = compared.answer();
-        self.compared = Some(compared);
-    }
-
-    fn note_exit(&mut self, exit: Exit, system: System) {
-        if exit == Exit::Failed {
-            self.overrule(GateStatus::Failed, keys::GUARD_COMMAND_FAILED.into());
-        }
-        if exit != Exit::Succeeded {
-            let brokers = match system {
-                System::Kaas => Command::ListPods,
-                System::Kafka => Command::UNDER_REPLICATED,
-            };
-            let check = Step::new(keys::GUARD_DO_FINISH).running(brokers);
-            (self.answer.steps).insert(0, check.under(keys::GUARD_HEADING_COMMAND));
-        }
-    }
-
-    /// Replaces the verdict of the comparison, and keeps its harms, steps and limits.
-    fn overrule(&mut self, status: GateStatus, conclusion: Message) {
-        let state = match self.compared {
-            Some(_) => keys::GUARD_NO_HARM_YET,
-            None => keys::GUARD_NO_COPY,
-        };
-        let answer = Answer {
-            conclusion,
-            reason: Some(self.problem.clone().unwrap_or(state.into())),
-            worse: self
-                .answer
-                .worse
-                .filter(|_| self.exit_code != 0)
-                .or(Some(Worse::Unknown)),
-            ..self.answer.clone()
-        };
-        self.answer = answer.gated(status, None);
-        for harm in &mut self.answer.harms {
-            harm.is_described = false;
-        }
-        self.exit_code = if status == GateStatus::Failed { 1 } else { 2 };
-    }
 }

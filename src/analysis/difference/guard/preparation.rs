@@ -3,17 +3,19 @@
 //! [`Preparation::record`] notes each copy. [`Preparation::awaited`] changes nothing, and takes the first rule that applies:
 //!
 //! 1. Wait for a second copy.
-//! 2. [`is_blocked`]: wait if the copy is incomplete, or shows a problem that a restart would make worse. If that is no
-//!    outage and [lasts 75 s](Preparation::is_stuck), the guard gives up without running the step.
+//! 2. [`is_blocked`]: wait if the copy is incomplete, or shows a problem that a restart would make worse. If that
+//!    lasts longer than its [`patience`], the guard gives up without running the step.
 //! 3. Wait until the pace of each [group](super::groups) is known, for at most 300 s.
 //!    If the timeout comes first, start the step provided that the groups were watched for 75 s.
 //! 4. Wait until the copies span 5 s, unless the timeout has come.
 //! 5. Otherwise the step may start.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use orrery_input::copy::{Extras, Source};
+use orrery_input::copy::Extras;
 use orrery_model::base::messages::Message;
+use orrery_model::kaas::assignment::Health;
 
 use super::copy::ClusterCopy;
 use super::exposure::Exposure;
@@ -24,9 +26,11 @@ use crate::difference::changes::progress::COMMIT_MS_MAX;
 use crate::difference::meaning::listed_groups;
 use crate::difference::meaning::worse::Regressions;
 use crate::difference::meaning::worse::problem::Fault;
-use crate::ignore::Ignore;
+use crate::ignore::{Ignore, Subject};
 use crate::keys;
 use crate::tables::unseen::hidden_groups;
+use crate::verdict::WaitingUpgrade;
+use crate::volume::Clock;
 
 /// Four commits of any usual group fit into this time.
 const LEARNING_MS_MAX: u64 = 4 * COMMIT_MS_MAX;
@@ -37,8 +41,8 @@ pub(super) struct Preparation {
     copies: usize,
     /// The groups since the copy from which their pace is measured.
     groups: Option<GroupWatch>,
-    /// Since when all copies were blocked by something that needs the user. An outage can end by itself.
-    stuck_since_ms: Option<u64>,
+    /// When the guard stops waiting for each problem that blocks the step.
+    deadlines_ms: BTreeMap<Subject, u64>,
     warned: Option<Message>,
 }
 
@@ -66,8 +70,14 @@ impl Preparation {
         {
             *groups = GroupWatch::since(copy.clone());
         }
-        let needs_user = is_blocked(blocking) && !has_outage(blocking);
-        self.stuck_since_ms = needs_user.then(|| self.stuck_since_ms.unwrap_or(copy.ended_ms));
+        let former = std::mem::take(&mut self.deadlines_ms);
+        for (subject, patience_ms) in patience(copy, blocking) {
+            let deadline_ms = former
+                .get(&subject)
+                .copied()
+                .unwrap_or(copy.ended_ms + patience_ms);
+            self.deadlines_ms.insert(subject, deadline_ms);
+        }
     }
 
     /// What the guard still waits for after the copy that was recorded last. `None` if the step may start.
@@ -113,11 +123,61 @@ impl Preparation {
         (self.warned.replace(risk.clone()).as_ref() != Some(&risk)).then_some(risk)
     }
 
-    /// Whether a problem other than an outage has blocked the step for 75 s, which is longer than a rebalance takes.
+    /// Whether only the user can make the cluster ready.
     pub fn is_stuck(&self, now_ms: u64) -> bool {
-        self.stuck_since_ms
-            .is_some_and(|since_ms| now_ms >= since_ms + COMMIT_MS_MAX)
+        self.deadlines_ms
+            .values()
+            .any(|deadline_ms| now_ms >= *deadline_ms)
     }
+}
+
+/// How long the guard waits for what blocks the step.
+///
+/// | Problem | It waits |
+/// |---|---|
+/// | A voter with a new disk | Not at all |
+/// | A damaged file | For one commit, which can rewrite it |
+/// | A kaas broker that is not back | Until it has been down for 75 s. A pod starts within seconds |
+/// | Any other outage, such as a replica that catches up | Until the timeout |
+/// | Anything else | 75 s without an outage, which is longer than a rebalance takes |
+fn patience(copy: &ClusterCopy, blocking: &Regressions) -> Vec<(Subject, u64)> {
+    let others = is_blocked(blocking) && !has_outage(blocking);
+    let mut all = Vec::from_iter(others.then(|| (Subject::default(), COMMIT_MS_MAX)));
+    for problem in &blocking.problems {
+        let patience_ms = match &problem.fault {
+            Fault::Finding(finding) if finding.needs_repair() => {
+                copy.volume().map_or(0, |_| COMMIT_MS)
+            }
+            Fault::KaasBroker {
+                id,
+                health,
+                is_leaving: false,
+                ..
+            } => {
+                // A broker that a scaling adds is not listed either, but has not been missing since the last assignment.
+                let has_left = match health {
+                    Some(health) => *health == Health::Dead,
+                    None => WaitingUpgrade::of(&copy.extras)
+                        .is_some_and(|upgrade| upgrade.waits_for(id)),
+                };
+                let down_ms = age_of_assignment_ms(copy).filter(|_| has_left);
+                COMMIT_MS_MAX.saturating_sub(down_ms.unwrap_or(0))
+            }
+            _ => continue,
+        };
+        all.extend(
+            problem
+                .subjects
+                .iter()
+                .map(|subject| (subject.clone(), patience_ms)),
+        );
+    }
+    all
+}
+
+fn age_of_assignment_ms(copy: &ClusterCopy) -> Option<u64> {
+    let clock = Clock::of(copy.volume()?, copy.extras.time);
+    clock.age_ms(clock.assignment_ms?)?.try_into().ok()
 }
 
 fn is_blocked(blocking: &Regressions) -> bool {
@@ -161,16 +221,9 @@ fn risk(start: &Start, ignore: &Ignore) -> Option<Message> {
 
 /// Warns if the copies of Kafka depend on one broker.
 fn single_broker(extras: &Extras) -> Option<Message> {
-    let Some(Source::Kafka {
-        bootstrap_server,
-        used_exec,
-        ..
-    }) = &extras.source
-    else {
-        return None;
-    };
-    (*used_exec || !bootstrap_server.contains(','))
-        .then(|| Message::new(keys::GUARD_ONE_BROKER).with("exec", u32::from(*used_exec)))
+    extras
+        .depends_on_one_broker()
+        .then(|| Message::new(keys::GUARD_ONE_BROKER).with("exec", u32::from(extras.uses_exec())))
 }
 
 fn running_groups(Start { earlier, before }: &Start, ignore: &Ignore) -> Option<Message> {

@@ -3,7 +3,7 @@
 //! [`Recovery::record`] notes each copy. [`Recovery::awaited`] changes nothing, and takes the first rule that applies:
 //!
 //! 1. [`disruption`]: wait if a rollout is unfinished, if a broker, a controller, a replica or a partition is not back,
-//!    or if the copy is incomplete.
+//!    if the copy is incomplete, or if an expected restart has not been seen.
 //! 2. [`has_lasting_problem`]: stop waiting if a problem has not improved for 75 s. The step then fails.
 //! 3. Wait if the copy shows any other new problem, or leaves one in doubt.
 //! 4. Wait if a [group](super::groups) has yet to show that it consumes as before.
@@ -21,7 +21,7 @@ use orrery_model::base::messages::Message;
 use super::copy::ClusterCopy;
 use super::evidence::Evidence;
 use super::groups::GroupWatch;
-use super::{Awaited, Start};
+use super::{Awaited, Exit, Start};
 use crate::difference::changes::progress::COMMIT_MS_MAX;
 use crate::difference::meaning::listed_groups;
 use crate::difference::meaning::worse::Regressions;
@@ -54,6 +54,7 @@ struct UndisturbedPeriod {
 /// A copy that was taken after the command had exited.
 pub(super) struct Observation<'a> {
     pub start: &'a Start,
+    pub exit: Exit,
     pub copy: &'a Rc<ClusterCopy>,
     /// How the copy compares with the last one before the step.
     pub regressions: &'a Regressions,
@@ -65,11 +66,11 @@ pub(super) struct Observation<'a> {
 impl Recovery {
     pub fn record(&mut self, seen: &Observation<'_>) {
         let evidence = seen.evidence;
-        if disruption(seen.regressions).is_some() {
+        if disruption(seen).is_some() {
             self.period = None;
             return;
         }
-        let events = evidence.losses.len() + evidence.restarted.len();
+        let events = evidence.losses.len() + evidence.restarted().len();
         self.period
             .take_if(|period| period.events != events || period.has_omission);
         let period = self.period.get_or_insert_with(|| UndisturbedPeriod {
@@ -88,7 +89,7 @@ impl Recovery {
     /// What the guard still waits for after the copy that was recorded last. `None` if it stops waiting.
     pub fn awaited(&self, seen: &Observation<'_>) -> Option<Awaited> {
         let Some(period) = &self.period else {
-            return Some(disruption(seen.regressions).unwrap_or(Awaited::Copy));
+            return Some(disruption(seen).unwrap_or(Awaited::Copy));
         };
         if has_lasting_problem(period, seen) {
             return None;
@@ -141,14 +142,20 @@ impl UndisturbedPeriod {
 }
 
 /// What keeps a copy from saying anything about the recovery of the groups.
-fn disruption(regressions: &Regressions) -> Option<Awaited> {
+fn disruption(seen: &Observation<'_>) -> Option<Awaited> {
+    let regressions = seen.regressions;
     if let Some(rollout) = regressions.unfinished_rollout() {
         return Some(Awaited::Rollout(Fault::Rollout(rollout.clone()).message()));
     }
     if let Some(problem) = regressions.open().find(|problem| problem.fault.is_outage()) {
         return Some(Awaited::Brokers(problem.fault.summary()));
     }
-    regressions.lacks_input().then_some(Awaited::Copy)
+    if regressions.lacks_input() {
+        return Some(Awaited::Copy);
+    }
+    // A command that has failed may never restart anything.
+    (seen.exit != Exit::Failed && seen.evidence.awaits_restart(&seen.copy.extras))
+        .then_some(Awaited::Restart)
 }
 
 /// The problems that keep the step from passing, except those of groups that have lost offsets.
@@ -173,6 +180,6 @@ fn has_lasting_problem(period: &UndisturbedPeriod, seen: &Observation<'_>) -> bo
 
 fn is_too_early(period: &UndisturbedPeriod, seen: &Observation<'_>) -> bool {
     let restart_may_follow =
-        seen.evidence.restarted.is_empty() && seen.elapsed_ms < RESTART_DELAY_MS;
+        seen.evidence.restarted().is_empty() && seen.elapsed_ms < RESTART_DELAY_MS;
     seen.elapsed_ms < period.since_ms + STABLE_MS || restart_may_follow
 }

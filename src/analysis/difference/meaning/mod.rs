@@ -12,7 +12,8 @@ use orrery_model::base::json::quoted;
 
 use self::trend::GroupLag;
 use super::changes::counters::Counters;
-use super::changes::history::Interruptions;
+use super::changes::gaps::Gaps;
+use super::changes::interruptions::Interruptions;
 use super::changes::offsets::OffsetDiff;
 use super::changes::tables::TableChanges;
 use crate::wording::listed;
@@ -30,6 +31,7 @@ pub struct TableFacts<'a> {
     pub offsets: &'a OffsetDiff,
     pub counters: &'a Counters,
     pub interruptions: &'a Interruptions,
+    pub gaps: &'a Gaps,
     pub earlier: Option<&'a Tables>,
     pub is_guarded: bool,
 }

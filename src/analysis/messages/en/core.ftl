@@ -70,6 +70,11 @@ harm-label = { $variant ->
     [reassignment] Reassignment running
     [replicas-reduced] Fewer replicas
     [transaction-state-lost] Transaction state lost
+    [volume-went-back] Volume went back
+    [offsets-topic-grown] Offsets topic grown
+    [unlisted-leader] Leader not listed
+    [voters-removed] Fewer voters
+    [voters-left] Removed nodes still voters
    *[stalled] Group stalled
 }
 harm-repair = { $variant ->
@@ -134,6 +139,11 @@ harm-repair = { $variant ->
     [reassignment] Wait for the reassignment
     [replicas-reduced] Add the replicas again
     [transaction-state-lost] Restart the transactional producers
+    [volume-went-back] Check the volume
+    [offsets-topic-grown] Save the offsets before any restart
+    [unlisted-leader] Give the partitions a leader
+    [voters-removed] Add the voters again
+    [voters-left] Remove the voters
    *[stalled] Get the groups consuming again
 }
 harm-more = And { $count } more.
@@ -229,6 +239,7 @@ step-variable = ${ $name } is { $name ->
     [AFTER] the path of the second snapshot
     [POD] the name of the broker's pod
     [PRINCIPAL] the consumer's user name
+    [CONTROLLER_CONFIG] that controller's properties file, with the settings of your login added
    *[LOGS] the path of the consumers' logs
 }.
 field-label = { $name ->
@@ -258,6 +269,7 @@ field-label = { $name ->
     [EARLIER] Path of the earlier snapshot
     [BEFORE] Path of the first snapshot
     [AFTER] Path of the second snapshot
+    [CONTROLLER_CONFIG] Controller's properties file
    *[LOGS] Path of the logs
 }
 field-kubectl-default = If it is empty, kubectl uses its current one.
@@ -302,7 +314,7 @@ finding-assignment-unreadable = This tool could not read assignment.json: { $rea
 finding-broker-row-twice = Broker "{ $broker }" is listed { $rows } times. Each listing counts in the hash; the last one sets its health.
 finding-broker-row-twice-advice = { step-wait-for-rehash } { step-save-offsets } { step-recompute } { step-check-result }
 finding-broker-stopped-committing = { $broker } may be frozen. It is listed as alive, but its { $count } active groups all stopped committing while commits elsewhere continued for { $duration }: { $items }.
-finding-broker-stopped-committing-advice = { step-check-frozen } { step-stop-exposed } { step-delete-pod } { step-start-when-ready } { step-check-result }
+finding-broker-stopped-committing-advice = { step-check-frozen } { step-stop-exposed } { step-delete-pod } { plan-do-start-consumers } { step-check-result }
 finding-groups-stopped-committing = The { $count } active groups of { $broker } all stopped committing, while commits elsewhere continued for { $duration }: { $items }. Its pod is Ready.
 finding-groups-stopped-committing-advice = Unless you have stopped these consumers, look for failed commits in their logs and in the broker's log.
 finding-broker-not-ready = The pod of { $broker } is not Ready, but assignment.json lists the broker as alive. So its groups do not fail over{ $partitions ->
@@ -310,7 +322,7 @@ finding-broker-not-ready = The pod of { $broker } is not Ready, but assignment.j
     [one] , and neither does the partition that it leads. That also affects the groups that read this partition.
    *[other] , and neither do the { $partitions } partitions that it leads. That also affects the groups that read these partitions.
 }
-finding-broker-not-ready-advice = { step-check-not-ready } { step-stop-exposed } { step-delete-pod } { step-start-when-ready } { step-check-result }
+finding-broker-not-ready-advice = { step-check-not-ready } { step-stop-exposed } { step-delete-pod } { plan-do-start-consumers } { step-check-result }
 finding-broker-without-recent-commits = No group on { $broker } stored a commit during the last { $duration } of commits on other brokers. Last active: { $items }.
 finding-broker-without-recent-commits-advice = No action is needed if its groups are idle. Otherwise check that the pod is Ready.
 finding-directory-named-like-group = The offsets file of group "{ $group }" is a directory, so its commits are not stored.
@@ -518,7 +530,6 @@ step-unless-restarting = If { $broker } is restarting, check again in 90 s. Othe
 step-check-frozen = Check the pod. Go on only if it is not Ready and these groups should be consuming.
 step-check-not-ready = Check the pod. Go on only if it is still not Ready, and is not just starting or stopping.
 step-delete-pod = Delete the pod, without --force. The groups fail over when its process ends. This line saves the offsets, and fails if any are lost.
-step-start-when-ready = If that passed, wait until the new pod is Ready, and then start the consumers again.
 step-stop-exposed = Stop the consumers of the broker's groups, and of the groups that are placed by hash. The restart can move these groups, and a move can erase the offsets of a running group.
 step-stop-named = Stop the consumers of { $whose }. The restart can move these groups, and a move can erase the offsets of a running group.
 step-confirm-fence = Take a second snapshot, in case the assignment changed during this one. Go on only if the error remains.

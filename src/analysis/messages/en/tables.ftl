@@ -86,6 +86,7 @@ unseen-controllers = Not checked: the controllers. { $why ->
     [unsupported] This cluster does not show them, as with ZooKeeper or a managed service.
     [denied] The login needs the ACL Describe on the cluster for that.
     [failed] kafka-metadata-quorum describe --replication has failed.
+    [timed-out] kafka-metadata-quorum describe --replication has timed out, as it does without a quorum.
    *[absent] The input lacks the output of kafka-metadata-quorum describe --replication.
 }
 unseen-groups-denied = Groups may be hidden. The login lacks the ACL Describe on the cluster, so Kafka lists only the groups that it may describe.
@@ -715,7 +716,7 @@ worse-more-changes = Also changed: { $items }.
 worse-slower = In { $items }, "{ $group }" consumed { $consumed } records while { $produced } arrived, which is under two thirds of its pace before the step. The lag went from { $before } to { $after }.
 worse-uncommitted = "{ $group }" has committed no offset in { $items }, where { $after } records have arrived since the first snapshot.
 worse-replicas = Broker { $broker } is not in sync for { $items }.
-worse-do-avoid-outage = Stop one broker at a time, and only when this prints none of its partitions.
+worse-do-avoid-outage = Stop one broker at a time. Before each, wait until this command prints no partition that has a replica on that broker.
 guard-exposed-unseen = Not checked: a short outage between two snapshots, if the step stopped one of these nodes: { $items }.
 worse-fewer-replicas = Topic { $topic } has fewer replicas than before
 worse-fewer-replicas-reason = Partitions of { $topic } went from { $before } replicas to { $after }.{ $after ->
@@ -743,6 +744,89 @@ worse-quorum-interrupted-reason = During the step, no majority of the controller
 worse-quorum-suspected = The controllers elected a new leader while they had none to spare. If the step restarted the old leader, there was no quorum until it returned.
 guard-exposed-partitions = Replicas of { $items } are out of sync. Stopping any of these brokers interrupts those partitions: { $brokers }.
 guard-exposed-quorum = Kafka loses its quorum if any of these controllers stops: { $items }.
+worse-epoch-fell = The epoch of "{ $transaction }" went back from { $high } to { $low }. An epoch never falls, so kaas can give two producers the same one.
+worse-unlisted-leader = { $count ->
+    [one] 1 partition has a leader that is
+   *[other] { $count } partitions have a leader that is
+} not among the brokers
+worse-unlisted-leader-reason = assignment.json makes { $broker } the leader of { $items }, but does not list that broker.
+worse-went-back = the volume has gone back to an older state
+worse-went-back-reason = The second snapshot was taken later, but its files are older.
+worse-do-check-volume = Check whether a backup was restored, or whether the pods have mounted another volume. If the records went back too, the first snapshot's offsets do not fit them, so do not restore those.
+worse-grown = __consumer_offsets has grown from { $before } to { $after } partitions
+worse-grown-reason = A broker that restarts hashes group ids modulo { $after } instead of { $before }, and then looks for their offsets in other partitions.
+worse-do-save-grown = Stop all consumers, and save their offsets. This prints an error for a group that still has members, so repeat it until it prints none. If a broker has restarted already, groups can be missing: add their offsets from the first snapshot.
+worse-do-restart-grown = Kafka cannot remove the new partitions. Restart the brokers one after another, so that all of them use the new number. guard cannot check these restarts, because Kafka's tools then miss groups.
+worse-do-commit-grown = Commit the saved offsets again, and check that this prints a row for each. The file must be on the host where the tool runs.
+worse-voters = the quorum has fewer voters than before
+worse-voters-reason = The voters went from { $before } to { $after }.
+worse-unless-voters = Skip this if the voters were removed on purpose.
+worse-no-evidence = the cluster may have been down during the step
+worse-gap = { $which ->
+    [log] The metadata log stood still for at least { $time } before { $stamp }, as it does while the controllers have no quorum.
+    [quorum] kafka-metadata-quorum gave no answer for { $time } until { $stamp }, so the controllers may have had no quorum.
+    [groups] kafka-consumer-groups gave no answer for { $time } until { $stamp }, so no offsets were read in that time.
+   *[topics] kafka-topics gave no answer for { $time } until { $stamp }, so partitions may have been down.
+}
+worse-do-start-others = If no check has failed, start the consumers again, except those of the groups whose offsets are yet to be restored.
+worse-do-check-gap = Check in the nodes' logs which of them were down together, and in the producers' logs whether writes failed.
+worse-down-together = Brokers { $items } were down at the same time, which is more than the step explains.
+worse-unread-partitions = The new partitions of a topic have no offset and no owner in { $items }. With auto.offset.reset=latest, their first records will be skipped.
+worse-not-cleared = Not cleared of offset loss: { $items } changed coordinator while { $count ->
+    [one] its
+   *[other] their
+} consumers ran{ $dated ->
+    [0] {""}
+   *[other] , between snapshots that are { $time } apart
+}. A later commit can have hidden a lost offset.
+worse-not-cleared-choice = To read all records since the first snapshot again, { $written ->
+    [0] repeat this diff with --restore DIR, stop those consumers,
+   *[other] stop those consumers
+} and run { $path }.
+differs-owner = { $which ->
+    [topic] topic { $name }
+    [partition] partition { $name }-{ $number }
+    [group] group "{ $name }"
+    [transaction] transactional id "{ $name }"
+    [node] node { $name }
+    [file] file { $path }
+    [quorum] the quorum
+   *[statefulset] the StatefulSet
+}
+differs-new = The second snapshot has a new { $owner }.
+differs-gone = The second snapshot no longer has { $owner }.
+differs-value = For { $owner }, { $field } went from { $before } to { $after }.
+differs-described = Only the { $first ->
+    [0] second
+   *[other] first
+} snapshot describes { $owner }.
+differs-undone = It has changed again since.
+differs-unset = (none)
+differs-figure = { $number }
+differs-text = { $items }
+step-check-upgrade = An upgrade waits for a pod that is not Ready. Check the pod, and go on only if it will not become Ready, as with a wrong image.
+step-stop-for-rollback = Stop the consumers of all groups. The rollback moves groups, and a move can erase the offsets of a running group.
+step-roll-back = Roll the release back. This undoes all changes of its last helm upgrade.
+step-or-undo = Or, if kubectl made the change, undo that.
+step-remove-old-voters = { $count ->
+    [one] Controller { $items } runs with a new disk, so the quorum does not count it. Remove its old disk
+   *[other] Controllers { $items } run with new disks, so the quorum does not count them. Remove their old disks
+} from the voters.
+step-add-voters = Run this on the host of { $count ->
+    [one] controller { $items }, to make it a voter
+   *[other] each of the controllers { $items }, to make them voters
+} again. The controller must be running, as an Observer with a Lag near 0.
+step-check-voters = Check that each controller is the Leader, or a Follower with a Lag near 0.
+step-remove-voters = Remove the voters from the quorum before their nodes stop.
+step-static-quorum = This quorum is static (controller.quorum.voters), and remove-controller works only in a dynamic one. Keep these controllers running, or accept that the quorum tolerates fewer failures.
+tables-plan-voters-left = { $count ->
+    [one] Node { $items } stays a voter of the quorum after its removal
+   *[other] Nodes { $items } stay voters of the quorum after their removal
+}
+tables-plan-voters-left-reason = Then { $working } of { $total } controllers are left, and the quorum needs { $needed }.{ $spare ->
+    [0] {" "}The next restart or crash of a controller loses it.
+   *[other] {""}
+}
 worse-producer-ids = { $broker } may assign producer ids twice
 worse-next-block = nextBlock in producer_ids/{ $broker }.json went back from { $high } to { $low }.
 worse-do-next-block = Set nextBlock to a multiple of 1000 far above { $high }. Then go on at once, because { $broker } overwrites the file with each new block.
@@ -803,6 +887,7 @@ guard-awaited = { $what ->
     [recovery] the cluster to recover
     [groups] { $items } to consume as before
     [rollout] the StatefulSet to finish
+    [restart] the expected restart to happen and end
    *[stability] more snapshots to confirm that the cluster stays up
 }
 guard-stopped-groups = If you have stopped their consumers, leave them stopped: a group counts as stopped after 75 s without a commit.
@@ -828,6 +913,7 @@ guard-pause = Kubernetes will restart more pods, which can erase more offsets. T
 guard-rollout-finished = The StatefulSet has finished, and { $updated } of its { $total } pods are up to date.
 guard-do-resume = Once that is resolved, stop the consumers of all groups, because each restart can erase offsets of a running group. Then resume the paused rollout. Start the consumers when it has passed.
 guard-do-finish = Check what the command has done. It may have stopped halfway, and left a broker down.
+guard-do-find-restart = No restart was seen. Check in the log of the node whether the command has restarted it, or will still do so.
 guard-heading-command = Check the command
 guard-heading-check = Check the result
 guard-heading-finish = Finish the rollout

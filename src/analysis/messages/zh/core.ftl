@@ -70,6 +70,11 @@ harm-label = { $variant ->
     [reassignment] 重分配进行中
     [replicas-reduced] 副本减少
     [transaction-state-lost] 事务状态丢失
+    [volume-went-back] 卷已回退
+    [offsets-topic-grown] Offset 主题已扩容
+    [unlisted-leader] Leader 未列出
+    [voters-removed] 投票者减少
+    [voters-left] 遗留的投票者
    *[stalled] 消费者组停滞
 }
 harm-repair = { $variant ->
@@ -134,6 +139,11 @@ harm-repair = { $variant ->
     [reassignment] 等待重分配完成
     [replicas-reduced] 重新添加副本
     [transaction-state-lost] 重启事务生产者
+    [volume-went-back] 检查卷
+    [offsets-topic-grown] 在任何重启之前保存 Offset
+    [unlisted-leader] 为分区指定 Leader
+    [voters-removed] 重新添加投票者
+    [voters-left] 移除投票者
    *[stalled] 让这些组恢复消费
 }
 harm-more = 另有 { $count } 项。
@@ -205,6 +215,7 @@ step-variable = ${ $name } { $name ->
     [AFTER] 是第二份快照的路径
     [POD] 是 broker 的 Pod 名称
     [PRINCIPAL] 是消费者的用户名
+    [CONTROLLER_CONFIG] 该控制器的 properties 文件，并加入你的登录设置
    *[LOGS] 是消费者日志的路径
 }。
 field-label = { $name ->
@@ -234,6 +245,7 @@ field-label = { $name ->
     [EARLIER] 更早快照的路径
     [BEFORE] 第一份快照的路径
     [AFTER] 第二份快照的路径
+    [CONTROLLER_CONFIG] 控制器的 properties 文件
    *[LOGS] 日志路径
 }
 field-kubectl-default = 留空时，kubectl 使用其当前设置。
@@ -285,14 +297,14 @@ finding-assignment-unreadable = 本工具无法读取 assignment.json：{ $reaso
 finding-broker-row-twice = broker "{ $broker }" 被列出 { $rows } 次。每一次都参与哈希取模，状态以最后一次为准。
 finding-broker-row-twice-advice = { step-wait-for-rehash }{ step-save-offsets }{ step-recompute }{ step-check-result }
 finding-broker-stopped-committing = { $broker } 可能已卡死。它被列为存活，但其 { $count } 个活跃的消费者组全部停止了提交，而其他 broker 上的组又继续提交了 { $duration }：{ $items }。
-finding-broker-stopped-committing-advice = { step-check-frozen }{ step-stop-exposed }{ step-delete-pod }{ step-start-when-ready }{ step-check-result }
+finding-broker-stopped-committing-advice = { step-check-frozen }{ step-stop-exposed }{ step-delete-pod }{ plan-do-start-consumers }{ step-check-result }
 finding-groups-stopped-committing = { $broker } 上的 { $count } 个活跃组都停止了提交，而其他 broker 上的提交又持续了 { $duration }：{ $items }。它的 Pod 处于 Ready 状态。
 finding-groups-stopped-committing-advice = 如果这些消费者不是你停止的，请在它们的日志和 broker 的日志中查找失败的提交。
 finding-broker-not-ready = { $broker } 的 Pod 未就绪，但 assignment.json 仍把它列为存活，因此它的消费者组不会故障转移{ $partitions ->
     [0] 。
    *[other] ，由它担任 leader 的 { $partitions } 个分区也不会。读取这些分区的消费者组同样受影响。
 }
-finding-broker-not-ready-advice = { step-check-not-ready }{ step-stop-exposed }{ step-delete-pod }{ step-start-when-ready }{ step-check-result }
+finding-broker-not-ready-advice = { step-check-not-ready }{ step-stop-exposed }{ step-delete-pod }{ plan-do-start-consumers }{ step-check-result }
 finding-broker-without-recent-commits = 在其他 broker 最近 { $duration }的提交期间，{ $broker } 上没有任何组写入提交。最后活跃的组：{ $items }。
 finding-broker-without-recent-commits-advice = 如果这些组本就空闲，则无需处理。否则请检查该 Pod 是否就绪。
 finding-directory-named-like-group = 消费者组 "{ $group }" 的 Offset 文件是一个目录，因此其提交不会被保存。
@@ -493,7 +505,6 @@ step-unless-restarting = 如果 { $broker } 正在重启，请在 90 秒后再�
 step-check-frozen = 检查该 Pod。只有它未就绪、而这些组本应在消费时才继续。
 step-check-not-ready = 检查该 Pod。仅当它仍未就绪，且并非正在启动或停止时才继续。
 step-delete-pod = 删除该 Pod（不要加 --force）。进程结束后这些组会故障切换。这一行会保存 Offset，若有丢失则失败。
-step-start-when-ready = 如果通过，等到新的 Pod 就绪，然后重新启动消费者。
 step-stop-exposed = 停止该 broker 所协调的组以及按哈希放置的组的消费者。重启可能迁移这些组，而迁移可能抹掉运行中的组的 Offset。
 step-stop-named = 停止 { $whose } 的消费者。重启可能迁移这些组，而迁移可能抹掉运行中的组的 Offset。
 step-confirm-fence = 分配可能在获取快照期间发生了变化，请再获取一份。只有错误仍在时才继续。

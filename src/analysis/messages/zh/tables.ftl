@@ -54,6 +54,7 @@ unseen-controllers = 未检查：控制器。{ $why ->
     [unsupported] 该集群不提供控制器的状态，使用 ZooKeeper 或托管服务时就是如此。
     [denied] 账号需要对集群有 Describe 的 ACL。
     [failed] kafka-metadata-quorum describe --replication 执行失败。
+    [timed-out] kafka-metadata-quorum describe --replication 已超时，没有仲裁时就会如此。
    *[absent] 输入中没有 kafka-metadata-quorum describe --replication 的输出。
 }
 unseen-groups-denied = 可能有消费者组被隐藏。账号对集群没有 Describe 的 ACL，因此 Kafka 只列出它有权查看的组。
@@ -583,6 +584,74 @@ worse-quorum-interrupted-reason = 步骤期间，正常工作的控制器未过�
 worse-quorum-suspected = 控制器在没有冗余的情况下选出了新的 leader。如果该步骤重启了原 leader，那么在它恢复之前没有仲裁。
 guard-exposed-partitions = { $items } 有副本不同步。停止以下任一 broker 都会中断这些分区：{ $brokers }。
 guard-exposed-quorum = 以下任一控制器停止，Kafka 都会失去仲裁：{ $items }。
+worse-epoch-fell = "{ $transaction }" 的 epoch 从 { $high } 退回到了 { $low }。epoch 不会减小，因此 kaas 可能把同一个 epoch 分给两个生产者。
+worse-unlisted-leader = { $count } 个分区的 Leader 不在 broker 列表中
+worse-unlisted-leader-reason = assignment.json 指定 { $broker } 为 { $items } 的 Leader，却没有列出该 broker。
+worse-went-back = 卷退回到了较旧的状态
+worse-went-back-reason = 第二份快照获取得更晚，但其中的文件更旧。
+worse-do-check-volume = 检查是否恢复过备份，或 Pod 是否挂载了另一个卷。如果消息也退回了，第一份快照的 Offset 就与之不符，请不要恢复这些 Offset。
+worse-grown = __consumer_offsets 的分区数从 { $before } 增加到了 { $after }
+worse-grown-reason = broker 重启后，会将组 ID 的哈希对 { $after } 而不是 { $before } 取模，从而到别的分区查找它们的 Offset。
+worse-do-save-grown = 停止所有消费者，并保存它们的 Offset。仍有成员的组会报错，请重复执行，直到不再报错。如果已有 broker 重启过，可能会缺少一些组：请从第一份快照补上它们的 Offset。
+worse-do-restart-grown = Kafka 无法删除新增的分区。请逐个重启 broker，使它们都使用新的分区数。此时 Kafka 的工具会找不到部分消费者组，因此 guard 无法检查这些重启。
+worse-do-commit-grown = 重新提交保存的 Offset，并确认每个 Offset 都输出了一行。该文件必须位于运行工具的主机上。
+worse-voters = 仲裁的投票者比之前少
+worse-voters-reason = 投票者从 { $before } 变为 { $after }。
+worse-unless-voters = 如果是有意移除这些投票者，请跳过。
+worse-no-evidence = 集群在该步骤期间可能中断过
+worse-gap = { $which ->
+    [log] 在 { $stamp } 之前，元数据日志至少有 { $time }没有增长，控制器失去仲裁时就会如此。
+    [quorum] 截至 { $stamp }，kafka-metadata-quorum 有 { $time }没有应答，因此控制器可能失去过仲裁。
+    [groups] 截至 { $stamp }，kafka-consumer-groups 有 { $time }没有应答，因此这段时间没有读到 Offset。
+   *[topics] 截至 { $stamp }，kafka-topics 有 { $time }没有应答，因此分区可能中断过。
+}
+worse-do-start-others = 如果没有检查失败，请重新启动消费者，但 Offset 尚待恢复的组除外。
+worse-do-check-gap = 在各节点的日志中查看哪些节点曾同时停止，并在生产者的日志中查看写入是否失败。
+worse-down-together = 这些 broker 曾同时停止，数量超出了该步骤所能解释的范围：{ $items }。
+worse-unread-partitions = 主题的新分区在 { $items } 中既没有 Offset，也没有分配给成员。若 auto.offset.reset=latest，这些分区最初的消息会被跳过。
+worse-not-cleared = 未能排除 Offset 丢失：{ $items }（{ $count } 个组）在消费者运行时更换了协调器{ $dated ->
+    [0] {""}
+   *[other] ，而前后两份快照相隔 { $time }
+}。之后的提交可能掩盖了丢失的 Offset。
+worse-not-cleared-choice = 若要重新读取第一份快照之后的所有消息，请{ $written ->
+    [0] 加上 --restore DIR 再次运行 diff，然后
+   *[other] {""}
+}停止这些消费者并运行 { $path }。
+differs-owner = { $which ->
+    [topic] 主题 { $name }
+    [partition] 分区 { $name }-{ $number }
+    [group] 消费者组 "{ $name }"
+    [transaction] 事务 ID "{ $name }"
+    [node] 节点 { $name }
+    [file] 文件 { $path }
+    [quorum] 仲裁
+   *[statefulset] StatefulSet
+}
+differs-new = 第二份快照新增了{ $owner }。
+differs-gone = 第二份快照中不再有{ $owner }。
+differs-value = { $owner }：{ $field } 从 { $before } 变为 { $after }。
+differs-described = 只有{ $first ->
+    [0] 第二
+   *[other] 第一
+}份快照描述了{ $owner }。
+differs-undone = 此后它又变了。
+differs-unset = (无)
+differs-figure = { $number }
+differs-text = { $items }
+step-check-upgrade = 升级正在等待一个未就绪的 Pod。请检查该 Pod，只有确定它无法就绪（例如镜像有误）时才继续。
+step-stop-for-rollback = 停止所有消费者组的消费者。回滚会使组更换协调器，而这可能抹掉运行中的组的 Offset。
+step-roll-back = 回滚该 release。这会撤销它上一次 helm upgrade 的所有更改。
+step-or-undo = 或者，如果更改是用 kubectl 做的，请撤销该更改。
+step-remove-old-voters = 控制器 { $items }（{ $count } 个）使用了新磁盘，因此不被计入仲裁。请把旧磁盘从投票者中移除。
+step-add-voters = 在控制器 { $items }（{ $count } 个）各自的主机上运行此命令，使其重新成为投票者。该控制器必须正以 Observer 身份运行，且 Lag 接近 0。
+step-check-voters = 确认每个控制器都是 Leader，或是 Lag 接近 0 的 Follower。
+step-remove-voters = 在节点停止之前，先把这些投票者从仲裁中移除。
+step-static-quorum = 该仲裁是静态的（controller.quorum.voters），而 remove-controller 只适用于动态仲裁。请让这些控制器继续运行，或接受余量变小。
+tables-plan-voters-left = 节点 { $items }（{ $count } 个）被移除后仍是仲裁的投票者
+tables-plan-voters-left-reason = 届时 { $total } 个控制器中还剩 { $working } 个，而仲裁需要 { $needed } 个。{ $spare ->
+    [0] 再有一个控制器重启或崩溃，就会失去仲裁。
+   *[other] {""}
+}
 worse-producer-ids = { $broker } 可能重复分配生产者 id
 worse-next-block = producer_ids/{ $broker }.json 中的 nextBlock 从 { $high } 回退到 { $low }。
 worse-do-next-block = 将 nextBlock 设为远大于 { $high } 的 1000 的倍数，然后立即继续下一步，因为 { $broker } 每分配一个新区块都会覆盖该文件。
@@ -641,6 +710,7 @@ guard-awaited = { $what ->
     [recovery] 集群恢复
     [groups] 组 { $items } 恢复到之前的消费速度
     [rollout] {" "}StatefulSet 完成更新
+    [restart] 预期的重启发生并结束
    *[stability] 更多快照确认集群保持运行
 }
 guard-stopped-groups = 如果你已停止这些组的消费者，请保持停止：75 秒内没有提交的组会被视为已停止。
@@ -666,6 +736,7 @@ guard-pause = Kubernetes 还会重启更多 Pod，可能抹掉更多 Offset。�
 guard-rollout-finished = StatefulSet 已完成更新，{ $total } 个 Pod 中有 { $updated } 个是最新版本。
 guard-do-resume = 解决之后，停止所有消费者组的消费者，因为每次重启都可能抹掉运行中消费者组的 Offset。然后恢复已暂停的滚动更新，通过后再启动消费者。
 guard-do-finish = 检查命令完成了哪些操作。它可能中途停止，使某个 broker 处于停机状态。
+guard-do-find-restart = 没有观察到重启。请在该节点的日志中确认命令是否已经重启了它，或是否还会重启。
 guard-heading-command = 检查该命令
 guard-heading-check = 检查结果
 guard-heading-finish = 完成滚动变更

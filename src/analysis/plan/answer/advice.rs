@@ -13,13 +13,14 @@ use crate::plan::{Load, Plan};
 use crate::tables::controllers;
 
 /// How the brokers of a plan are restarted.
-#[derive(Clone, Copy)]
 pub(in crate::plan) enum Method {
     DeletePods,
     /// With the user's own command.
     Own {
         election: Election,
         ends_with_leader: bool,
+        /// The nodes whose restart may leave no sign.
+        unseen: Vec<String>,
     },
 }
 
@@ -64,8 +65,13 @@ impl<'a> Remedy<'a> {
             Method::Own {
                 election,
                 ends_with_leader,
+                unseen,
             } => (
-                BrokerAction::Restart(batches, election),
+                BrokerAction::Restart {
+                    batches,
+                    election,
+                    unseen,
+                },
                 election,
                 ends_with_leader,
             ),

@@ -259,6 +259,7 @@ impl<'a> PlanInputs<'a> {
             false => Method::Own {
                 election: Election::None,
                 ends_with_leader: false,
+                unseen: Vec::new(),
             },
         };
         let mut advice = vec![match has_only_restarts(self.changes) {

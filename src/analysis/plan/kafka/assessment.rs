@@ -5,7 +5,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
 
 use super::availability::{Cause, FailureSeverity, Unavailable};
-use super::quorum::QuorumLoss;
+use super::quorum::{QuorumLoss, VotersLeft};
 use super::{Action, KafkaPlanner, Prediction};
 use crate::answer::{Answer, Election, Harm, HarmKind, Remedy, System, Tone, sentence, then};
 use crate::keys;
@@ -67,8 +67,11 @@ impl KafkaPlanner<'_> {
         });
         let (condition, remedy) = interruption.or_else(|| self.stranded()).unzip();
         let condition = condition.or_else(|| self.quorum_loss.as_ref()?.condition());
+        let voters_left = self.voters_left();
+        let condition = condition.or_else(|| Some(voters_left.as_ref()?.condition()));
         let mut procedure =
             Vec::from_iter(remedy.filter(|_| self.can_reassign() && plan.load.len() > 1));
+        procedure.extend(voters_left.as_ref().map(VotersLeft::remedy));
         procedure.extend(self.has_restart.then(|| match self.has_only_restarts {
             true => Remedy::restart(plan, facts, self.method()),
             false => Remedy::change(plan, facts, false),
@@ -103,6 +106,7 @@ impl KafkaPlanner<'_> {
             && self.controllers.is_some()
             && self.controller_findings.is_empty()
             && self.quorum_loss.is_none()
+            && voters_left.is_none()
         {
             answer.reason = answer
                 .reason
@@ -135,7 +139,22 @@ impl KafkaPlanner<'_> {
         Method::Own {
             election,
             ends_with_leader: has_others && restarted().next_back() == leader,
+            unseen: restarted()
+                .filter(|id| !self.leaves_sign(**id))
+                .map(u32::to_string)
+                .collect(),
         }
+    }
+
+    /// `guard` sees that a broker has restarted if it no longer leads the offsets partitions that prefer it.
+    fn leaves_sign(&self, id: u32) -> bool {
+        let mut led = self
+            .tables
+            .partitions()
+            .iter()
+            .filter(|row| row.leader == Some(id));
+        led.clone().all(|row| row.successor().is_some())
+            && led.any(|row| row.replicas.first() == Some(&id))
     }
 
     fn remedies(&self, prediction: &Prediction) -> Vec<Remedy<'static>> {
@@ -182,7 +201,10 @@ impl KafkaPlanner<'_> {
             .all(|one| one.is_none());
         let stranded = stranded.map(|harm| harm.described_if(is_alone));
         let quorum = self.quorum_loss.as_ref().map(QuorumLoss::harm);
-        let all = [lost, of_offsets, offline, below, quorum, stranded];
+        let voters = self
+            .voters_left()
+            .map(|left| left.harm().described_if(is_alone && stranded.is_none()));
+        let all = [lost, of_offsets, offline, below, quorum, stranded, voters];
         let foreseen = all.into_iter().flatten().map(Harm::foreseen);
         foreseen.chain(self.existing(prediction)).collect()
     }
@@ -213,6 +235,12 @@ impl KafkaPlanner<'_> {
             harm
         });
         harms.collect()
+    }
+
+    /// The loss of the quorum is graver, and stands in for this.
+    fn voters_left(&self) -> Option<VotersLeft> {
+        VotersLeft::find(self.controllers.as_ref()?, &self.steps)
+            .filter(|_| self.quorum_loss.is_none())
     }
 
     /// The warning and the advice for a plan that removes brokers which still hold replicas.

@@ -1,13 +1,16 @@
 //! What the steps of a plan do to the quorum of Kafka's controllers.
 
+use std::collections::BTreeSet;
+
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 
 use super::leadership::Action;
 use super::steps::Step;
-use crate::answer::{Harm, HarmKind, Remedy, System, Tone};
+use crate::answer::{Harm, HarmKind, Remedy, System, Tone, sentence};
 use crate::keys;
 use crate::tables::controllers::Controllers;
+use crate::wording::listed;
 
 /// The first stop of a node after which no majority of the controllers is caught up.
 pub(super) struct QuorumLoss {
@@ -54,7 +57,7 @@ impl QuorumLoss {
             if !now.behind.is_disjoint(&before.behind) {
                 return Some(loss(Cause::Behind));
             }
-            if !step.is_of_restart || now.majority() < now.voters.len() {
+            if !step.is_of_restart || !now.is_too_small() {
                 return Some(loss(Cause::Stopped));
             }
             unavoidable.get_or_insert_with(|| loss(Cause::AnyRestart));
@@ -100,5 +103,52 @@ impl QuorumLoss {
             Cause::Behind => Some(Remedy::PlanAgain(System::Kafka)),
             Cause::Stopped => Some(Remedy::KeepMajority),
         }
+    }
+}
+
+/// The nodes that a plan removes, and that the quorum goes on counting as voters.
+pub(super) struct VotersLeft {
+    ids: BTreeSet<u32>,
+    before: Controllers,
+}
+
+impl VotersLeft {
+    pub fn find(before: &Controllers, steps: &[Step]) -> Option<Self> {
+        let removals = steps.iter().filter(|step| step.action == Action::Remove);
+        let removed = BTreeSet::from_iter(removals.flat_map(|step| &step.brokers).copied());
+        let ids = &removed & &before.voters;
+        (!ids.is_empty()).then(|| Self {
+            ids,
+            before: before.clone(),
+        })
+    }
+
+    /// The conclusion and its reason.
+    pub fn condition(&self) -> (Message, Message) {
+        let conclusion = Message::new(keys::TABLES_PLAN_VOTERS_LEFT)
+            .with("count", u32_of(self.ids.len()))
+            .with("items", listed(&self.ids));
+        let total = self.before.voters.len();
+        let reason = Message::new(keys::TABLES_PLAN_VOTERS_LEFT_REASON)
+            .with("working", u32_of(total - self.ids.len()))
+            .with("total", u32_of(total))
+            .with("needed", u32_of(self.before.majority()))
+            .with(
+                "spare",
+                u32_of((total - self.ids.len()).saturating_sub(self.before.majority())),
+            );
+        (conclusion, reason)
+    }
+
+    pub fn harm(&self) -> Harm {
+        Harm::of(
+            HarmKind::VotersLeft,
+            Tone::Warning,
+            [sentence(self.condition().0)],
+        )
+    }
+
+    pub fn remedy(&self) -> Remedy<'static> {
+        Remedy::RemoveVoters(self.before.with_directories(&self.ids))
     }
 }

@@ -29,6 +29,7 @@ use self::rules::{NO_HARM_PASSES, NO_HARM_STOPS, Rules, Verdict};
 
 /// The time from a step to the second of two copies.
 const WAIT_MS: u64 = 90_000;
+const ENDED_OUTAGE_STOPS: &str = "an outage that has ended stops";
 
 #[derive(Default)]
 struct Score {
@@ -120,7 +121,7 @@ fn play(seed: u64, is_shown: bool, rules: &Rules, score: &mut Score) {
     let is_outage_shown = run.copies.iter().any(|copy| copy.shows_outage);
     let verdict = match run.outcome().exit_code {
         0 if is_outage_shown => Err("it passes an outage that a copy shows"),
-        1 if had_outage && expected == Expected::Pass => Ok("an outage that has ended stops"),
+        1 if had_outage && expected == Expected::Pass => Ok(ENDED_OUTAGE_STOPS),
         _ => rules.of_guard(&expected, &run, restart_ms, needs_history),
     };
     score.add_waits(cluster, &run, verdict);
@@ -159,10 +160,12 @@ fn play(seed: u64, is_shown: bool, rules: &Rules, score: &mut Score) {
         copies.iter().for_each(copy::print);
     }
     let of_clean = rules.of_offsets(&truth, &clean, Damage::Harmless);
-    results.push((
-        "pair",
-        of_clean.and(rules.of_clean(&harm.of_pair(&truth), &clean)),
-    ));
+    let of_pair = match rules.of_clean(&harm.of_pair(&truth), &clean) {
+        // Two copies can show such an outage too, by the leaders that it has left.
+        Ok(NO_HARM_STOPS) if had_outage && clean.exit_code == 1 => Ok(ENDED_OUTAGE_STOPS),
+        verdict => verdict,
+    };
+    results.push(("pair", of_clean.and(of_pair)));
     let of_damaged = rules.of_offsets(&truth, &damaged, damage);
     results.push((
         "damage",

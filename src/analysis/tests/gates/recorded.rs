@@ -2,8 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read as _;
+use std::num::NonZeroUsize;
 
 use flate2::read::GzDecoder;
+use orrery_analysis::difference::Status;
 use orrery_analysis::difference::guard::{Action, Compared, Contents, Guard, GuardResult};
 use orrery_analysis::ignore::Ignore;
 use orrery_input::copy::Extras;
@@ -36,6 +38,84 @@ struct Run {
 struct Options {
     ignore: Vec<String>,
     timeout_ms: Option<u64>,
+    expects_restart: bool,
+    /// When it reported that no part of a snapshot had arrived.
+    failed_snapshots_ms: Vec<u64>,
+}
+
+/// A step that a seed has drawn.
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct DrawnStep {
+    archive: String,
+    #[serde(flatten)]
+    options: Options,
+    witness: Witness,
+    exit_code: u8,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct Witness {
+    is_harmful: bool,
+}
+
+#[test]
+fn a_drawn_step_on_real_kafka_passes_only_if_it_was_harmless() {
+    for layout in ["combined", "dedicated"] {
+        let path = tests().join(format!("cases/guard/steps/{layout}.json"));
+        let steps: Vec<DrawnStep> = serde_json::from_str(&read(&path)).unwrap();
+        assert_eq!(steps.len(), 8);
+        for mut step in steps {
+            step.options.expects_restart = true;
+            let (outcome, _) = replay(&format!("steps/{}", step.archive), &step.options);
+            let label = format!("{}: {}", step.archive, guide::text(&outcome.answer));
+            assert_eq!(outcome.exit_code, step.exit_code, "{label}");
+            assert_eq!(outcome.exit_code != 0, step.witness.is_harmful, "{label}");
+        }
+    }
+}
+
+#[test]
+fn a_restart_that_is_expected_and_not_seen_is_no_pass() {
+    let options = Options {
+        expects_restart: true,
+        ..Options::default()
+    };
+    let (outcome, _) = replay("runs/kafka-controller-restart-102.tar.gz", &options);
+    let text = guide::text(&outcome.answer);
+    assert!(
+        outcome.exit_code == 2 && text.contains("waiting for the expected restart"),
+        "{text}"
+    );
+    assert_eq!(
+        replay("runs/kaas-restart-1.tar.gz", &options).0.exit_code,
+        0
+    );
+}
+
+#[test]
+fn a_failure_names_the_brokers_that_were_down_together_and_the_groups_that_are_not_cleared() {
+    let (outcome, _) = replay(
+        "../evidence/kaas/gap-all-copies.tar.gz",
+        &Options::default(),
+    );
+    let limits = String::from_iter(
+        outcome
+            .answer
+            .limits
+            .iter()
+            .map(|limit| limit.text() + "\n"),
+    );
+    assert_eq!(outcome.exit_code, 1);
+    assert!(limits.contains("down at the same time"), "{limits}");
+    assert!(
+        limits
+            .lines()
+            .any(|line| line.starts_with("Not cleared") && line.contains("\"search\"")),
+        "{limits}"
+    );
+    assert!(!restore(&outcome).contains_key("search"));
 }
 
 #[test]
@@ -54,9 +134,44 @@ fn real_runs_get_their_verdict_and_the_restore_that_worked() {
             (run.exit_code, run.step_ran),
             "{label}"
         );
+        if run.archive.contains("restart") {
+            assert_eq!(
+                changes(outcome)
+                    .difference(&["idle-group-moved"].into())
+                    .next(),
+                None,
+                "{label}"
+            );
+        }
         assert!(restored.keys().eq(&run.harmed), "{label}");
         assert_eq!(restored, run.restored, "{label}");
     }
+}
+
+#[test]
+fn a_stuck_upgrade_is_refused_at_once_with_its_rollback() {
+    let bytes = &copies("runs/kaas-rolled-back.tar.gz")
+        .pop_first()
+        .unwrap()
+        .1;
+    let mut guard = Guard::new(Ignore::default(), 600_000);
+    let [_, second] = [0, 1_000].map(|now_ms| {
+        let (contents, extras) = read_copy(bytes);
+        guard.add(contents, extras, now_ms).unwrap()
+    });
+    assert!(matches!(second, Action::End));
+    let outcome = guard.outcome(&[], None).unwrap();
+    let commands = outcome
+        .answer
+        .steps
+        .iter()
+        .filter_map(|step| step.command.as_ref());
+    let commands = Vec::from_iter(commands.map(|command| command.text(&outcome.answer.target)));
+    assert_eq!(outcome.exit_code, 1);
+    assert_eq!(
+        commands[1],
+        "kaas-orrery guard --release prod -n kafka --ignore broker=kaas-2,code=broker-not-back --ignore code=rollout-unfinished --expect-restart -- helm -n kafka rollback prod"
+    );
 }
 
 #[test]
@@ -80,6 +195,19 @@ fn consumers_are_checked_although_a_failover_hid_them_from_one_copy() {
     assert!(text.contains("\"billing\" to consume as before"), "{text}");
 }
 
+/// The codes of the changes to review.
+fn changes(outcome: GuardResult) -> BTreeSet<&'static str> {
+    let judgement = match outcome.compared.unwrap() {
+        Compared::Volumes(compared) => compared.judgement,
+        Compared::Tables(compared) => compared.judgement,
+    };
+    let problems = judgement.unwrap().problems().unwrap().into_iter();
+    problems
+        .filter(|one| one.status == Status::Changed)
+        .map(|one| one.code)
+        .collect()
+}
+
 fn restore(outcome: &GuardResult) -> BTreeMap<String, String> {
     let files = match &outcome.compared {
         Some(Compared::Volumes(compared)) => compared.restore.files(Locale::English),
@@ -97,12 +225,17 @@ fn replay(archive: &str, options: &Options) -> (GuardResult, bool) {
     let timeout_ms = options.timeout_ms.unwrap_or(600_000);
     let ignore = Ignore::parse(&options.ignore).unwrap();
     let copies = copies(archive);
-    let (mut guard, mut step_ran) = (Guard::new(ignore, timeout_ms), false);
+    let expected = options.expects_restart.then_some(NonZeroUsize::MIN);
+    let (mut guard, mut step_ran) = (Guard::new(ignore, timeout_ms).expecting(expected), false);
+    let mut failures = options.failed_snapshots_ms.iter().peekable();
     for (index, (name, bytes)) in copies.iter().enumerate() {
         let (contents, extras) = read_copy(bytes);
         let next = copies.keys().nth(index + 1);
         let is_last = next.is_none_or(|next| !step_ran && !next.contains("before"));
         let now_ms = extras.time.unwrap().unix_ms() as u64;
+        while let Some(failed_ms) = failures.next_if(|ms| **ms < now_ms) {
+            guard.copy_failed(*failed_ms);
+        }
         if name.contains("after") {
             guard.step_ended(true, now_ms);
         }

@@ -2,8 +2,9 @@
 
 use orrery_analysis::difference::guard::{Action, Compared, Contents, Guard};
 use orrery_analysis::ignore::Ignore;
-use orrery_input::copy::Extras;
+use orrery_input::copy::{Call, Extras, Source, Tool};
 use orrery_input::tables::{Group, Tables};
+use orrery_input::volume::File;
 use orrery_model::base::messages::Locale;
 
 use super::guide;
@@ -279,4 +280,108 @@ fn a_cut_log_fails_after_its_only_group_has_left() {
             at.tables.groups.remove("app-0");
         }
     });
+}
+
+/// `kafka-topics` takes 2 s, or `seconds` in the copies for which `is_affected` holds.
+fn with_topics_call(moment: &mut Moment, is_affected: bool, seconds: i64, is_answered: bool) {
+    let ended_ms = moment.now as i64 * 1_000;
+    moment.extras.calls = vec![Call {
+        tool: Tool::Topics,
+        started_ms: ended_ms - 1_000 * if is_affected { seconds } else { 2 },
+        ended_ms,
+        is_answered: is_answered || !is_affected,
+    }];
+}
+
+#[test]
+fn a_call_that_blocks_and_then_succeeds_is_no_pass() {
+    check(600, 2, "kafka-topics gave no answer for 31 s", |moment| {
+        with_topics_call(moment, moment.after == Some(20), 31, true);
+    });
+    check(600, 0, "nothing got worse", |moment| {
+        with_topics_call(moment, moment.after == Some(20), 12, true);
+    });
+}
+
+#[test]
+fn a_single_address_explains_a_gap_only_if_the_groups_were_cut_off_too() {
+    for (is_cut_off, exit_code) in [(true, 0), (false, 2)] {
+        check(600, exit_code, "kafka-topics gave no answer", |moment| {
+            let is_affected = moment.after == Some(20);
+            with_topics_call(moment, is_affected && is_cut_off, 31, true);
+            let groups = Call {
+                tool: Tool::Groups,
+                ..moment.extras.calls[0]
+            };
+            with_topics_call(moment, is_affected, 31, true);
+            moment.extras.calls.push(groups);
+            moment.extras.source = Some(Source::Kafka {
+                bootstrap_server: "kafka:9092".to_owned(),
+                command_config: None,
+                script_directory: None,
+                script_ending: String::new(),
+                used_exec: false,
+            });
+            for row in &mut moment.tables.offsets_topic.as_mut().unwrap().partitions {
+                if moment.after.is_some() && row.leader == Some(2) {
+                    row.leader = row.successor();
+                }
+            }
+        });
+    }
+}
+
+#[test]
+fn a_setting_that_is_changed_back_during_the_step_is_named() {
+    check(
+        600,
+        0,
+        "For topic t0, retention.ms went from 9000 to 1. It has changed again since.",
+        |moment| {
+            let ms = if moment.after == Some(20) { 1 } else { 9_000 };
+            let text = format!(
+                "Topic: t0 PartitionCount: 1 ReplicationFactor: 3 Configs: retention.ms={ms}\nTopic: t0 Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3\n"
+            );
+            moment.extras.topics = Tables::read_copy(&[File::new("topic.txt", text)])
+                .unwrap()
+                .1
+                .topics;
+        },
+    );
+}
+
+#[test]
+fn one_failed_call_is_normal_and_a_series_is_not() {
+    check(600, 0, "nothing got worse", |moment| {
+        with_topics_call(moment, moment.after == Some(20), 2, false);
+    });
+    check(600, 2, "kafka-topics gave no answer for 22 s", |moment| {
+        with_topics_call(moment, matches!(moment.after, Some(20..=40)), 2, false);
+    });
+}
+
+#[test]
+fn a_metadata_log_that_stood_still_between_two_copies_is_no_pass() {
+    for (idle, exit_code, said) in [
+        (15, 2, "metadata log stood still"),
+        (4, 0, "nothing got worse"),
+    ] {
+        check(600, exit_code, said, |moment| {
+            let lost = if moment.after.is_some_and(|seconds| seconds >= 20) {
+                idle
+            } else {
+                0
+            };
+            let (end, ms) = (2 * (moment.now - lost), moment.now * 1_000);
+            let rows = [(1, "Leader"), (2, "Follower"), (3, "Follower")]
+                .map(|(id, role)| format!("10{id} {end} 0 {ms} {ms} {role}\n"));
+            let text = "NodeId LogEndOffset Lag LastFetchTimestamp LastCaughtUpTimestamp Status\n"
+                .to_owned()
+                + &rows.concat();
+            moment.extras.quorum = Tables::read_copy(&[File::new("quorum.txt", text)])
+                .unwrap()
+                .1
+                .quorum;
+        });
+    }
 }

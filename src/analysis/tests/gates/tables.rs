@@ -156,12 +156,13 @@ pub fn topic(cluster: &Cluster) -> String {
             let kept = kafka.replicas(index).iter().filter(|id| keeps(id));
             Vec::from_iter(kept.map(|id| &id[1..])).join(",")
         };
-        let leader = Option::<std::sync::Arc<str>>::as_deref(leader).map_or("none", |id| &id[1..]);
+        let leader = Option::<std::sync::Arc<str>>::as_deref(leader);
         partition_row([
             &index.to_string(),
-            leader,
+            leader.map_or("none", |id| &id[1..]),
             &nodes(&|_| true),
-            &nodes(&is_in_sync),
+            // A killed broker stays the leader, and in sync, until it is fenced.
+            &nodes(&|id| is_in_sync(id) || leader == Some(id)),
         ])
     };
     TOPIC.to_owned() + &String::from_iter((0..).zip(kafka.offsets_leaders()).map(row))

@@ -25,7 +25,6 @@ pub(crate) enum Action {
     Pod,
     /// Deletes that pod, although it is not Ready.
     ReplacePod,
-    AwaitPod,
     /// Deletes the pod of the controller, although brokers ignore its assignment.
     RestartController,
     /// Writes the producer id block of the finding's broker.
@@ -120,7 +119,6 @@ impl Action {
             Self::Pod => Command::DescribePod(broker),
             // Another broker that is not back must not keep this one from being replaced.
             Self::ReplacePod => delete_pod(broker, Some(BROKER_NOT_BACK)),
-            Self::AwaitPod => Command::AwaitPod(broker),
             Self::RestartController => delete_pod(broker, Some(ASSIGNMENT_IGNORED.name())),
             Self::NextBlock => {
                 Command::SetNextBlock(broker.map(|id| format!("producer_ids/{id}.json")))

@@ -15,7 +15,7 @@ use orrery_model::base::messages::{Key, Message};
 
 use super::catalog::Id;
 use super::{Finding, Kind, NO_BROKER};
-use crate::answer::{Fix, Throttle, then};
+use crate::answer::{Fix, Remedy, Stage, Throttle, then};
 use crate::keys;
 use crate::wording::listed;
 
@@ -43,6 +43,8 @@ pub(crate) struct Facts {
     pub out_of_sync: Vec<u32>,
     /// The topics of those replicas that have a replication throttle.
     pub throttles: Vec<Throttle>,
+    /// The voters whose nodes run with a new disk, each with the id of its old directory.
+    pub replaced_voters: Vec<(u32, String)>,
     /// The groups that the restart among the finding's steps can move.
     pub exposed: Option<Arc<[String]>>,
     /// The entries of `--ignore` for what holds that restart, although it cannot make it worse.
@@ -87,6 +89,7 @@ impl Facts {
             out_of_sync: _,
             // Tables are redacted before they are checked.
             throttles: _,
+            replaced_voters: _,
             exposed,
             accepts,
         } = self;
@@ -112,6 +115,7 @@ impl Facts {
             last_in_sync,
             out_of_sync: _,
             throttles: _,
+            replaced_voters,
             exposed: _,
             accepts: _,
         } = self;
@@ -124,6 +128,13 @@ impl Facts {
                 .with("count", u32_of(brokers.len()))
                 .with("brokers", listed(brokers));
             return then(start, caution.into());
+        }
+        if let Some(advice) = Remedy::replace_voters(replaced_voters)
+            .into_iter()
+            .map(|step| step.text)
+            .reduce(then)
+        {
+            return advice;
         }
         let key = match fix {
             Some(Fix::RemoveByteOrderMark) => keys::ADVICE_BYTE_ORDER_MARK,
@@ -219,6 +230,17 @@ impl Finding {
     pub(crate) fn with_out_of_sync(mut self, brokers: Vec<u32>, throttles: Vec<Throttle>) -> Self {
         (self.facts_mut().out_of_sync, self.facts_mut().throttles) = (brokers, throttles);
         self
+    }
+
+    pub(crate) fn with_replaced_voters(mut self, voters: Vec<(u32, String)>) -> Self {
+        self.facts_mut().replaced_voters = voters;
+        self
+    }
+
+    /// Whether the problem stays until the user repairs it.
+    pub(crate) fn needs_repair(&self) -> bool {
+        self.harm().is_some_and(|harm| harm.stage() == Stage::Files)
+            || !self.facts().replaced_voters.is_empty()
     }
 
     /// The broker that the finding's commands act on.

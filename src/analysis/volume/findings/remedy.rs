@@ -44,7 +44,7 @@ fn steps(
             &[
                 stop(),
                 with(STEP_DELETE_POD, Action::ReplacePod),
-                with(STEP_START_WHEN_READY, Action::AwaitPod),
+                start(),
                 check(),
             ],
         )
@@ -145,6 +145,9 @@ fn steps(
             say(STEP_OLD_PRODUCER),
         ],
         Id::SLOT_REFUSED => vec![run(STEP_SAVE_FILE), say(STEP_CORRECT_SLOT), check()],
+        Id::CONTROLLER_BEHIND if !facts.replaced_voters.is_empty() => {
+            Remedy::replace_voters(&facts.replaced_voters)
+        }
         Id::UNDER_REPLICATED => vec![Remedy::StartBrokers(facts.out_of_sync.clone()).step()],
         Id::OFFSETS_BELOW_MIN_ISR => vec![run(STEP_SYNC_BROKERS), or(STEP_OR_LOWER_MIN_ISR)],
         Id::OFFSETS_TOO_FEW_REPLICAS => {

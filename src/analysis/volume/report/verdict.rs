@@ -10,7 +10,9 @@ use orrery_model::protocol::api::node_id;
 use super::Totals;
 use crate::coverage::Conclusion;
 use crate::keys;
-use crate::verdict::{Assessment, Headline, Line, Outage, Status, Unchecked, coverage};
+use crate::verdict::{
+    Assessment, Headline, Line, Outage, Status, Unchecked, WaitingUpgrade, coverage,
+};
 use crate::volume::clock::Clock;
 use crate::volume::counts::distinct_brokers;
 use crate::volume::findings::FindingList;
@@ -33,8 +35,14 @@ pub(super) fn assess(
         unchecked.push(Unchecked::OffsetsFiles);
     }
 
-    let (missing, mut removed) = view.map(|view| unlisted(volume, view)).unwrap_or_default();
+    let (mut missing, mut removed) = view.map(|view| unlisted(volume, view)).unwrap_or_default();
     removed.retain(|id| !extras.is_scaled_away(id));
+    let upgrade = WaitingUpgrade::of(extras);
+    missing.extend(removed.extract_if(.., |id| {
+        upgrade
+            .as_ref()
+            .is_some_and(|upgrade| upgrade.waits_for(id))
+    }));
     let outages = view.map(|view| outages(view, &missing)).unwrap_or_default();
     let rollout = extras.rollout.as_ref();
     let is_rolling_out = rollout.is_some_and(|one| !one.is_finished());
@@ -80,6 +88,7 @@ pub(super) fn assess(
         .filter(|one| one.is_finished())
         .and_then(|one| counted(keys::WORSE_ROLLOUT_HELD, one.held_pods()));
     Assessment {
+        upgrade,
         status,
         headline,
         errors: totals.errors,

@@ -121,7 +121,7 @@ coordinator-unavailable-advice-listeners = 如果新进程也被拒绝，请检�
 coordinator-unavailable-advice-load = 如果协调器无法加载其 Offset 分区，请查看日志中的异常。
 coordinator-unavailable-advice-take-over = 若有其他同步副本，请停止该 broker，由该副本接管。不要删除该分区的文件：没有其他副本时，其中所有的组都会丢失 Offset。
 coordinator-unavailable-advice-refuses-kaas = 如果给出的协调器持续返回 `NOT_COORDINATOR`，各 broker 持有的 assignment.json 版本可能不同。请分析 `/data/__cluster` 的快照。
-coordinator-unavailable-advice-kaas = 控制器不会替换被冻结的 broker：如果协调器没有响应，请停止其各组以及按哈希放置的组的消费者，然后运行 `kaas-orrery guard --release "${"{RELEASE:?}"}"{ $scope } --ignore code=broker-not-back -- kubectl{ $scope } delete pod "${"{POD:?}"}"`。$POD 是它的 pod。如果通过，等新的 pod 就绪后再启动消费者。
+coordinator-unavailable-advice-kaas = 控制器不会替换被冻结的 broker：如果协调器没有响应，请停止其各组以及按哈希放置的组的消费者，然后运行 `kaas-orrery guard --release "${"{RELEASE:?}"}"{ $scope } --ignore code=broker-not-back --expect-restart -- kubectl{ $scope } delete pod "${"{POD:?}"}"`。$POD 是它的 pod。如果通过，等新的 pod 就绪后再启动消费者。
 coordinator-unavailable-advice-lease = 确认 `kubectl{ $scope } get lease kaas-controller` 给出的是运行中的 broker。
 coordinator-unavailable-advice-analyze = 如果 assignment.json 没有为该消费者组指定存活的 broker，请分析 kaas 卷的快照。分析结果会给出让该组重新获得协调器的步骤。
 

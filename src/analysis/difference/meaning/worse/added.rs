@@ -1,4 +1,4 @@
-//! Finds the groups that have begun to consume further partitions of a topic, perhaps after a skip.
+//! Finds the groups that have begun to consume further partitions of a topic, perhaps after a skip, and those that have not.
 
 use std::collections::BTreeSet;
 
@@ -21,6 +21,34 @@ pub fn in_tables([before, after]: [&Tables; 2]) -> Option<Problem> {
             && has_more(known, committed.filter_map(|row| row.partition.clone())))
         .then_some(id)
     }))
+}
+
+/// The groups that read a topic which has grown, and have no row for one of its new partitions.
+pub fn unread_in_tables([before, after]: [&Tables; 2]) -> Option<Problem> {
+    let grown = after.topics.iter().filter_map(|(topic, count)| {
+        let added = *before.topics.get(topic)?..*count;
+        (!added.is_empty()).then_some((topic, added))
+    });
+    let grown = Vec::from_iter(grown);
+    let groups = after.groups.iter().filter(|(_, group)| {
+        grown.iter().any(|(topic, added)| {
+            let places = group
+                .offsets
+                .iter()
+                .filter_map(|row| row.partition.as_ref());
+            let own = BTreeSet::from_iter(
+                places
+                    .filter(|(name, _)| **name == ***topic)
+                    .map(|(_, index)| *index),
+            );
+            !own.is_empty() && added.clone().any(|index| !own.contains(&index))
+        })
+    });
+    Problem::change(
+        "partitions-unread",
+        keys::WORSE_UNREAD_PARTITIONS,
+        listed_groups(groups.map(|(id, _)| id)),
+    )
 }
 
 pub fn in_volumes([before, after]: [&Volume; 2], ignore: &Ignore) -> Option<Problem> {

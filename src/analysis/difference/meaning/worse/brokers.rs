@@ -8,6 +8,7 @@ use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
 
 use super::problem::{Fault, Problem, Status};
+use crate::answer::Step;
 use crate::ignore::Ignore;
 use crate::keys;
 use crate::tables::replicas::Replicas;
@@ -16,7 +17,13 @@ use crate::wording::listed;
 
 /// The kaas brokers that are not alive, or have no Ready pod. Removing a dead broker from the list is no problem,
 /// and a scale-down is only a change.
-pub fn of_views(old: &View, new: &View, extras: [&Extras; 2], ignore: &mut Ignore) -> Vec<Problem> {
+pub fn of_views(
+    old: &View,
+    new: &View,
+    extras: [&Extras; 2],
+    repair: impl Fn(&str) -> Vec<Step>,
+    ignore: &mut Ignore,
+) -> Vec<Problem> {
     let rows = [old, new].map(|view| &view.assignment().brokers);
     let [old_extras, new_extras] = extras;
     let pods = &new_extras.pods;
@@ -48,6 +55,7 @@ pub fn of_views(old: &View, new: &View, extras: [&Extras; 2], ignore: &mut Ignor
                 id: id.clone(),
                 health,
                 is_leaving,
+                repair: repair(&id),
             },
         );
         if !is_removed {

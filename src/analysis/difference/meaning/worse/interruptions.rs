@@ -1,15 +1,34 @@
-//! Finds the outages of a guarded step that have ended. One that lasts is a finding of the last copy.
+//! Finds the outages of a step that have ended, and the stretches without evidence. An outage that lasts is a finding of the last copy.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::problem::{Fault, Problem, Status};
-use crate::difference::changes::history::Interruption;
-use crate::difference::meaning::TableFacts;
-use crate::tables::controllers::is_quorum_lost;
-use crate::tables::replicas::{Replicas, State};
+use orrery_input::copy::Tool;
 
-pub fn problems(facts: TableFacts<'_>, last: &Replicas) -> impl Iterator<Item = Problem> {
-    let (interruptions, [_, extras]) = (facts.interruptions, facts.extras);
+use super::problem::{Fault, Problem, Status};
+use crate::difference::changes::gaps::Sign;
+use crate::difference::changes::interruptions::{Interruption, Interruptions};
+use crate::difference::meaning::TableFacts;
+use crate::keys;
+use crate::tables::controllers::{Controllers, is_quorum_lost};
+use crate::tables::replicas::{Replicas, State};
+use crate::wording::listed;
+
+/// `restarted` has the brokers with a sign of a restart in the last copy.
+pub fn problems(
+    facts: TableFacts<'_>,
+    [first, last]: [&Replicas; 2],
+    restarted: impl Iterator<Item = u32>,
+) -> Vec<Problem> {
+    let (mut interruptions, [_, extras]) = (facts.interruptions.clone(), facts.extras);
+    interruptions
+        .restarted
+        .extend(restarted.map(|id| id.to_string()));
+    let former = BTreeMap::from_iter(first.partitions.iter().map(|one| (one.place(), one)));
+    let pairs = last
+        .partitions
+        .iter()
+        .filter_map(|one| Some([*former.get(&one.place())?, one]));
+    interruptions.add_elections(&Vec::from_iter(pairs));
     let mut ended = BTreeMap::<_, BTreeSet<_>>::new();
     for one in &last.partitions {
         let place = (one.topic.clone(), one.row.index);
@@ -22,11 +41,50 @@ pub fn problems(facts: TableFacts<'_>, last: &Replicas) -> impl Iterator<Item = 
     let partitions = ended.into_iter().rev().map(|((kind, state), partitions)| {
         Problem::new(status_of(kind), Fault::Interrupted { state, partitions })
     });
-    let quorum = interruptions.quorum.filter(|_| !is_quorum_lost(extras));
-    partitions.chain(quorum.map(|kind| {
-        let is_certain = kind != Interruption::Suspected;
-        Problem::new(status_of(kind), Fault::QuorumInterrupted { is_certain })
-    }))
+    // A lost quorum explains why the tools did not answer.
+    let quorum = match interruptions.quorum {
+        _ if is_quorum_lost(extras) => None,
+        Some(kind) => {
+            let is_certain = kind != Interruption::Suspected;
+            Some(Problem::new(
+                status_of(kind),
+                Fault::QuorumInterrupted { is_certain },
+            ))
+        }
+        None => gap(facts, first, &interruptions),
+    };
+    partitions
+        .chain(quorum)
+        .chain(down_together(&interruptions))
+        .collect()
+}
+
+/// A gap is only a change to review if the restart of one node explains it, or if other tools have shown the cluster meanwhile.
+fn gap(facts: TableFacts<'_>, first: &Replicas, interruptions: &Interruptions) -> Option<Problem> {
+    let (gap, [extras, _]) = (facts.gaps.worst()?, facts.extras);
+    let is_broker = |id: &&String| id.parse().is_ok_and(|id| first.brokers.contains(&id));
+    let (nodes, brokers) = (
+        interruptions.restarted.len(),
+        interruptions.restarted.iter().filter(is_broker).count(),
+    );
+    let is_too_small =
+        first.brokers.len() == 1 || Controllers::of(extras).is_some_and(|all| all.is_too_small());
+    // A lost quorum does not block the groups.
+    let was_cut_off = gap.sign != Sign::IdleLog
+        && facts.gaps.were_groups_late
+        && extras.depends_on_one_broker()
+        && (nodes, brokers) == (1, 1);
+    let was_watched = gap.sign == Sign::Unanswered(Tool::Groups) && !extras.uses_exec();
+    let status = match is_too_small && brokers <= 1 || was_cut_off || was_watched {
+        true => Status::Changed,
+        false => Status::Unknown,
+    };
+    Some(Problem::new(status, Fault::Gap(gap)))
+}
+
+pub fn down_together(interruptions: &Interruptions) -> Option<Problem> {
+    let brokers = interruptions.unexplained_brokers().map(listed);
+    Problem::change("down-together", keys::WORSE_DOWN_TOGETHER, brokers)
 }
 
 const fn status_of(interruption: Interruption) -> Status {

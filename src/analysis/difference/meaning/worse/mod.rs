@@ -11,9 +11,13 @@
 //! | `offset-lost`, `offset-reset` | A committed offset is gone or lower | `changes/history.rs` |
 //! | `rollout-unfinished` | Kubernetes has pods of kaas left to create, replace or delete | `rollout.rs` |
 //! | `partition-offline`, `below-min-isr` | A partition is described without a leader, or refuses writes | `findings.rs` |
-//! | The same, and `quorum-lost` | An outage during a guarded step has ended | `interruptions.rs` |
+//! | `offsets-topic-grown` | `__consumer_offsets` has more partitions | `layout.rs` |
+//! | `partition-offline`, `below-min-isr`, `quorum-lost` | An outage during the step has ended | `interruptions.rs` |
+//! | `no-evidence`, `down-together` | Kafka's tools hung, or more brokers were down than the step explains | `interruptions.rs` |
+//! | `volume-went-back` | The volume is older, although the copy is later | `volumes.rs` |
 //! | `broker-not-back` | A broker is not alive, not in sync or not leading | `brokers.rs` |
 //! | `brokers-removed` | A scale-down has removed kaas brokers | `brokers.rs` |
+//! | `unlisted-leader` | A kaas broker that is not listed leads partitions | `layout.rs` |
 //! | `quorum-lost`, `controller-behind` | Controllers of Kafka are down or behind | `findings.rs` |
 //! | `under-replicated` | A replica of another topic is not in sync | `replicas.rs` |
 //! | `producer-ids-reset` | The next producer id of a kaas broker is lower | `changes/counters.rs` |
@@ -21,12 +25,14 @@
 //! | That of a finding | `analyze` finds an error | `findings.rs` |
 //! | `consumption-stopped`, `progress-unknown`, `lag-grew`, `behind` | A group does not keep up with a topic | `consumption.rs` |
 //! | `broker-stopped-committing`, `commits-stopped`, `times-unknown` | A live kaas broker or its groups store no commits | `silence.rs` |
-//! | `partitions-added` | A group has offsets in further partitions of a topic | `added.rs` |
+//! | `voters-removed` | The quorum has fewer voters | `layout.rs` |
+//! | `unexplained-difference` | A value differs, and no restart explains that | `changes/differences` |
+//! | `partitions-added`, `partitions-unread` | A group has offsets in further partitions of a topic, or lacks new ones | `added.rs` |
 //! | `backlog-vanished`, `writes-stopped` | Reads are far faster than before the step, or writes far slower | `traffic.rs` |
 //! | `idle-group-moved` | A kaas group has a new coordinator and no new commit | `volumes.rs` |
 //! | That of a finding | `analyze` finds a warning | `findings.rs` |
 //! | `replicas-reduced` | Partitions of Kafka have fewer replicas | `replicas.rs` |
-//! | `transaction-state-lost` | kaas no longer has the state of a transactional id | `changes/counters.rs` |
+//! | `transaction-state-lost` | kaas no longer has the state of a transactional id, or has an older one | `changes/counters.rs` |
 //! | `not-compared`, `brokers-unknown` | A group's offsets, or the brokers, cannot be compared | `tables.rs`, `volumes.rs` |
 
 mod added;
@@ -35,10 +41,12 @@ mod brokers;
 mod consumption;
 mod findings;
 mod interruptions;
+mod layout;
 mod logs;
 pub mod problem;
 mod replicas;
 mod rollout;
+mod sentences;
 mod silence;
 mod tables;
 mod traffic;
@@ -75,6 +83,8 @@ pub struct Regressions {
     pub limits: Vec<Message>,
     /// The parts of the cluster that a pass does not cover. These sentences have no names.
     pub unseen: Vec<Message>,
+    /// The running groups of kaas that may have lost offsets unseen. Every verdict names them.
+    pub uncleared: Option<Message>,
     /// The pseudonyms for the names in `problems`. Tables need none: they are redacted beforehand.
     pub redaction: Option<Rc<Redaction>>,
     /// Whether the second copy shows all replicas of all topics in sync.
@@ -176,8 +186,20 @@ impl Regressions {
     }
 
     pub fn redact(&mut self, redaction: &Rc<Redaction>) {
-        for message in self.coverage.missing.iter_mut().chain(&mut self.limits) {
+        for message in self
+            .coverage
+            .missing
+            .iter_mut()
+            .chain(&mut self.limits)
+            .chain(&mut self.uncleared)
+        {
             redaction.message(message);
+        }
+        // A list of changes would name their subjects.
+        for problem in &mut self.problems {
+            problem
+                .subjects
+                .retain(|_| problem.status != Status::Changed);
         }
         self.redaction = Some(redaction.clone());
     }

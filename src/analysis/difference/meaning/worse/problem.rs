@@ -1,26 +1,23 @@
-//! What `worse` can find, with the code, the subjects and the sentence of each fault.
+//! What `worse` can find, with the code and the subjects of each fault.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_input::copy::Rollout;
-use orrery_model::base::cast::u32_of;
-use orrery_model::base::duration;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::kaas::assignment::Health;
 use serde::Serialize;
 
 use super::consumption::{Case, Lagging};
-use crate::answer::{Assigned, HarmKind, System, Throttle, sentence};
+use crate::answer::{Assigned, HarmKind, Step, System, Throttle};
+use crate::difference::changes::differences::Difference;
+use crate::difference::changes::gaps::Gap;
 use crate::difference::changes::offsets::{LOST, NOT_COMPARED, OffsetChange, RESET};
-use crate::difference::changes::progress::COMMIT_MS_MAX;
 use crate::ignore::{BROKER_NOT_BACK, Field, ROLLOUT_UNFINISHED, Subject};
-use crate::keys;
 use crate::tables::replicas::State;
 use crate::tables::replication::{subject_of_replica, subject_of_replicas};
 use crate::volume::{Finding, catalog};
-use crate::wording::{listed, listed_partitions};
 
 pub(crate) use crate::ignore::CONSUMPTION_STOPPED;
 pub const PROGRESS_UNKNOWN: &str = "progress-unknown";
@@ -68,7 +65,26 @@ pub enum Fault {
         health: Option<Health>,
         /// Whether a scale-down is removing it.
         is_leaving: bool,
+        /// The steps that bring it back, if the copy shows which.
+        repair: Vec<Step>,
     },
+    /// A kaas broker that the assignment does not list is the leader of these partitions.
+    UnlistedLeader {
+        broker: String,
+        partitions: BTreeSet<(String, i32)>,
+    },
+    /// The files of kaas are older than in the first copy.
+    VolumeWentBack,
+    OffsetsTopicGrown {
+        before: u32,
+        after: u32,
+    },
+    VotersRemoved {
+        before: BTreeSet<u32>,
+        after: BTreeSet<u32>,
+    },
+    Gap(Gap),
+    Differs(Difference),
     /// Kubernetes has yet to finish a change of the `StatefulSet`.
     Rollout(Rollout),
     /// A Kafka broker is out of sync, or leads none of its `preferred` offsets partitions.
@@ -100,8 +116,11 @@ pub enum Fault {
         /// The replicas that those partitions had. It is empty if the name of the topic is a pseudonym.
         former: Vec<Assigned>,
     },
-    /// kaas no longer has the producer id and epoch of this transactional id.
-    TransactionLost(String),
+    /// kaas no longer has the producer id and epoch of this transactional id, or its epoch has fallen.
+    TransactionLost {
+        id: String,
+        epochs: Option<[i16; 2]>,
+    },
     /// The `nextBlock` of a kaas broker has moved back.
     ProducerIds {
         id: String,
@@ -145,6 +164,12 @@ pub enum LogDamage {
     Recreated,
     Truncated,
     Offline,
+}
+
+impl From<Difference> for Problem {
+    fn from(difference: Difference) -> Self {
+        Self::new(Status::Changed, Fault::Differs(difference))
+    }
 }
 
 impl Problem {
@@ -202,7 +227,11 @@ impl Fault {
             Self::Offsets { .. } => HarmKind::OffsetReset,
             Self::KaasBroker { .. } | Self::KafkaBroker { .. } => HarmKind::BrokerNotBack,
             Self::FewerReplicas { .. } => HarmKind::ReplicasReduced,
-            Self::TransactionLost(_) => HarmKind::TransactionStateLost,
+            Self::TransactionLost { .. } => HarmKind::TransactionStateLost,
+            Self::UnlistedLeader { .. } => HarmKind::UnlistedLeader,
+            Self::VolumeWentBack => HarmKind::VolumeWentBack,
+            Self::OffsetsTopicGrown { .. } => HarmKind::OffsetsTopicGrown,
+            Self::VotersRemoved { .. } => HarmKind::VotersRemoved,
             Self::Interrupted { .. } | Self::QuorumInterrupted { .. } => HarmKind::Interrupted,
             Self::Replicas { .. } => HarmKind::Replicas,
             Self::ProducerIds { .. } => HarmKind::ProducerIds,
@@ -210,6 +239,8 @@ impl Fault {
             Self::SilentBroker { .. } => HarmKind::Frozen,
             Self::Lagging(_) | Self::StreamsStopped(_) => HarmKind::Stalled,
             Self::Change { .. }
+            | Self::Differs(_)
+            | Self::Gap(_)
             | Self::Rollout(_)
             | Self::TimesUnknown
             | Self::NotCompared(_)
@@ -230,14 +261,23 @@ impl Fault {
         }
     }
 
-    /// Whether the harm stays, although a later write can hide it.
+    /// The Kafka broker that is not back.
+    pub const fn kafka_broker(&self) -> Option<u32> {
+        match self {
+            Self::KafkaBroker { id, .. } => Some(*id),
+            _ => None,
+        }
+    }
+
+    /// Whether it is a fact of the past, which no later copy undoes although a later write can hide it.
     pub const fn is_loss(&self) -> bool {
         matches!(
             self,
             Self::Offsets { .. }
                 | Self::Interrupted { .. }
                 | Self::QuorumInterrupted { .. }
-                | Self::TransactionLost(_)
+                | Self::Gap(_)
+                | Self::TransactionLost { .. }
                 | Self::ProducerIds { .. }
                 | Self::Log {
                     damage: LogDamage::Recreated | LogDamage::Truncated,
@@ -301,7 +341,13 @@ impl Fault {
             Self::Interrupted { .. } => catalog::PARTITION_OFFLINE.code(),
             Self::QuorumInterrupted { .. } => catalog::QUORUM_LOST.name(),
             Self::FewerReplicas { .. } => "replicas-reduced",
-            Self::TransactionLost(_) => "transaction-state-lost",
+            Self::TransactionLost { .. } => "transaction-state-lost",
+            Self::UnlistedLeader { .. } => "unlisted-leader",
+            Self::VolumeWentBack => "volume-went-back",
+            Self::OffsetsTopicGrown { .. } => "offsets-topic-grown",
+            Self::VotersRemoved { .. } => "voters-removed",
+            Self::Gap(_) => "no-evidence",
+            Self::Differs(_) => "unexplained-difference",
             Self::TimesUnknown => "times-unknown",
             Self::NotCompared(_) => NOT_COMPARED,
             Self::BrokersUnknown => "brokers-unknown",
@@ -341,7 +387,9 @@ impl Fault {
                 subject_of_replicas(*broker, None)
             }
             Self::KafkaBroker { id, .. } => named(Field::Broker, &id.to_string()),
-            Self::TransactionLost(id) => named(Field::Transaction, id),
+            Self::TransactionLost { id, .. } => named(Field::Transaction, id),
+            Self::UnlistedLeader { broker, .. } => named(Field::Broker, broker),
+            Self::Differs(difference) => difference.subject().with(Field::Code, self.code()),
             Self::Log { topic, .. } | Self::FewerReplicas { topic, .. } => {
                 named(Field::Topic, topic)
             }
@@ -353,6 +401,10 @@ impl Fault {
             | Self::QuorumInterrupted { .. }
             | Self::TimesUnknown
             | Self::BrokersUnknown
+            | Self::VolumeWentBack
+            | Self::OffsetsTopicGrown { .. }
+            | Self::VotersRemoved { .. }
+            | Self::Gap(_)
             | Self::Change { .. } => Subject::of(Field::Code, self.code()),
         }]
     }
@@ -366,168 +418,9 @@ impl Fault {
             Self::KafkaBroker { id, .. } | Self::Replicas { broker: id, .. } => id.to_string(),
             Self::Lagging(lagging) => quoted(&lagging.group),
             Self::StreamsStopped(group) => quoted(group),
-            Self::TransactionLost(id) => quoted(id),
+            Self::TransactionLost { id, .. } => quoted(id),
             Self::Log { topic, .. } | Self::FewerReplicas { topic, .. } => topic.to_string(),
             _ => return None,
         })
-    }
-
-    /// Like [`Self::message`], without the place in a file. It is then the same for each copy that has the fault.
-    pub fn summary(&self) -> Message {
-        match self {
-            Self::Finding(finding) => finding.message.clone(),
-            _ => self.message(),
-        }
-    }
-
-    /// A sentence that names what is affected.
-    pub fn message(&self) -> Message {
-        match self {
-            Self::Offsets { count, .. } => {
-                sentence(self.named(keys::WORSE_OFFSETS).with("count", *count))
-            }
-            Self::KaasBroker {
-                is_leaving: true, ..
-            } => self.named(keys::WORSE_BROKER_LEAVING),
-            Self::KaasBroker { .. } => self.named(keys::WORSE_KAAS_BROKER),
-            Self::KafkaBroker { preferred, .. } => self
-                .named(keys::WORSE_KAFKA_BROKER)
-                .with("count", *preferred),
-            Self::Log {
-                damage,
-                topic,
-                partitions,
-            } => {
-                let items = listed_partitions(partitions.iter().map(|index| (&**topic, *index)));
-                self.named(keys::WORSE_LOG_REASON)
-                    .with("which", <&str>::from(damage))
-                    .with("items", items)
-            }
-            Self::Finding(finding) => finding.cited(),
-            Self::Lagging(lagging) => {
-                let key = match lagging.case {
-                    Case::NoOwner => keys::WORSE_NO_OWNER,
-                    Case::NoInterval if lagging.asks_for_times => keys::WORSE_NO_TIMES,
-                    Case::NoInterval => keys::WORSE_NO_INTERVAL,
-                    Case::OldLag => keys::WORSE_OLD_LAG,
-                    Case::Slower | Case::MaybeSlower => keys::WORSE_SLOWER,
-                    Case::Uncommitted | Case::NeverCommits => keys::WORSE_UNCOMMITTED,
-                    Case::Growing | Case::Behind => keys::WORSE_LAG,
-                    Case::TooClose => keys::WORSE_TOO_CLOSE,
-                    Case::Crawling => keys::WORSE_CRAWL,
-                };
-                self.named(key)
-                    .with("items", lagging.partitions.as_str())
-                    .with("before", lagging.flow.before)
-                    .with("after", lagging.flow.after)
-                    .with("consumed", lagging.flow.consumed)
-                    .with("produced", lagging.flow.produced)
-                    .with("time", vec![duration::approximate(COMMIT_MS_MAX)])
-            }
-            Self::SilentBroker { age_ms, groups, .. } => self
-                .named(keys::WORSE_SILENT)
-                .with("age", vec![duration::approximate(*age_ms)])
-                .with("items", groups.as_str()),
-            Self::Replicas { partitions, .. } => {
-                let items =
-                    listed_partitions(partitions.iter().map(|(topic, index)| (&**topic, *index)));
-                self.named(keys::WORSE_REPLICAS).with("items", items)
-            }
-            Self::ProducerIds { .. } => self.named(keys::WORSE_NEXT_BLOCK),
-            Self::Change { message, .. } => message.clone(),
-            Self::Topics { .. } => self.named(keys::WORSE_TOPICS_REASON),
-            Self::StreamsStopped(_) => self.named(keys::WORSE_STREAMS_EMPTY),
-            Self::Rollout(rollout) => self.named(match rollout {
-                _ if rollout.observed_generation < rollout.generation => keys::WORSE_ROLLOUT_NEW,
-                _ if rollout.is_rolling() || rollout.replicas == rollout.desired_replicas => {
-                    keys::WORSE_ROLLOUT_UPDATING
-                }
-                _ => keys::WORSE_ROLLOUT_SCALING,
-            }),
-            Self::Interrupted { .. } => self.named(keys::WORSE_INTERRUPTED_REASON),
-            Self::QuorumInterrupted { is_certain: false } => keys::WORSE_QUORUM_SUSPECTED.into(),
-            Self::QuorumInterrupted { .. } => keys::WORSE_QUORUM_INTERRUPTED_REASON.into(),
-            Self::FewerReplicas { .. } => self.named(keys::WORSE_FEWER_REPLICAS_REASON),
-            Self::TransactionLost(_) => self.named(keys::WORSE_TRANSACTION_REASON),
-            Self::TimesUnknown => keys::VERDICT_NO_FILE_TIMES.into(),
-            Self::NotCompared(_) => self.named(keys::WORSE_NOT_COMPARED),
-            Self::BrokersUnknown => keys::WORSE_NEEDS_TOPIC.into(),
-        }
-    }
-
-    /// A message whose arguments name what is affected.
-    pub fn named(&self, key: Key) -> Message {
-        let message = Message::new(key);
-        match self {
-            Self::Offsets { first, .. } => message
-                .with("code", self.code())
-                .with("group", &*first.group_id)
-                .with("topic", &*first.topic),
-            Self::KaasBroker { id, health, .. } => message
-                .with("broker", id.as_str())
-                .with("state", health.map_or("gone", |health| health.as_str())),
-            Self::KafkaBroker {
-                id, is_unsynced, ..
-            } => message
-                .with("broker", id.to_string())
-                .with("state", if *is_unsynced { "unsynced" } else { "follower" }),
-            Self::Log { topic, .. } => message.with("code", self.code()).with("topic", &**topic),
-            Self::Lagging(Lagging { group, topic, .. }) => {
-                message.with("group", &**group).with("topic", &**topic)
-            }
-            Self::SilentBroker { id, .. } => message.with("broker", id.as_str()),
-            Self::Replicas { broker, .. } => message
-                .with("broker", broker.to_string())
-                .with("state", "lagging"),
-            Self::ProducerIds { id, before, after } => message
-                .with("broker", id.as_str())
-                .with("high", before.to_string())
-                .with("low", after.to_string()),
-            Self::Topics {
-                names,
-                is_wiped,
-                system,
-            } => message
-                .with(
-                    "which",
-                    if *system == System::Kaas {
-                        "kaas"
-                    } else {
-                        "kafka"
-                    },
-                )
-                .with("count", u32_of(names.len()))
-                .with("items", listed(names))
-                .with("wiped", u32::from(*is_wiped)),
-            Self::NotCompared(group) | Self::StreamsStopped(group) => {
-                message.with("group", &**group)
-            }
-            Self::Rollout(rollout) => message
-                .with("updated", rollout.updated_replicas)
-                .with("count", rollout.replicas)
-                .with("total", rollout.desired_replicas),
-            Self::Interrupted { state, partitions } => {
-                let places = partitions.iter().map(|(topic, index)| (&**topic, *index));
-                message
-                    .with("count", u32_of(partitions.len()))
-                    .with("state", <&str>::from(state))
-                    .with("items", listed_partitions(places))
-            }
-            Self::FewerReplicas {
-                topic,
-                before,
-                after,
-                ..
-            } => message
-                .with("topic", &**topic)
-                .with("before", *before)
-                .with("after", *after),
-            Self::TransactionLost(id) => message.with("transaction", id.as_str()),
-            Self::Finding(_)
-            | Self::QuorumInterrupted { .. }
-            | Self::Change { .. }
-            | Self::TimesUnknown
-            | Self::BrokersUnknown => message,
-        }
     }
 }

@@ -8,9 +8,11 @@ use orrery_model::base::messages::Message;
 
 use super::problem::{Fault, Problem, Status};
 use super::{
-    Consumption, Regressions, added, brokers, findings, interruptions, logs, replicas, traffic,
+    Consumption, Regressions, added, brokers, findings, interruptions, layout, logs, replicas,
+    traffic,
 };
 use crate::answer::sentence;
+use crate::difference::changes::differences;
 use crate::difference::changes::progress::COMMIT_MS_MAX;
 use crate::difference::changes::reading::{cut_group, is_uncut};
 use crate::difference::meaning::{TableFacts, listed_groups};
@@ -45,13 +47,18 @@ impl Regressions {
         worse.check_interval(facts);
 
         let ([before, after], [old_extras, new_extras]) = (facts.whole, facts.extras);
-        let both @ [_, last] = [
+        let both @ [first, last] = [
             &Replicas::of(before, old_extras),
             &Replicas::of(after, new_extras),
         ];
         let mut lagging = last.partitions.iter().flat_map(|one| missing(&one.row));
         worse.is_in_sync = facts.shows_all_topics() && lagging.next().is_none();
         let (brokers, followers) = brokers::of_tables(facts.judged, both, facts.shows_all_topics());
+        let absent = brokers
+            .iter()
+            .filter_map(|problem| problem.fault.kafka_broker());
+        let interruptions =
+            interruptions::problems(facts, both, followers.iter().copied().chain(absent));
         worse.followers = followers;
         let replicas = replicas::problems(facts, both, &brokers, ignore);
         let findings = findings::of_tables(facts, &brokers);
@@ -74,12 +81,21 @@ impl Regressions {
             worse.limits.push(limit);
         }
         worse.problems.extend(logs::lost_topics(facts, ignore));
+        let differences = differences::tables::between(facts.whole, facts.extras, &first.brokers);
         let problems = findings::of_topics(facts, both, ignore)
             .into_iter()
-            .chain(interruptions::problems(facts, last))
+            .chain(layout::grown_offsets_topic(facts.judged))
+            .chain(interruptions)
             .chain(brokers)
             .chain(findings::of_controllers(facts, ignore))
             .chain(replicas)
+            .chain(layout::removed_voters(facts.extras))
+            .chain(
+                differences::with_undone(differences, &facts.interruptions.settings)
+                    .into_iter()
+                    .map(Problem::from),
+            )
+            .chain(added::unread_in_tables(facts.judged))
             .chain(added::in_tables(facts.judged))
             .chain(traffic::problems(facts))
             .chain(logs::problems(facts, last))

@@ -1,23 +1,26 @@
 //! What a step has made worse in kaas.
 
 use orrery_input::volume::{Content, Volume};
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::WallTime;
 
 use super::problem::{Fault, Problem, Status};
 use super::silence::{has_advanced, silent_brokers};
-use super::{Regressions, added, brokers, findings, logs};
+use super::{Regressions, added, brokers, findings, interruptions, layout, logs};
 use crate::answer::{System, sentence};
-use crate::difference::changes::counters::Counters;
+use crate::difference::changes::differences;
 use crate::difference::changes::offsets::OffsetDiff;
 use crate::difference::changes::topics::deleted_in_kaas;
-use crate::difference::changes::volumes::{LazyDiff, is_older};
+use crate::difference::changes::volumes::{LazyDiff, has_gone_back, is_older};
 use crate::difference::meaning::listed_groups;
-use crate::difference::{Inputs, Request};
+use crate::difference::{Inputs, OffsetHistory, Request};
 use crate::ignore::Ignore;
 use crate::keys;
-use crate::volume::Clock;
+use crate::verdict::WaitingUpgrade;
 use crate::volume::report::{LazyReport, Options};
+use crate::volume::{Clock, FindingKind, catalog};
 
 impl Regressions {
     /// `offsets` is `None` if the volumes are in the wrong order. `now` is the time of the second.
@@ -25,12 +28,13 @@ impl Regressions {
         inputs: Inputs<'_, Volume>,
         diff: &LazyDiff,
         offsets: Option<&OffsetDiff>,
-        counters: &Counters,
+        history: &OffsetHistory,
         now: Option<WallTime>,
         request: &mut Request,
     ) -> Self {
         let ([before, after], [then, copied]) =
             (inputs.pair, inputs.extras.map(|extras| extras.time));
+        let (counters, is_redacted) = (&history.counters, request.is_redacted);
         let (now, ignore) = (now.or(copied), &mut request.ignore);
         let mut worse = Self {
             is_damaged: diff.is_damaged,
@@ -93,7 +97,19 @@ impl Regressions {
             let vanished = deleted_in_kaas([old.assignment(), new.assignment()]);
             findings::drop_offsets_of(&vanished, &mut findings);
             (worse.problems).extend(logs::unless_exempt(vanished, false, System::Kaas, ignore));
-            absent = brokers::of_views(old, new, inputs.extras, ignore);
+            let is_not_ready =
+                |kind: &FindingKind| kind == catalog::BROKER_NOT_READY && !is_redacted;
+            let not_ready = Vec::from_iter(report.findings_of(after, is_not_ready));
+            let upgrade = WaitingUpgrade::of(new_extras);
+            let repair = |id: &str| match upgrade.as_ref().filter(|upgrade| upgrade.waits_for(id)) {
+                Some(upgrade) => upgrade.steps(is_redacted),
+                None => not_ready
+                    .iter()
+                    .find(|one| one.broker() == Some(id))
+                    .map_or_else(Vec::new, |one| one.steps()),
+            };
+            absent = brokers::of_views(old, new, inputs.extras, repair, ignore);
+            absent.extend(layout::unlisted_leaders([old, new]));
             match silent_brokers(&inputs, clocks, new, offsets, ignore) {
                 Some((problems, limits)) => {
                     silent = problems;
@@ -124,21 +140,59 @@ impl Regressions {
                 .map(|(id, [before, after])| {
                     Problem::new(Status::Worse, Fault::ProducerIds { id, before, after })
                 });
-        let transactions = counters
-            .lost_transactions
+        let lost = counters.lost_transactions.iter().map(|id| (id, None));
+        let fallen = counters
+            .fallen_epochs
             .iter()
-            .map(|id| Problem::new(Status::Worse, Fault::TransactionLost(id.clone())));
-        let problems = absent
+            .map(|(id, epochs)| (id, Some(*epochs)));
+        let transactions = lost.chain(fallen).map(|(id, epochs)| {
+            Problem::new(
+                Status::Worse,
+                Fault::TransactionLost {
+                    id: id.clone(),
+                    epochs,
+                },
+            )
+        });
+        worse.uncleared = uncleared(history, ignore);
+        let problems = has_gone_back(before, after)
+            .then(|| Problem::new(Status::Worse, Fault::VolumeWentBack))
             .into_iter()
+            .chain(absent)
             .chain(producer_ids)
             .chain(findings::around(findings, silent))
             .chain(transactions)
+            .chain(interruptions::down_together(&history.interruptions))
+            .chain(
+                differences::volumes::between(inputs.pair, inputs.extras)
+                    .into_iter()
+                    .map(Problem::from),
+            )
             .chain(added::in_volumes(inputs.pair, ignore))
             .chain(idle_moves(inputs.pair, diff, ignore))
             .chain(unknown.map(|id| Problem::new(Status::Unknown, Fault::NotCompared(id.clone()))));
         worse.add_problems(offsets, problems, ignore);
         worse
     }
+}
+
+/// Names the running groups that moved between two distant copies.
+fn uncleared(history: &OffsetHistory, ignore: &Ignore) -> Option<Message> {
+    let groups = Vec::from_iter(
+        history
+            .uncleared()
+            .filter(|(id, _)| !ignore.covers_group(id)),
+    );
+    let apart = groups
+        .iter()
+        .filter_map(|(_, ms)| *ms)
+        .max()
+        .map(duration::approximate);
+    let message = Message::new(keys::WORSE_NOT_CLEARED)
+        .with("items", listed_groups(groups.iter().map(|(id, _)| id))?)
+        .with("count", u32_of(groups.len()))
+        .with("dated", u32::from(apart.is_some()));
+    Some(message.with("time", Vec::from_iter(apart)))
 }
 
 fn is_same(one: &Volume, other: &Volume) -> bool {
