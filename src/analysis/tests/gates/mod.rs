@@ -3,6 +3,7 @@
 //! Both must stop at every harm that their copies show, and name the group. A damaged copy gives the
 //! clean result or names the cause. `--nocapture` prints the counts, and how long the guard waits.
 
+mod cells;
 mod cluster;
 mod copy;
 mod faults;
