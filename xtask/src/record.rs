@@ -66,6 +66,11 @@ pub enum Part {
         /// Parts of the names of the rehearsals to record, such as kafka- or static-members. Default: all.
         names: Vec<String>,
     },
+    /// Record tests/cases/guard/steps: stop nodes as a seed draws it, under guard and beside a producer and a consumer.
+    Steps {
+        /// The clusters to record: combined or dedicated. Default: both.
+        layouts: Vec<String>,
+    },
     /// Record the logs of injected faults. Also needs python3 and kcat.
     Logs,
     /// Record the logs of Go and Python clients against the lab. Also needs go and python3.
@@ -163,6 +168,10 @@ fn run_part(part: &Part, classpath: &str) -> Result<()> {
         Part::Rehearsals { names } => {
             build::run(Profile::Release, None)?;
             node("rehearsals", names)
+        }
+        Part::Steps { layouts } => {
+            build::run(Profile::Release, None)?;
+            node("steps", layouts)
         }
         Part::Logs => node("logs", &[]),
         Part::ClientLogs => {

@@ -62,9 +62,9 @@ export class KafkaNode {
     writeFileSync(this.configFile, keyValues({ ...settings, "log.dirs": this.directory }).join("\n"));
   }
 
-  format() {
+  format(options = []) {
     const tool = java("kafka.tools.StorageTool", {}, SMALL_JVM, this.classpath);
-    return run([...tool, "format", "-t", CLUSTER_ID, "-c", this.configFile]);
+    return run([...tool, "format", "-t", CLUSTER_ID, "-c", this.configFile, ...options]);
   }
 
   /** Resolves to the log line that reports the start. */
