@@ -76,6 +76,14 @@ function gates() {
   return [losses.length, restarts.filter(({ exitCode }) => exitCode === 0).length, restarts.length];
 }
 
+/** The drawn steps, the harmful ones, which must not have passed, and the harmless ones, which must have. */
+function drawnSteps() {
+  const steps = ["combined", "dedicated"].flatMap((layout) => json(`cases/guard/steps/${layout}.json`));
+  for (const { archive, exitCode, witness } of steps) assert.equal(exitCode !== 0, witness.isHarmful, archive);
+  const harmful = steps.filter(({ witness }) => witness.isHarmful).length;
+  return [steps.length, harmful, steps.length - harmful];
+}
+
 function reports() {
   const rows = table(evidence, "| Measure | Result |");
   const [[right, all]] = row(rows, "Right, of all excerpts");
@@ -91,7 +99,7 @@ function logSpeed() {
   return [size, Math.min(...seconds), Math.max(...seconds)];
 }
 
-const [vector, gate] = [vectors(), gates()];
+const [vector, gate, drawn] = [vectors(), gates(), drawnSteps()];
 const [development, heldOut, equal] = ["varying-development", "varying-held-out", "with-records"].map(deployments);
 const within = heldOut.filter(({ low, high, mean }) => low <= mean && mean <= high).length;
 const excess = Math.max(
@@ -107,7 +115,7 @@ test("each figure of the README is that of its source", () => {
     ["EVIDENCE.md#coordinators", [vector.passed, vector.all]],
     ["EVIDENCE.md#simulated-consumers", schedules()],
     ["EVIDENCE.md#rolling-deployments", [within, heldOut.length, excess]],
-    ["EVIDENCE.md#gates", gate],
+    ["EVIDENCE.md#gates", [...gate, ...drawn]],
     ["EVIDENCE.md#bug-reports", reports()],
     ["EVIDENCE.md#runbook", stated(evidence, /Of \d+ unseen titles of public questions, \d+ had/).reverse()],
     ["BENCHMARKS.md#logs", logSpeed()],
@@ -117,7 +125,16 @@ test("each figure of the README is that of its source", () => {
 test("each figure in the summary of the evidence is that of its source", () => {
   const rehearsals = readdirSync(join(tests, "cases/rehearsals")).filter((name) => name !== "README.md");
   const results = table(evidence, "| Part | Compared with |").flatMap(([, , result]) => numbers(result));
-  assert.deepEqual(results, [vector.passed, within, heldOut.length, excess, ...gate, rehearsals.length]);
+  assert.deepEqual(results, [
+    vector.passed,
+    within,
+    heldOut.length,
+    excess,
+    ...gate,
+    drawn[0],
+    drawn[0],
+    rehearsals.length,
+  ]);
   assert.equal(vector.passed, vector.all);
 });
 
