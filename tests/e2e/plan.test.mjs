@@ -107,7 +107,7 @@ test("the example has a plan, and mistakes are named with their place", async (t
     .waitFor();
   await assertInViewport(page.getByRole("group", { name: /^Groups per broker after each step/ }));
   await assertInViewport(page.getByText("Stop the consumers first", { exact: true }));
-  await assertInViewport(heading(page, /^10 groups can lose offsets if /));
+  await assertInViewport(heading(page, /^All 10 groups can lose offsets if /));
   await assertReachable(page.locator(".answer .command", { hasText: "guard" }));
   assert.equal(await page.locator(".plan :is(.plan-form input, .table)").count(), 0);
   await unfold(page, "Cost of each step", "Change the plan");

@@ -145,14 +145,14 @@ test("the verdict comes first in both languages, and unknown time is not shown a
   const path = recording(KILLED, "1-before");
   assert.match(
     restart(path).stdout,
-    /^Stop the consumers first\. 6 groups can lose offsets if .*\n {2}A commit that .*\n\nCarry out the plan\n[\s\S]*\n\n {2}If the consumers keep running\n {2}Longest failover and rejoin +8 s\n/,
+    /^Stop the consumers first\. All 6 groups can lose offsets if .*\n {2}A commit that .*\n\nCarry out the plan\n[\s\S]*\n\n {2}If the consumers keep running\n {2}Longest failover and rejoin +8 s\n/,
   );
   assert.deepEqual(
     numbered(restart(path).stdout).map((step) => step.split(" ", 3).join(" ")),
     ["Stop the consumers", "Restart the brokers", "Then run this", "If no check"],
   );
   const chinese = restart(path, "--lang", "zh").stdout;
-  assert.match(chinese, /^先停止消费者。若消费者保持运行，6 个消费者组可能丢失/);
+  assert.match(chinese, /^先停止消费者。若消费者保持运行，全部 6 个消费者组都可能丢失/);
   assert.doesNotMatch(chinese, /\b(the|is|moves)\b/);
   const { stdout } = restart(input("gate-lone-file/assignment.json"), "--all");
   assert.match(stdout, /Partition-seconds without a consumer +unknown\n.*stops [^\n]* unknown /s);
@@ -186,7 +186,7 @@ test("assumptions, error responses and variants are shown only with --all", () =
 test("with limits, the first line is their result, and a pass does not hide a no-go", () => {
   const healthy = recording(KILLED, "1-before");
   for (const [path, limit, start] of [
-    [healthy, "no-go", /^Passed with a condition: 6 groups can lose offsets/],
+    [healthy, "no-go", /^Passed with a condition: All 6 groups can lose offsets/],
     [healthy, "moved>1", /^Failed: the plan is over the limit on moves: 12, at most 1 allowed/],
     [MESSY, "no-go", /^Failed: 9 groups with damaged files can lose offsets/],
     [MESSY, "moved>999", /^Passed: the plan is within its limits.*\n.*\n {2}No-go: 9 groups/],

@@ -144,6 +144,18 @@ pub fn exempt_replicas(replicas: &Replicas, ignore: &Ignore) -> Vec<Vec<u32>> {
     replicas.partitions.iter().map(of_partition).collect()
 }
 
+/// The brokers that are seen to run: kcat lists them, or they are in sync for an online offsets partition.
+fn serving_brokers(tables: &Tables) -> BTreeSet<u32> {
+    let online = tables
+        .partitions()
+        .iter()
+        .filter(|row| row.leader.is_some());
+    match tables.listed_brokers.is_empty() {
+        true => online.flat_map(|row| row.isr.iter().copied()).collect(),
+        false => tables.listed_brokers.clone(),
+    }
+}
+
 fn unavailable(
     tables: &Tables,
     kind: &'static FindingKind,
@@ -166,6 +178,7 @@ fn unavailable(
         .with("brokers", listed(brokers))
         .with_last_in_sync(
             (partitions.iter()).map(|one| last_in_sync(&one.row, one.roles.as_deref())),
+            &serving_brokers(tables),
         );
     finding.groups = readers(tables, &partitions.iter().map(|one| &*one.topic).collect());
     Some(finding)
@@ -283,7 +296,10 @@ fn partition_finding(
         .with("hosts", u32_of(brokers.len()))
         .with("brokers", listed(brokers))
         .with("replicas", u32_of(first.replicas.len()))
-        .with_last_in_sync((rows.iter()).map(|row| last_in_sync(row, topic.roles(row.index))));
+        .with_last_in_sync(
+            (rows.iter()).map(|row| last_in_sync(row, topic.roles(row.index))),
+            &serving_brokers(tables),
+        );
     if let Some(minimum) = topic.min_isr {
         finding = finding.with("minimum", minimum);
     }

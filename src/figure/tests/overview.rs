@@ -60,7 +60,7 @@ fn kaas(random: &mut Random) -> (Cluster, Overview) {
                 "billing-".repeat(random.one_of(&[1, 6]))
             );
             let (content, harm) = match random.below(rarity) {
-                0 if harm.is_none() => ("{", Some(["can lose offsets", "可能丢失 Offset"])),
+                0 if harm.is_none() => ("{", Some(["bad offsets file", "Offset 无法加载"])),
                 _ => (
                     r#"{"offsets":{},"fence":{"controller_epoch":1,"assignment_version":1}}"#,
                     harm,

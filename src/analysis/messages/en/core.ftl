@@ -717,7 +717,7 @@ effect-title = { $effect ->
     [unavailable] Partitions are offline or refuse writes
     [unconsumed] Partitions are not consumed in { $groups }
     [no-commits] No recent commits from { $groups }
-    [offsets-at-risk] { $groups } with damaged files can lose offsets
+    [offsets-at-risk] { $groups } with offsets that cannot be loaded
     [unstored] Commits may not be stored for { $groups }
     [wrong-offsets] { $groups } may resume at a wrong offset
     [transactions] Transactions can block read_committed reads
@@ -736,7 +736,7 @@ effect-label = { $effect ->
     [unavailable] topic unavailable
     [unconsumed] not consumed
     [no-commits] not committing
-    [offsets-at-risk] can lose offsets
+    [offsets-at-risk] bad offsets file
     [unstored] commits at risk
     [wrong-offsets] suspect offsets
     [transactions] pending transaction
@@ -1063,6 +1063,7 @@ plan-order-best = No restart order needs fewer moves ({ $which ->
 
 plan-answer-go = Go: { $rest }
 plan-answer-exposed = { verdict-groups } can lose offsets if consumers keep running: { $items }
+plan-answer-all-exposed = All { $count } groups can lose offsets if consumers keep running
 plan-answer-unstored = { verdict-groups } can lose unstored commits, even with the consumers stopped: { $items }
 plan-answer-hold = Hold the restart: the cluster is not ready
 plan-gate-hold = the plan cannot be judged until the cluster is ready
@@ -1117,6 +1118,7 @@ plan-harm-brokers = { $count ->
    *[other] Brokers { $items } already have
 } this problem.
 plan-harm-exposed = { verdict-groups } can lose offsets in a move unless the consumers are stopped: { $items }.
+plan-harm-exposed-further = { plan-harm-exposed } Some of them move only if a pod briefly leaves the broker list.
 plan-heading-change = Change the plan
 plan-heading-repair = Repair the damaged files
 plan-heading-replicas = Prepare the replicas
@@ -1140,7 +1142,7 @@ plan-do-repair-producer-ids = Repair the producer ids, or brokers can reuse them
 plan-do-resolve = Resolve the remaining errors ({ $count }). Then plan again from a new snapshot.
 plan-do-find-broker = Check that the broker without recent commits responds. The findings name it.
 plan-do-check-brokers = Check that every broker responds, or take a new snapshot with tar on a broker.
-plan-do-stop-consumers = Stop the consumers of { $whose }.
+plan-do-stop-consumers = Stop the consumers of { $whose }. They stay stopped until the last step. In tests, restarting or adding one broker under guard took about 2 minutes.
 step-load-offsets = Then run this for each group that uses assign(). It joins the group. Until a join, kaas gives such consumers no offsets.
 plan-do-start-consumers = If no check has failed, start the consumers again.
 plan-do-restart = Restart { $count ->

@@ -59,6 +59,10 @@ step-start-last-in-sync = Start { $count ->
     [one] broker { $brokers }, which was
    *[other] brokers { $brokers }, which were
 } last in sync for the offline partitions.
+step-check-last-in-sync = Look for a failed log directory in the { $count ->
+    [one] log of broker { $brokers }. It was last in sync for the offline partitions, and is running. If it has stopped since, start it.
+   *[other] logs of brokers { $brokers }. They were last in sync for the offline partitions, and are running. If one has stopped since, start it.
+}
 advice-offline-records = Stop no other broker. An unclean leader election can lose records.
 advice-offline-offsets = Restarting consumers does not help, and an unclean leader election can lose committed offsets.
 finding-below-min-isr = Producers with acks=all get NOT_ENOUGH_REPLICAS for these partitions, which are below min.insync.replicas: { $items } ({ $count } in all). Replicas are out of sync on { $hosts ->
@@ -417,7 +421,7 @@ diff-do-maybe-recreated = Reset these topics to their start: { $items }. Several
 diff-or-recreated = Or, if these topics were deleted and created again, reset all their partitions: { $items }. The input has no topic ids, which would show that.
 diff-heading-restore-unnamed = Restore the offsets
 diff-steps-redacted = Steps that need real names are left out. Before you repair the cluster, compare the snapshots again without redaction.
-diff-do-start = If that succeeded, start the consumers. They repeat all records from those offsets on.
+diff-do-start = If that succeeded, start the consumers. They repeat all records from those offsets on. Resume a rollout only after that, and only if a new plan says Go.
 diff-left-unknown = Records may stay unread where that snapshot has no offset: { $items }.
 diff-left-deleted = The offsets of deleted topics cannot be restored: { $items }.
 diff-do-restore = Restore all offsets of { $count ->
@@ -425,7 +429,7 @@ diff-do-restore = Restore all offsets of { $count ->
    *[other] each group
 } to their older values, also those that look intact. Such an offset may have been lost too, and committed again after a skip. The script waits until the group is Empty.
 diff-do-edit = If a topic was created again, first set its offsets in the CSV files to 0.
-diff-do-check = Check the offsets files in a new snapshot. kaas can confirm a commit without storing it.
+diff-do-check = Check the offsets files in a new snapshot. This is needed because of a fault in kaas: it can report success for a commit that it has failed to store.
 diff-gate-passed = --fail-on { $conditions } found nothing
 diff-gate-unknown = the input does not show all that --fail-on { $conditions } needs
 diff-gate-failed = { $trend ->

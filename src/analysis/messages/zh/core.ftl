@@ -669,7 +669,7 @@ effect-title = { $effect ->
     [unavailable] 有分区离线或拒绝写入
     [unconsumed] { $groups }有分区无人消费
     [no-commits] { $groups }最近没有提交
-    [offsets-at-risk] { $groups }的文件损坏，可能丢失 Offset
+    [offsets-at-risk] { $groups }的 Offset 无法加载
     [unstored] { $groups }的提交可能不会被保存
     [wrong-offsets] { $groups }可能从错误的 Offset 继续
     [transactions] 事务可能阻塞 read_committed 消费者
@@ -688,7 +688,7 @@ effect-label = { $effect ->
     [unavailable] 主题不可用
     [unconsumed] 无人消费
     [no-commits] 最近没有提交
-    [offsets-at-risk] 可能丢失 Offset
+    [offsets-at-risk] Offset 无法加载
     [unstored] 提交可能未保存
     [wrong-offsets] Offset 异常
     [transactions] 事务未结束
@@ -848,6 +848,7 @@ plan-assume-removed = 被移除的 broker 立即离开 broker 列表。若 kaas 
 plan-assume-settled = 消费者在下一步之前完成重新加入，且 broker 启动后即可连接。控制器停止后，由 id 最小的运行中 broker 接替。已宕机的 broker 保持宕机。
 plan-answer-go = 可以执行：{ $rest }
 plan-answer-exposed = 若消费者保持运行，{ verdict-groups }可能丢失 Offset：{ $items }
+plan-answer-all-exposed = 若消费者保持运行，全部 { $count } 个消费者组都可能丢失 Offset
 plan-answer-unstored = 即使停止消费者，{ verdict-groups }也可能丢失未保存的提交：{ $items }
 plan-answer-hold = 暂缓重启：集群尚未就绪
 plan-gate-hold = 集群就绪之前，无法评判此计划
@@ -882,6 +883,7 @@ plan-harm-producer-ids = { $items } 可能分配已在使用的生产者 id。
 plan-harm-existing = 集群已经存在此问题。
 plan-harm-brokers = { $count } 个 broker（{ $items }）已经存在此问题。
 plan-harm-exposed = 除非停止消费者，否则 { verdict-groups }可能在迁移中丢失 Offset：{ $items }。
+plan-harm-exposed-further = { plan-harm-exposed }其中一些只在 Pod 短暂离开 broker 列表时才迁移。
 plan-heading-change = 修改计划
 plan-heading-repair = 修复损坏的文件
 plan-heading-replicas = 准备好副本
@@ -902,7 +904,7 @@ plan-do-repair-producer-ids = 在重启之前修复生产者 id。向 { $items }
 plan-do-resolve = 解决剩余的 { $count } 个错误，再用新的快照重新制定计划。
 plan-do-find-broker = 确认近期没有提交的 broker 能够响应。检查结果会指出该 broker。
 plan-do-check-brokers = 确认每个 broker 都能响应，或在 broker 上用 tar 重新获取快照。
-plan-do-stop-consumers = 停止 { $whose } 的消费者。
+plan-do-stop-consumers = 停止 { $whose } 的消费者。它们要一直停到最后一步。测试中，在 guard 下变更一个 broker 约需 2 分钟。
 step-load-offsets = 然后对每个使用 assign() 的组运行此命令，它会加入该组一次。在有成员加入之前，kaas 不会向这类消费者返回 Offset。
 plan-do-start-consumers = 如果没有检查失败，请重新启动消费者。
 plan-do-restart = { $count ->

@@ -34,6 +34,7 @@ finding-under-replicated-advice = { step-sync-replicas }
 finding-partition-offline = { $count } 个分区没有 leader，无法读写：{ $items }。副本位于 { $hosts } 个 broker（{ $brokers }）。
 finding-partition-offline-advice = 启动最后与这些分区保持同步的 broker，不要停止其他 broker。unclean leader 选举可能丢失记录。
 step-start-last-in-sync = 启动 broker { $brokers }，离线分区最后的同步副本在这 { $count } 个 broker 上。
+step-check-last-in-sync = 在 broker { $brokers } 的日志中查找故障的日志目录。离线分区最后的同步副本在这 { $count } 个 broker 上，而它们仍在运行。如果此后已停止，请启动。
 advice-offline-records = 不要停止其他 broker。unclean leader 选举可能丢失记录。
 advice-offline-offsets = 重启消费者没有用；unclean leader 选举可能丢失已提交的 Offset。
 finding-below-min-isr = { $count } 个分区低于 min.insync.replicas，acks=all 的生产者会收到 NOT_ENOUGH_REPLICAS：{ $items }。{ $hosts } 个 broker（{ $brokers }）上的副本未同步。
@@ -291,7 +292,7 @@ diff-do-maybe-recreated = 把这些主题重置到开头：{ $items }。它们�
 diff-or-recreated = 或者，如果这些主题曾被删除并重建，请重置其所有分区：{ $items }。输入中没有主题 ID，因此无法判断。
 diff-heading-restore-unnamed = 恢复 Offset
 diff-steps-redacted = 需要真实名称的步骤已被省略。修复集群之前，请在不脱敏的情况下重新比较这些快照。
-diff-do-start = 成功后再启动消费者。它们会从这些 Offset 起重复处理所有记录。
+diff-do-start = 成功后再启动消费者。它们会从这些 Offset 起重复处理所有记录。此后，只有新的计划给出“可以执行”才能继续发布。
 diff-left-unknown = 该快照中没有 Offset 的分区可能仍有记录未被读取：{ $items }。
 diff-left-deleted = 已删除主题的 Offset 无法恢复：{ $items }。
 diff-do-restore = 把{ $count ->
@@ -299,7 +300,7 @@ diff-do-restore = 把{ $count ->
    *[other] 这 { $count } 个组
 }的全部 Offset 恢复为较早的值，包括看似完好的。这些 Offset 也可能曾经丢失，并在跳过记录后被重新提交。脚本会等到该组变为 Empty。
 diff-do-edit = 如果主题被重建过，请先把 CSV 文件中该主题的 Offset 改为 0。
-diff-do-check = 在新快照中检查 Offset 文件。kaas 可能确认了提交却没有存储它。
+diff-do-check = 在新快照中检查 Offset 文件。之所以要检查，是因为 kaas 有一个缺陷：提交未能存储时，它也可能报告成功。
 diff-gate-passed = --fail-on { $conditions } 未发现问题
 diff-gate-unknown = 输入缺少 --fail-on { $conditions } 所需的信息
 diff-gate-failed = { $items } 的{ $trend ->

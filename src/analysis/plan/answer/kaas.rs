@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
 use orrery_model::protocol::design::{Design, Proposals};
@@ -113,6 +114,10 @@ impl<'a> PlanInputs<'a> {
         let brokers = first_few(self.exposed_brokers(plan, facts), NAMES_MAX);
         let reused = Message::new(keys::PLAN_HARM_PRODUCER_IDS).naming("items", brokers);
         let unstored = listing(keys::PLAN_UNSTORED, &self.repairs.unstored);
+        let exposed_key = match u32_of(facts.exposed.len()) > plan.touched {
+            true => keys::PLAN_HARM_EXPOSED_FURTHER,
+            false => keys::PLAN_HARM_EXPOSED,
+        };
         let others = [
             (
                 HarmKind::BadOffsets,
@@ -128,7 +133,7 @@ impl<'a> PlanInputs<'a> {
             (
                 HarmKind::OffsetsAtRisk,
                 Tone::Warning,
-                listing(keys::PLAN_HARM_EXPOSED, &facts.exposed),
+                listing(exposed_key, &facts.exposed),
             ),
         ];
         let others = (others.into_iter())
@@ -165,7 +170,11 @@ impl<'a> PlanInputs<'a> {
     }
 
     fn condition(&self, plan: &Plan, facts: &Facts) -> Option<(Message, Message)> {
-        let exposed = listing(keys::PLAN_ANSWER_EXPOSED, &facts.exposed)?;
+        let count = u32_of(facts.exposed.len());
+        let exposed = match count == plan.groups && facts.exposed.len() > NAMES_MAX {
+            true => Message::new(keys::PLAN_ANSWER_ALL_EXPOSED).with("count", count),
+            false => listing(keys::PLAN_ANSWER_EXPOSED, &facts.exposed)?,
+        };
         let unstored = listing(keys::PLAN_ANSWER_UNSTORED, &self.repairs.unstored);
         let killed = facts
             .effects

@@ -39,6 +39,8 @@ pub(crate) struct Facts {
     pub fix: Option<Fix>,
     /// The Kafka brokers that were last in sync for offline partitions.
     pub last_in_sync: Option<BTreeSet<u32>>,
+    /// Whether all of those are in sync for other partitions, and so were running.
+    pub is_last_running: bool,
     /// The Kafka brokers whose replicas are out of sync.
     pub out_of_sync: Vec<u32>,
     /// The topics of those replicas that have a replication throttle.
@@ -86,6 +88,7 @@ impl Facts {
             skew: _,
             fix: _,
             last_in_sync: _,
+            is_last_running: _,
             out_of_sync: _,
             // Tables are redacted before they are checked.
             throttles: _,
@@ -113,6 +116,7 @@ impl Facts {
             skew,
             fix,
             last_in_sync,
+            is_last_running,
             out_of_sync: _,
             throttles: _,
             replaced_voters,
@@ -124,7 +128,11 @@ impl Facts {
                 Id::OFFSETS_PARTITION_OFFLINE => keys::ADVICE_OFFLINE_OFFSETS,
                 _ => keys::ADVICE_OFFLINE_RECORDS,
             };
-            let start = Message::new(keys::STEP_START_LAST_IN_SYNC)
+            let key = match is_last_running {
+                true => keys::STEP_CHECK_LAST_IN_SYNC,
+                false => keys::STEP_START_LAST_IN_SYNC,
+            };
+            let start = Message::new(key)
                 .with("count", u32_of(brokers.len()))
                 .with("brokers", listed(brokers));
             return then(start, caution.into());
@@ -220,9 +228,12 @@ impl Finding {
     pub(crate) fn with_last_in_sync<'r>(
         mut self,
         by_partition: impl Iterator<Item = Option<&'r Vec<u32>>>,
+        running: &BTreeSet<u32>,
     ) -> Self {
         if let Some(lists) = by_partition.collect::<Option<Vec<_>>>() {
-            self.facts_mut().last_in_sync = Some(lists.into_iter().flatten().copied().collect());
+            let brokers = BTreeSet::from_iter(lists.into_iter().flatten().copied());
+            self.facts_mut().is_last_running = brokers.is_subset(running);
+            self.facts_mut().last_in_sync = Some(brokers);
         }
         self
     }
