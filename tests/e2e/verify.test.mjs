@@ -35,7 +35,7 @@ test("every invariant is checked under every variant, and a counterexample is pr
   await button(page, "Check").waitFor();
   await page.getByRole("combobox", { name: "Steps" }).selectOption("4");
   await button(page, "Check").click();
-  await page.getByText("10 of 12 invariants hold").waitFor();
+  await page.getByText("10 of 12 guarantees hold").waitFor();
   await button(page, "Check").waitFor();
   const expected = [
     "888888.888",
@@ -97,7 +97,7 @@ test("a stopped search does not claim that an invariant holds", async (t) => {
 
 test("claims are filtered and searched, and the URL keeps both", async (t) => {
   const page = await openPage(t, { path: "/#view=verify" });
-  await page.getByRole("radio", { name: "Invariants" }).press("ArrowRight");
+  await page.getByRole("radio", { name: "Guarantees" }).press("ArrowRight");
   const refuted = claims.filter((claim) => claim.against && !claim.for);
   await page
     .getByRole("heading", { name: `${refuted.length} of ${claims.length} documented claims are false` })

@@ -42,29 +42,29 @@ pub fn bounds(props: &VerifyProps) -> Bounds {
     }
 }
 
-/// Leads with the guarantee that kaas' own rules break.
+/// Leads with the guarantees that kaas' own rules break.
 pub fn headline(props: &VerifyProps, search: &Search) -> (String, Html) {
     let Some(reports) = search.of_kaas() else {
         return (t(keys::VERIFY_TITLE), t(keys::VERIFY_LEAD).into());
     };
     let verdicts = reports.into_iter().flat_map(|report| &report.verdicts);
-    let mut broken = verdicts.clone().filter(|verdict| !verdict.steps.is_empty());
+    let broken = verdicts.clone().filter(|verdict| !verdict.steps.is_empty());
     let title = say(keys::VERIFY_BROKEN)
         .count("broken", broken.clone().count())
         .count("count", verdicts.count())
         .text();
-    let Some(first) = broken.next() else {
-        return (title, t(keys::VERIFY_LEAD).into());
-    };
-    (
-        title,
-        html! {
-            <>
-                <b>{ say(keys::VERIFY_DOES_NOT_HOLD).arg("invariant", tell(&first.sentence)).text() }</b>{ " " }
-                if first.scenario.is_some() { <button type="button" class="link" onclick={counterexample::presenter(props, first)}>{ t(keys::VERIFY_SHOW) }</button> }
-            </>
-        },
-    )
+    let violations = Vec::from_iter(broken.map(|verdict| html! {
+        <span class="verify-violation">
+            <b>{ say(keys::VERIFY_DOES_NOT_HOLD).arg("invariant", tell(&verdict.sentence)).text() }</b>{ " " }
+            if verdict.scenario.is_some() {
+                <button type="button" class="link" onclick={counterexample::presenter(props, verdict)}>{ t(keys::VERIFY_SHOW) }</button>
+            }
+        </span>
+    }));
+    match violations.is_empty() {
+        true => (title, t(keys::VERIFY_LEAD).into()),
+        false => (title, violations.into_iter().collect()),
+    }
 }
 
 pub fn invariants(
