@@ -47,6 +47,12 @@ pub struct Investigation {
 }
 
 impl Investigation {
+    /// The name of the consumers' library, as the runbook's remedies have it.
+    #[must_use]
+    pub fn client_name(&self) -> Option<&'static str> {
+        Some(self.client?.client().name)
+    }
+
     /// That around the cause with this rank or, without a cause, that of one group.
     #[must_use]
     pub fn activity(&self, rank: usize) -> Cow<'_, Activity> {

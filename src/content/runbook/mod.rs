@@ -133,6 +133,20 @@ fn scoped(Remedy { scope, text }: Remedy, locale: Locale) -> String {
     message.text_in(locale)
 }
 
+/// Clients that have the same remedy share a line.
+fn shared_remedies(cause: Cause) -> Vec<Remedy> {
+    let mut all = remedies(cause);
+    all.dedup_by(|next, kept| {
+        let is_same =
+            [next.scope.len(), kept.scope.len()] == [1; 2] && next.text.text() == kept.text.text();
+        if is_same {
+            kept.scope.append(&mut next.scope);
+        }
+        is_same
+    });
+    all
+}
+
 impl RunbookEntry {
     /// The remedies that a summary must show.
     #[doc(hidden)]
@@ -145,6 +159,20 @@ impl RunbookEntry {
         essential.map(|remedy| scoped(remedy, locale)).collect()
     }
 
+    /// The remedies, beginning with those that are only for this client library.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn remedies_for(&self, client: &str, locale: Locale) -> Vec<String> {
+        let Some(cause) = Cause::ALL.iter().find(|cause| cause.id() == self.id) else {
+            return self.remedies.clone();
+        };
+        let mut all = shared_remedies(*cause);
+        all.sort_by_key(|remedy| !remedy.scope.contains(&client));
+        all.into_iter()
+            .map(|remedy| scoped(remedy, locale))
+            .collect()
+    }
+
     fn of_cause(cause: Cause, locale: Locale) -> Self {
         let systems = match (
             cause.applies_to(Flavor::Kafka),
@@ -154,16 +182,6 @@ impl RunbookEntry {
             (true, false) => keys::RUNBOOK_KAFKA,
             (false, _) => keys::RUNBOOK_KAAS,
         };
-        // Clients that have the same remedy share a line.
-        let mut all = remedies(cause);
-        all.dedup_by(|next, kept| {
-            let is_same = [next.scope.len(), kept.scope.len()] == [1; 2]
-                && next.text.text() == kept.text.text();
-            if is_same {
-                kept.scope.append(&mut next.scope);
-            }
-            is_same
-        });
         let lesson = course().find(|(_, lesson)| lesson.explains.as_deref() == Some(cause.id()));
         Self {
             id: cause.id(),
@@ -171,7 +189,7 @@ impl RunbookEntry {
             systems: Message::new(systems).text_in(locale),
             errors: cause.error_texts().to_vec(),
             explanation: cause.explanation().text_in(locale),
-            remedies: all
+            remedies: shared_remedies(cause)
                 .into_iter()
                 .map(|remedy| scoped(remedy, locale))
                 .collect(),

@@ -28,9 +28,12 @@ pub struct LearnProps {
     pub on_open: Callback<Open>,
 }
 
-/// Shows one entry of the runbook.
-pub fn show_runbook_entry(id: &str, on_navigate: &Callback<Navigation>) {
-    let options = Options::default().with("tab", "runbook").with("entry", id);
+/// Shows one entry of the runbook, beginning with the remedies for a client library.
+pub fn show_runbook_entry(id: &str, client: Option<&str>, on_navigate: &Callback<Navigation>) {
+    let mut options = Options::default().with("tab", "runbook").with("entry", id);
+    if let Some(client) = client {
+        options = options.with("client", client);
+    }
     on_navigate.emit(Navigation::Lesson(None));
     on_navigate.emit(Navigation::Options(View::Learn, options));
 }
@@ -51,7 +54,7 @@ pub fn LearnView(props: &LearnProps) -> Html {
         None => course::course(&Answers::load(), on_navigate),
         Some("design") => design(on_navigate),
         Some("runbook") => {
-            html! { <runbook::Runbook entry={options.get("entry").unwrap_or_default().to_owned()} {on_navigate} /> }
+            html! { <runbook::Runbook entry={options.get("entry").unwrap_or_default().to_owned()} client={options.get("client").unwrap_or_default().to_owned()} {on_navigate} /> }
         }
         Some(_) => {
             html! { <drill::DrillPanel options={options.clone()} {on_navigate} {on_open} /> }

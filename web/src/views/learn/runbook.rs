@@ -13,6 +13,8 @@ use crate::widgets::ui::with_code;
 pub struct RunbookProps {
     /// The id of the entry to show first.
     pub entry: AttrValue,
+    /// The client library whose remedies come first.
+    pub client: AttrValue,
     pub on_navigate: Callback<Navigation>,
 }
 
@@ -51,14 +53,14 @@ pub fn Runbook(props: &RunbookProps) -> Html {
             if let Some(current) = current {
                 <div class="runbook">
                     <div class="lesson-answers" role="group" aria-label={t(keys::LEARN_RUNBOOK)}>{ for entries.iter().map(|entry| result(entry, entry.id == current.id)) }</div>
-                    { card(current, &props.on_navigate) }
+                    { card(current, props) }
                 </div>
             }
         </>
     }
 }
 
-fn card(entry: &RunbookEntry, on_navigate: &Callback<Navigation>) -> Html {
+fn card(entry: &RunbookEntry, props: &RunbookProps) -> Html {
     let lesson = entry.lesson.map(|number| &content::lessons()[number - 1]);
     let list = |texts: &[String]| html! { <ul class="bullets">for text in texts { <li>{ with_code(text) }</li> }</ul> };
     html! {
@@ -69,12 +71,12 @@ fn card(entry: &RunbookEntry, on_navigate: &Callback<Navigation>) -> Html {
                 <p>{ with_code(&entry.explanation) }</p>
                 if !entry.remedies.is_empty() {
                     <h3>{ t(keys::LEARN_REMEDY) }</h3>
-                    { list(&entry.remedies) }
+                    { list(&entry.remedies_for(&props.client, locale())) }
                     <h3>{ t(keys::LEARN_CHECKS) }</h3>
                     { list(&entry.checks) }
                 }
                 if let Some(lesson) = lesson {
-                    <div><button type="button" class="btn" onclick={opener(&lesson.name, on_navigate)}>{ t(keys::LEARN_OPEN_LESSON) }</button></div>
+                    <div><button type="button" class="btn" onclick={opener(&lesson.name, &props.on_navigate)}>{ t(keys::LEARN_OPEN_LESSON) }</button></div>
                 }
             </div>
         </article>

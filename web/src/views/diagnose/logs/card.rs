@@ -20,14 +20,18 @@ pub fn lesson(found: &DiagnosedCause) -> Option<Navigation> {
     Some(Navigation::Lesson(Some(found.lesson()?.into())))
 }
 
-fn links(found: &DiagnosedCause, on_navigate: &Callback<Navigation>) -> Html {
+fn links(
+    found: &DiagnosedCause,
+    client: Option<&'static str>,
+    on_navigate: &Callback<Navigation>,
+) -> Html {
     let (id, navigate) = (found.runbook_entry(), on_navigate.clone());
     html! {
         <>
             if let Some(lesson) = lesson(found) {
                 <button type="button" class="btn" onclick={on_navigate.reform(move |_| lesson.clone())}>{ t(keys::LOGS_LESSON) }</button>
             }
-            <button type="button" class="btn ghost" onclick={move |_| show_runbook_entry(id, &navigate)}>{ t(keys::LEARN_RUNBOOK) }</button>
+            <button type="button" class="btn ghost" onclick={move |_| show_runbook_entry(id, client, &navigate)}>{ t(keys::LEARN_RUNBOOK) }</button>
         </>
     }
 }
@@ -93,7 +97,7 @@ pub fn Evidence(props: &EvidenceProps) -> Html {
                     { found.evidence.iter().chain(&found.consequences).map(quote).collect::<Html>() }
                 </Line>
             </div>
-            <div class="row">{ links(cause, &props.on_navigate) }</div>
+            <div class="row">{ links(cause, props.logs.investigation.client_name(), &props.on_navigate) }</div>
         </>
     }
 }
