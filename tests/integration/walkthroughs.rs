@@ -69,24 +69,24 @@ fn a_step_that_cannot_be_shown_is_named_with_its_place() {
     for (step, place) in [
         (
             json!({"group": "serach"}),
-            "group): There is no group serach",
+            "group”: There is no group serach",
         ),
         (
             json!({"answers": [{"text": "a", "expect": {"cluster": "heal"}}]}),
-            "answers[0]): An answer needs an expectation",
+            "answers[0]”: An answer needs an expectation",
         ),
-        (json!({"at": 900_000}), "at): The run ends"),
+        (json!({"at": 900_000}), "at”: The run ends"),
         (
             json!({"compare": [{}, {"consumers": {"sessionTimeout": 1}}]}),
-            "compare[1])",
+            "compare[1]”",
         ),
         (
             json!({"compare": [{"scenario": {"steps": 1}}]}),
-            "compare[0])",
+            "compare[0]”",
         ),
         (
             json!({"answers": [{"text": "a", "expect": {"expectNothing": 1}}]}),
-            "answers[0])",
+            "answers[0]”",
         ),
     ] {
         let mut step = step;
@@ -95,7 +95,7 @@ fn a_step_that_cannot_be_shown_is_named_with_its_place() {
             .unwrap_err()
             .text();
         assert!(
-            error.starts_with(&format!("Step 2 ($.walkthrough[1].{place}")),
+            error.starts_with(&format!("Step 2, field “{place}")),
             "{error}"
         );
     }
@@ -295,6 +295,17 @@ fn built_in_captions_are_short_filled_and_free_of_written_numbers() {
     }
     golden("snapshots/walkthroughs.txt", &all);
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn a_caption_takes_no_number_from_a_run_that_the_reader_can_replace() {
+    for each in BuiltIn::all() {
+        let chosen = built_in(each).1.into_iter();
+        for step in chosen.filter(ShownStep::has_choice).map(|shown| shown.step) {
+            let caption = [&step.title, &step.text].map(|text| text.get(Locale::English));
+            assert!(!caption.concat().contains('@'), "{caption:?}");
+        }
+    }
 }
 
 #[test]
