@@ -330,14 +330,11 @@ impl Chart<'_> {
             _ => "heartbeat",
         };
         let text = say(keys::FIGURE_LOG_SILENCE, timer.ms + over).with("kind", kind);
+        let start = end.saturating_sub_unsigned(timer.ms);
+        let area = self.band(start, end.saturating_add_unsigned(over));
         self.figure
             .add(Shape::rect(area, 0).fill(Colour::WARNING_SOFT));
         self.label(area, &[frame.say(text)]);
-        if over > 0 {
-            let area = self.band(end, end.saturating_add_unsigned(over));
-            self.figure.add(paint(State::Failing, Shape::rect(area, 0)));
-            self.label(area, &[frame.say(say(keys::FIGURE_LOG_OVER, over))]);
-        }
         self.rows.push(self.y);
         self.y += ROW + ROW_GAP;
     }

@@ -1,11 +1,13 @@
 //! Maps playing time to positions, so that each phase can be read and idle time is skipped.
 
+use std::collections::BTreeMap;
+
 use orrery_model::base::time::Millis;
 
 use super::script::Script;
 use super::settle::is_significant;
 use super::timeline::{Position, Stop};
-use super::{Phase, Run};
+use super::{Phase, PhaseKind, Run};
 
 /// Playing time in µs per ms of virtual time.
 const MICROS_PER_MS: u64 = 330;
@@ -17,8 +19,11 @@ const CHANGE_MICROS: u64 = 60_000;
 const ACTION_MAX_MICROS: u64 = 2_500_000;
 /// The same for each step of a rolling restart, whose phases are not held.
 const RESTART_STEP_MICROS: u64 = 900_000;
-/// How long a phase is held.
+/// How long a phase is held if its caption is not shown.
 const PHASE_MICROS: u64 = 1_100_000;
+
+/// Otherwise it is held this long for each word, which allows for 240 words per minute.
+const WORD_MICROS: u64 = 250_000;
 
 /// Playing time is linear between keyframes.
 #[derive(Debug, Default)]
@@ -46,8 +51,10 @@ impl Pacing {
             .filter(|chain| chain.len() > 1)
             .flatten()
             .filter(|phase| !is_restart_step(phase.action));
-        let held = Vec::from_iter(held.map(|phase| phase.position));
-        let mut positions = [changes(stops, runs, end), held.clone()].concat();
+        let hold = |phase: &Phase| caption_words(phase.kind) * WORD_MICROS;
+        let held = BTreeMap::from_iter(held.map(|phase| (phase.position, hold(phase))));
+        let mut positions = changes(stops, runs, end);
+        positions.extend(held.keys());
         positions.sort();
         positions.dedup();
         let next_times = positions.iter().skip(1).map(|next| next.now).chain([end]);
@@ -57,7 +64,7 @@ impl Pacing {
             .map(|(&position, next)| Keyframe {
                 position,
                 micros: 0,
-                hold: held.binary_search(&position).map_or(0, |_| PHASE_MICROS),
+                hold: held.get(&position).copied().unwrap_or_default(),
                 duration: CHANGE_MICROS
                     + ((next - position.now) * MICROS_PER_MS).min(IDLE_MAX_MICROS),
             });
@@ -117,11 +124,35 @@ impl Pacing {
         Some(Position::new(stop, now).min(to))
     }
 
+    /// Leaves out the time for reading, once a phase has been held for its figure.
+    pub(super) fn without_reading(&self, micros: u64) -> u64 {
+        match self.around(|keyframe| keyframe.micros <= micros) {
+            Some((from, _)) if micros >= from.micros + PHASE_MICROS => {
+                micros.max(from.micros + from.hold)
+            }
+            _ => micros,
+        }
+    }
+
     /// The last keyframe that has passed, and the position of the next.
     fn around(&self, has_passed: impl Fn(&Keyframe) -> bool) -> Option<(Keyframe, Position)> {
         let next = self.keyframes.partition_point(has_passed);
         let from = self.keyframes.get(next.checked_sub(1)?)?;
         Some((*from, self.keyframes.get(next)?.position))
+    }
+}
+
+/// The most words in the English caption of such a phase. That of an action is its conclusion.
+const fn caption_words(kind: PhaseKind) -> u64 {
+    use PhaseKind::{
+        Action, Commit, Heartbeat, Ignore, Load, Loss, Notice, Owners, Reconnect, Rejection,
+        Request, Restore, Revoke, Timer, Write,
+    };
+    match kind {
+        Action | Ignore | Request | Revoke | Owners | Commit | Rejection => 11,
+        Notice | Restore | Reconnect | Timer | Heartbeat => 16,
+        Write | Load | Loss => 21,
+        _ => 19,
     }
 }
 

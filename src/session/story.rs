@@ -89,18 +89,6 @@ impl Session {
         answered
     }
 
-    /// Whether the page keeps following the same group after the last action. It does after a
-    /// rolling restart, which affects all groups, and during a series of broker changes, so that
-    /// the user can watch one group throughout.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn keeps_followed_group(&self) -> bool {
-        let mut edits = self.started().rev().take_while(|action| action.is_edit);
-        let goes_on = edits.next().is_some_and(|last| last.kind.changes_brokers())
-            && edits.any(|earlier| earlier.kind.may_move_groups());
-        goes_on || self.ended_restart().is_some()
-    }
-
     fn entry_of(&self, action: usize) -> Range<usize> {
         self.rolling_restart_of(action)
             .unwrap_or(action..action + 1)
@@ -166,7 +154,7 @@ impl Session {
             depth,
             is_phase: true,
             opens: false,
-            caption: phase.explanation(),
+            caption: self.phase_text(phase),
         })
     }
 

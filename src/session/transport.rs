@@ -16,6 +16,8 @@ pub(super) struct Playing {
     until: Position,
     /// Whether an edit started it.
     is_automatic: bool,
+    /// Whether each phase is held until its caption has been read. A slide has one caption for all.
+    has_captions: bool,
 }
 
 impl Session {
@@ -62,6 +64,7 @@ impl Session {
         // The earlier position has been shown already, so playback does not hold it again.
         if let Some(playing) = &mut self.playing {
             playing.micros = self.timeline.pacing.micros_at(self.position, false);
+            playing.has_captions = false;
         }
     }
 
@@ -85,6 +88,9 @@ impl Session {
             return;
         };
         playing.micros = playing.micros.saturating_add(u64::from(ms) * 1_000);
+        if !playing.has_captions {
+            playing.micros = self.timeline.pacing.without_reading(playing.micros);
+        }
         let next = self
             .timeline
             .pacing
@@ -254,6 +260,7 @@ impl Session {
             micros: self.timeline.pacing.micros_at(self.position, is_automatic),
             until,
             is_automatic,
+            has_captions: true,
         });
     }
 

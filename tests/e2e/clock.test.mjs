@@ -17,21 +17,25 @@ test("a kill rests where its effects end, and an outage of all brokers has its w
   assert.deepEqual((await costs(page))["Records processed twice"], ["246", "984"]);
   assert.equal(await page.getByRole("timer").textContent(), "00:16.0");
   assert.equal(await page.locator(".playhead").count(), 1);
-  assert.equal(await button(page, ERASURE).count(), 1);
+  assert.equal(await button(page, "Play that case").count(), 1);
   for (const action of ["Kill kaas-2", "Kill kaas-0", "Start kaas-1"]) {
     await button(page, action).first().click();
     await settled(page);
   }
-  await assertHeadline(page, /every broker was down, and groups had no broker for up to 28 s$/);
+  await assertHeadline(page, /every broker was down for 25 s$/);
   await groupChip(page, "billing").waitFor();
 });
 
-test("the followed group stays through further changes of brokers", async (t) => {
+test("the followed group stays until only other groups move", async (t) => {
   const page = await openPage(t, { context });
-  for (const action of ["Kill kaas-0", "Start kaas-0", "Kill kaas-2"]) {
+  for (const [action, group] of [
+    ["Kill kaas-0", /analytics/],
+    ["Start kaas-0", /analytics/],
+    ["Kill kaas-2", /inventory/],
+  ]) {
     await button(page, action).first().click();
     await settled(page);
-    assert.match(await page.getByRole("button", { name: /^Open \w/ }).textContent(), /analytics/, action);
+    assert.match(await page.getByRole("button", { name: /^Open \w/ }).textContent(), group, action);
   }
 });
 

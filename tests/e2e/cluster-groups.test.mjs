@@ -111,7 +111,10 @@ test("Kill and Drain say what they would move before they are pressed", async (t
   const forecast = "4 groups would move to kaas-2.";
   await button(page, "Kill kaas-1").hover();
   await page.getByRole("tooltip", { name: forecast }).waitFor();
-  assert.equal(await button(page, "Kill kaas-1").getAttribute("aria-description"), forecast);
+  assert.equal(
+    await button(page, "Kill kaas-1").getAttribute("aria-description"),
+    `${forecast} It crashes and keeps its slot. Its groups cannot commit until the cluster has noticed.`,
+  );
   await button(page, "Actions for kaas-1").click();
   await page.getByRole("tooltip").waitFor({ state: "detached" });
   await page.getByRole("menuitem", { name: "Drain" }).getByText(forecast).waitFor();

@@ -102,7 +102,7 @@ test("the headline names the timeout or election that took the time", async (t) 
   await button(page, "Undo").click();
   await button(page, "Kill kaas-0").click();
   await showSystem(page, "Both");
-  await assertInViewport(region(page, "kaas").getByText(/waited 1\d\.\d s for a new controller/));
+  await assertInViewport(region(page, "kaas").getByText(/until a new one was elected after 1\d s/));
 });
 
 test("a volume opens with its groups that have no coordinator in view", async (t) => {
@@ -126,7 +126,7 @@ test("a kill says what it repeated, how offsets can be lost, and why the moved g
   const page = await openPage(t);
   await button(page, "Kill kaas-1").click();
   await withDetails(page, () =>
-    page.getByRole("table", { name: "Costs since 00:10.0, at 10 records/s per partition" }).waitFor(),
+    page.getByRole("table", { name: "Costs since the action, at 10 records/s per partition" }).waitFor(),
   );
   assert.match(await notes(page), /loses offsets if a commit reaches the new coordinator before the first JoinGroup/);
   assert.deepEqual(await costs(page), { "Records processed twice": ["246", "984"] });

@@ -81,14 +81,14 @@ test("pointing at a group draws its route, and a crash leaves a trail", async (t
   await groupChip(page, "search").hover();
   assert.match(
     await route(page).getAttribute("aria-label"),
-    /^Route of search.* slot 1 \(2,150,836,393 mod 3 = 1\)\. Alive set: kaas-1 is alive\. Coordinator: kaas-1\.$/,
+    /^Route of search.* slot 1 \(hash mod 3 = 1\)\. Alive set: kaas-1 is alive\. Coordinator: kaas-1\.$/,
   );
   await button(page, "Kill kaas-1").click();
   await settled(page);
   await groupChip(page, "search").focus();
   assert.match(
     await route(page).getAttribute("aria-label"),
-    /kaas-1 is dead, so the fallback is kaas-2 \(slot 1 mod 2 alive = 1: the 2nd\)/,
+    /kaas-1 is dead, so the fallback is kaas-2 \(slot 1 mod 2 alive = 1\)/,
   );
   assert.equal(await page.locator(".trail").count(), 1);
   await assertInViewport(brokerCard(page, "kaas-2"));

@@ -37,7 +37,7 @@ test("the switch drains a broker and starts it again, and the cross removes it",
   const page = await openPage(t);
   const entries = () => page.locator("text.entry").allTextContents();
   await pressOn(page, "Drain kaas-1: it leaves the alive set, but keeps running", "Space");
-  assert.deepEqual((await entries()).slice(3), ["1st alive", "draining", "2nd alive"]);
+  assert.deepEqual((await entries()).slice(3), ["alive no. 0", "draining", "alive no. 1"]);
   await page.keyboard.press("Space");
   await settled(page);
   assert.deepEqual((await entries()).slice(3), ["alive", "alive", "alive"]);
@@ -114,7 +114,7 @@ test("a kill has a short conclusion and its two worst costs, and Undo brings the
   assert.deepEqual(await page.locator(".story-action, h1, .story-risk").allTextContents(), [
     "kaas-1 crashed",
     "4 of 10 groups moved to kaas-2",
-    "4 groups can lose offsets on real kaas.",
+    "4 groups can lose offsets on real kaas. They lost none in this run. A loss needs a commit before the first JoinGroup. Play that case",
   ]);
   assert.equal((await mainCosts(page))[1], "984 records processed twice (246 in billing)");
   assert.equal((await costs(page))["Records skipped"], undefined);

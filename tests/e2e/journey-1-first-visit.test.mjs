@@ -36,7 +36,10 @@ test("journey 1: one click kills a broker and shows the failover, and one more s
   await assertHeadline(page, TITLE, /^kaas keeps members only in memory.* initial delay of 3 s/);
   const { travelled, labels } = await page.evaluate(() => globalThis.failover);
   assert.deepEqual(travelled, MOVED);
-  assert.match(labels.join("\n"), /without coordinator.*consumers joining.*Stable, 2 consumers reading$/s);
+  assert.match(
+    labels.join("\n"),
+    /still using the former coordinator.*consumers joining.*Stable, 2 consumers reading$/s,
+  );
   for (const group of MOVED) await assertInViewport(groupChip(brokerCard(page, "kaas-2"), group));
   await assertInViewport(brokerCard(page, "kaas-1").getByText("4 moved to kaas-2"));
 

@@ -16,7 +16,8 @@ test("journey 2: three clicks fail over pasted groups, one shows Apache Kafka an
   assert.deepEqual(await groupsOn(page, "kaas-2"), ["orders", "billing", "search"]);
 
   await showSystem(page, "Apache Kafka");
-  await assertHeadline(page, /^broker-1 crashed: \d of 5 groups moved/, /^\d consumers carried on without a rebalance/);
+  await assertHeadline(page, /^broker-1 crashed: \d of 5 groups moved/, /^Kafka replaces a crashed leader only after/);
+  assert.match(await notes(page), /\d consumers carried on without a rebalance/);
   await assertInViewport(page.getByText("none", { exact: true }));
   await assertInViewport(page.getByText("has 50 partitions, whose leaders are the coordinators."));
   await assertAccessible(page);

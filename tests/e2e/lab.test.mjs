@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { runScenario } from "kaas-orrery";
 
 import { labWithClients, until } from "../node/support/kafka.mjs";
+import { withDetails } from "./support/cluster.mjs";
 import { assertAccessible, button, downloaded, openPage } from "./support/page.mjs";
 import { brokerCard, inspect } from "./support/panels.mjs";
 
@@ -46,7 +47,7 @@ test("Kill in the live page stops a real consumer's coordinator, and the consume
   await button(page, "Kill kaas-1").click();
   await readingOn(page, "kaas-2");
   await page.getByRole("heading", { name: /^kaas-1 crashed: .* moved to kaas-2/ }).waitFor();
-  await page.getByText("1 consumer rejoined").waitFor();
+  await withDetails(page, () => page.getByText("1 consumer rejoined").waitFor());
   assert.equal(lab.brokers[1].up, false);
   await (await clients.producer()).send({ topic: "events", messages: [{ value: "after" }] });
   await until(t, () => values.includes("after"));

@@ -31,7 +31,7 @@ test("the phases of a scale-out stay, and each shows its own change", async (t) 
   const answer = () => page.locator(".story-answer").innerText();
   const settledAnswer = await answer();
   await selectLine(page, "Controller writes v2");
-  await assertInViewport(page.locator(".story-caption", { hasText: "No broker has loaded it yet." }));
+  await assertInViewport(page.locator(".story-caption", { hasText: "assignment.json v2 lists the brokers" }));
   assert.equal(await answer(), settledAnswer);
   await groupChip(brokerCard(page, "kaas-0"), "analytics").waitFor();
   await button(page, "Next phase").click();

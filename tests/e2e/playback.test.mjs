@@ -41,7 +41,7 @@ test("the commands, the keys and the slider move through time", async (t) => {
   await kill(page, "kaas-1");
   await command(page, "Previous action");
   assert.equal(await position(page), "00:10.000, Add 10 groups");
-  await button(page, "Kill kaas-1").waitFor();
+  await page.getByLabel("Kill kaas-1", { exact: true }).waitFor();
   await command(page, "Next completed rebalance");
   assert.equal(await position(page), "00:15.100, Kill kaas-1");
   await command(page, "Previous completed rebalance");

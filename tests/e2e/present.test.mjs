@@ -228,7 +228,7 @@ test("a step that names a missing group says where", async (t) => {
     steps: [{ cluster: "heal" }],
     walkthrough: [{ title: "a", group: "nowhere" }],
   });
-  await page.getByRole("alert").getByText("$.walkthrough[0].group").waitFor();
+  await page.getByRole("alert").getByText("Step 1, field “group”").waitFor();
 });
 
 test("an edited slide stays when its action is undone, and the others follow the history", async (t) => {

@@ -39,7 +39,7 @@ struct Bracket {
     is_open: bool,
 }
 
-/// A bracket for each timer, the longest first. One that starts with a gap and explains nearly all of it spans that gap.
+/// A bracket for each timer, the longest first. One that starts with a gap and explains half of it spans that gap.
 fn brackets(track: &Track) -> Vec<Bracket> {
     let mut gaps = Vec::from_iter(track.gaps());
     gaps.sort_by_key(|gap| Reverse(gap.end - gap.start));
@@ -59,7 +59,7 @@ fn brackets(track: &Track) -> Vec<Bracket> {
         let mut enclosing = gaps.iter().filter(|gap| {
             (gap.start..gap.start + START_TOLERANCE_MS).contains(&time.start) && time.end <= gap.end
         });
-        match enclosing.find(|gap| 5 * length(&time) >= 4 * (gap.end - gap.start)) {
+        match enclosing.find(|gap| 2 * length(&time) >= gap.end - gap.start) {
             Some(gap) => {
                 // The end of a classic rebalance renews the sessions of all members.
                 let is_assigned = |interval: &Interval| {
@@ -109,9 +109,7 @@ fn forms(frame: Frame, bracket: &Bracket) -> impl Iterator<Item = Text> {
     let cause = match setting {
         "" => "none",
         TimerWait::COORDINATOR_MOVED => "move",
-        _ if setting.ends_with("session.timeout.ms") && bracket.has_rebalance => {
-            "session-and-rebalance"
-        }
+        _ if bracket.has_rebalance => "timer-and-owner",
         _ if setting.ends_with("session.timeout.ms") => "session",
         _ => "timer",
     };

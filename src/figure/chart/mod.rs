@@ -13,6 +13,7 @@ use std::sync::Arc;
 
 use orrery_analysis::ownership::{Consumption, Interval, Lag, Ownership, Row, Workload};
 use orrery_model::base::messages::{Message, grouped};
+use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
 
 pub use self::deployment::draw as draw_deployment;
@@ -200,6 +201,13 @@ pub fn title() -> Message {
     keys::FIGURE_CHART.into()
 }
 
+/// Like [`title`], with the group's name.
+#[doc(hidden)]
+#[must_use]
+pub fn title_of(group: &str) -> Message {
+    Message::new(keys::FIGURE_CHART_OF).with("group", shown(group))
+}
+
 /// The least height at which the chart of runs with these numbers of partitions is clear, and the most that is useful.
 #[doc(hidden)]
 #[must_use]
@@ -290,7 +298,7 @@ impl Chart {
                 room => (room / 4).clamp(LAG_HEIGHT_MIN, LAG_HEIGHT_MAX),
             };
             let of_rows = rows.fit(partitions, plot_height - bracket - lag);
-            let (mut entries, needed) = rows.key(tracks, lag > 0);
+            let (mut entries, needed) = rows.key(tracks);
             if of_states > 0 {
                 entries.splice(
                     needed..needed,

@@ -198,7 +198,7 @@ impl<'s> Rows<'s> {
     }
 
     /// The marks that are on screen, and the consumers that no row names. The number is that of the first entries, which the rows need.
-    pub(super) fn key(&self, tracks: &[Track], has_lag: bool) -> (Vec<Entry>, usize) {
+    pub(super) fn key(&self, tracks: &[Track]) -> (Vec<Entry>, usize) {
         let text = |message: Message| Text::new(self.frame.say(message));
         let mut entries = Vec::new();
         for (mark, pattern, _) in HARMS.into_iter().rev() {
@@ -235,9 +235,6 @@ impl<'s> Rows<'s> {
             ));
         }
         let needed = entries.len();
-        if has_lag {
-            entries.extend(lag::key(self.frame, tracks));
-        }
         if has_handover {
             let tick = |centre| Shape::icon(centre, "M0 -7v14").stroke(Colour::OUTLINE, 1);
             entries.push(Entry::new(text(keys::FIGURE_INSTANT_GAP.into()), tick));

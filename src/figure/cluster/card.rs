@@ -93,8 +93,20 @@ impl<'a> Card<'a> {
     fn body(&self, context: &Context<'_>, form: Form, area: Area) -> (Area, Vec<Text>) {
         let mut height = area.height - form.header.height - BOTTOM_INSET;
         let mut notes = self.notes(context, form);
+        // While groups leave a broker's memory, their rows matter more than any note.
+        let least = match context.state.phase() {
+            Some(PhaseKind::Load | PhaseKind::Sweep) if context.has_names() => {
+                sections::height(&self.sections, Spacing::tight(), area.width - 2 * INSET, 0)
+            }
+            _ => 0,
+        };
+        let least = if least <= height {
+            least.max(BODY_HEIGHT_MIN)
+        } else {
+            BODY_HEIGHT_MIN
+        };
         notes.retain(|note| {
-            let fits = height - note.height() >= BODY_HEIGHT_MIN;
+            let fits = height - note.height() >= least;
             if fits {
                 height -= note.height();
             }

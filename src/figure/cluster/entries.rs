@@ -299,8 +299,8 @@ fn in_alive_set(context: &Context<'_>, broker: &SceneBroker) -> Entry {
     match (listed, context.state.alive_index(broker)) {
         (None, _) => Entry::new(keys::FIGURE_UNLISTED, false),
         (_, Some(index)) if has_fallback => Entry {
-            labels: [keys::FIGURE_ALIVE_ORDINAL, keys::FIGURE_ORDINAL]
-                .map(|key| Message::new(key).with("place", index + 1)),
+            labels: [keys::FIGURE_ALIVE_NUMBER, keys::FIGURE_NUMBER]
+                .map(|key| Message::new(key).with("number", index)),
             is_member: true,
         },
         (Some(health), number) => Entry::new(

@@ -166,6 +166,13 @@ pub(super) fn is_actor(context: &Context<'_>, broker: &SceneBroker) -> bool {
     }
 }
 
+/// Whether [`draw`] needs the lane below the cards.
+pub(super) fn uses_lane(context: &Context<'_>) -> bool {
+    let mut all = context.brokers().filter_map(|broker| of(context, broker));
+    all.any(|one| !matches!(one.kind, Kind::Assignment { .. }))
+        || found_coordinator(context).is_some()
+}
+
 /// Draws the exchanges as arrows: up to the file, and in the lane below the cards.
 pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) {
     let Some([labels, ..]) = layout.rows.filter(|_| layout.form.has_lane) else {

@@ -216,7 +216,7 @@ fn buttons_width(broker: &SceneBroker) -> i32 {
     }
 }
 
-/// A card that has no room for its groups takes the colour of those that have arrived.
+/// Among many, a card takes the colour of the groups that have arrived on it.
 fn outline(context: &Context<'_>, card: &Card<'_>, area: Area, is_tile: bool) -> Shape {
     let shape = Shape::rect(area, if is_tile { CHIP_RADIUS } else { CARD_RADIUS });
     let Some(broker) = card.broker else {
@@ -234,7 +234,10 @@ fn outline(context: &Context<'_>, card: &Card<'_>, area: Area, is_tile: bool) ->
             .dashed(),
         Health::Draining => shape.stroke(Colour::OUTLINE, 1).dashed(),
         Health::Alive if is_tile && broker.gained > 0 => {
-            shape.fill(Colour::MOVE_SOFT).stroke(Colour::MOVE_LINE, 1)
+            shape.fill(Colour::MOVE_SOFT).stroke(Colour::MOVE_LINE, 2)
+        }
+        Health::Alive if context.is_crowded && broker.gained > 0 => {
+            shape.stroke(Colour::MOVE_LINE, 2)
         }
         Health::Alive => shape.stroke(Colour::HATCH, 1),
     };

@@ -12,6 +12,7 @@ mod route_line;
 mod row;
 mod sections;
 mod state;
+mod sweep;
 mod symbol;
 mod trails;
 
@@ -338,7 +339,7 @@ impl<'a> Context<'a> {
         if drawn.iter().any(risk::is_drawn_in) {
             symbols.insert(Symbol::AtRisk);
         }
-        let trails = trails::draw(self, &drawn, area);
+        let trails = trails::draw(self, &layout, &drawn, area);
         if !self.is_phone() {
             inputs::draw(self, &layout, &mut figure);
         }

@@ -1,12 +1,9 @@
 //! The line on which the followed group passes down through the entries to its coordinator's card.
 
-use orrery_model::base::messages::Message;
-use orrery_model::base::names::shown;
-
 use super::entries::{self, PASSAGE};
 use super::{Context, Layout};
 use crate::draw::{Area, Colour, LINE_HEIGHT, Line, Point, Shape, Text};
-use crate::route::Route;
+use crate::route::{Former, Route};
 use crate::{Figure, keys};
 
 const TURN_RADIUS: i32 = 8;
@@ -43,12 +40,22 @@ pub(super) fn draw(
     }
     let preferred = layout.card(context, route.preferred.as_deref()?)?;
     let slot = entry(slots, preferred);
+    if let Some(former) = &route.former
+        && let Some(card) = layout.card(context, &former.broker)
+    {
+        draw_former(context, former, entry(slots, card), card, figure);
+    }
     // The line starts at a label, because the pins above it have not chosen the slot.
-    let label = Message::new(keys::FIGURE_HASH_LABEL).with("group", shown(context.group?));
-    let label = Text::new(context.frame.say(label)).bold().centred();
+    let group = context.scene.group(&route.group);
+    let score = group
+        .is_some_and(|group| group.slot.is_none())
+        .then(|| keys::FIGURE_SCORE_LABEL.into());
     let (x, y) = (slot.centre_x(), slot.y - HASH_ARROW_LENGTH);
-    let label = label.fit(preferred.width).colour(Colour::ACCENT);
-    figure.add(label.at(x, y - LINE_HEIGHT / 2));
+    if let Some(label) = route.arithmetic(1).or(score) {
+        let label = Text::new(context.frame.say(label)).bold().centred();
+        let label = label.fit(preferred.width).colour(Colour::ACCENT);
+        figure.add(label.at(x, y - LINE_HEIGHT / 2));
+    }
     arrow((x, y), slot.y, top(slot), "route-hash", figure);
 
     let card = layout.card(context, route.coordinator.as_deref()?)?;
@@ -67,10 +74,8 @@ pub(super) fn draw(
         if is_fallback { "route-fallback" } else { "" },
         figure,
     );
-    if is_fallback {
-        let label = Text::new(context.frame.say(keys::FIGURE_FALLBACK_LABEL))
-            .bold()
-            .centred();
+    if let Some(arithmetic) = route.arithmetic(2).filter(|_| is_fallback) {
+        let label = Text::new(context.frame.say(arithmetic)).bold().centred();
         let x = slot.centre_x().midpoint(chosen.centre_x());
         figure.add(
             label
@@ -79,6 +84,24 @@ pub(super) fn draw(
         );
     }
     Some(())
+}
+
+/// The slot that the hash selected before a scaling.
+fn draw_former(
+    context: &Context<'_>,
+    former: &Former,
+    slot: Area,
+    card: Area,
+    figure: &mut Figure,
+) {
+    let (x, y) = (slot.centre_x(), slot.y - HASH_ARROW_LENGTH);
+    let label = Text::new(context.frame.say(former.arithmetic.clone())).dim();
+    let label = label.centred().fit(card.width);
+    figure.add(label.at(x, y - LINE_HEIGHT / 2));
+    let line = Line::straight((x, y), (x, slot.y - 2)).style(Colour::OUTLINE, 1);
+    figure
+        .shapes
+        .extend(line.dashed_if(true).arrow("route-former"));
 }
 
 const fn top(area: Area) -> Point {

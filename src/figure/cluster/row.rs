@@ -6,9 +6,10 @@ use orrery_analysis::answer::Tone;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::protocol::group::GroupState;
-use orrery_session::SceneGroup;
 use orrery_session::view::inspect::Activity;
+use orrery_session::{SceneBroker, SceneGroup};
 
+use super::sweep::Fate;
 use super::symbol::Symbol;
 use super::{Context, risk};
 use crate::draw::{Area, CHIP_RADIUS, Colour, LABEL_GAP, Point, Shape, TEXT_SIZE, Text};
@@ -44,11 +45,11 @@ impl Style {
     }
 }
 
-/// `is_own` says whether the card's broker coordinates the group. Symbols give way to a whole name.
+/// `is_own` says whether the card's `broker` coordinates the group. Symbols give way to a whole name.
 pub(super) fn draw(
     context: &Context<'_>,
     (index, is_own): (usize, bool),
-    mark: Option<Mark>,
+    (mark, broker): (Option<Mark>, Option<&SceneBroker>),
     area: Area,
     Style { size, is_brief }: Style,
     legend: &mut BTreeSet<Symbol>,
@@ -63,7 +64,9 @@ pub(super) fn draw(
     let mut row = Figure::new(subject, area);
     let shape = Shape::rect(area, CHIP_RADIUS);
     let harm = diagnosed_harm(context, group);
+    let fate = broker.and_then(|broker| Fate::of(context, broker, group, mark));
     let (shape, colour) = match mark {
+        _ if fate == Some(Fate::Dropped) => (Mark::Stale.paint(shape), Colour::INK),
         Some(Mark::Left) => (shape, Colour::FAINT),
         Some(Mark::Moved) => (shape.fill(Colour::MOVE_SOFT).class("moved"), Colour::MOVE),
         Some(Mark::Needless) => (Mark::Needless.paint(shape).class("needless"), Colour::MOVE),
@@ -96,7 +99,9 @@ pub(super) fn draw(
     });
     let end = left + name.width();
     row.add(name.at(left, middle).class("name"));
-    if is_own {
+    if let Some(fate) = fate {
+        fate.draw(context, end, (right, middle), &mut row);
+    } else if is_own {
         // A pin that only repeats the hash has no effect to show.
         let pin = Some(Mark::of_placement(group)).filter(|pin| *pin == Mark::OffHash);
         let reserved = if pin.is_some() {
@@ -124,12 +129,17 @@ pub(super) fn draw(
         {
             row.add(state.right().at(right - RIGHT_INSET, middle));
         }
-    } else if let Some(mark) = mark.filter(|mark| *mark != Mark::Left) {
+    }
+    let kind = match fate {
+        Some(fate @ Fate::Dropped) => Some(fate.label().into()),
+        _ => mark.filter(|mark| *mark != Mark::Left).map(Mark::label),
+    };
+    if let Some(kind) = kind.filter(|_| !is_own) {
         let coordinator = group.coordinator.as_deref().unwrap_or("–");
         let now_on = Message::new(keys::FIGURE_COPY)
             .with("group", shown(&group.id))
             .with("broker", shown(&context.state.broker_name(coordinator)));
-        row.description = context.frame.say(now_on.with("kind", vec![mark.label()]));
+        row.description = context.frame.say(now_on.with("kind", vec![kind]));
     }
     Some(row)
 }

@@ -6,7 +6,7 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::natural_key;
 use orrery_model::kaas::assignment::Health;
-use orrery_session::{PhaseKind, SceneGroup};
+use orrery_session::{PhaseKind, SceneBroker, SceneGroup};
 
 use super::card::Card;
 use super::symbol::Symbol;
@@ -57,13 +57,15 @@ enum Kind<'a> {
     /// Two brokers accept the group's requests.
     Shared,
     Stale,
-    Swept,
+    /// The sweep has dropped it. Its row is drawn only if this is true.
+    Swept(bool),
     /// The group has left for this broker. Its name is on that broker's card, so only the heading is drawn.
     Left(Option<&'a str>),
 }
 
 pub(super) struct Section<'a> {
     kind: Kind<'a>,
+    broker: Option<&'a SceneBroker>,
     /// `None` for the groups that have stayed, which need a heading only below others.
     heading: Option<Text>,
     stayed: Text,
@@ -82,6 +84,15 @@ pub(super) struct Spacing {
 }
 
 impl Spacing {
+    pub(super) const fn tight() -> Self {
+        Self {
+            size: TEXT_SIZE,
+            pitch: TARGET_SIZE,
+            columns: 1,
+            longest: 0,
+        }
+    }
+
     pub(super) const fn roomy(size: i32) -> Self {
         Self {
             size: size + 1,
@@ -180,12 +191,20 @@ pub(super) fn of<'a>(
     if has_names || memory {
         add(&card.stale, &|_| Some(Kind::Stale));
     }
-    if memory || !context.has_counts() {
-        // Once its phase is over, the sweep of a moved group is part of that move.
-        let shows_all = memory || state.compares_sweeps || state.phase() == Some(PhaseKind::Sweep);
-        add(swept, &|group| {
-            (shows_all || !group.moved).then_some(Kind::Swept)
-        });
+    // Once its phase is over, a count is all that remains of the sweep, unless that has dropped a group that stayed.
+    let mut dropped = swept.iter().filter_map(|index| scene.groups.get(*index));
+    let lists_swept = memory
+        || state.compares_sweeps
+        || state.phase() == Some(PhaseKind::Sweep)
+        || dropped.any(|group| !group.moved);
+    // A card with a count has no room for a second one.
+    let swept = if memory || !context.has_counts() {
+        swept
+    } else {
+        &[]
+    };
+    if lists_swept {
+        add(swept, &|_| Some(Kind::Swept(true)));
     }
     if here.is_some() && card.groups.is_empty() && !context.has_counts() {
         add(&all, &|group| {
@@ -199,14 +218,19 @@ pub(super) fn of<'a>(
             here.is_none() || group.is_some_and(|group| group.coordinator.as_ref() == here);
         lists.entry(kind).or_default().push((index, is_own));
     }
+    if !lists_swept && !swept.is_empty() {
+        let groups = swept.iter().map(|index| (*index, false));
+        lists.insert(Kind::Swept(false), groups.collect());
+    }
     let section = |(kind, mut groups): (Kind<'a>, Vec<(usize, bool)>)| {
         // The filter hides rows, and changes no heading's count.
         let heading = heading(context, kind, &groups, is_down && here.is_some());
         groups.retain(|(index, _)| context.is_shown(*index));
         groups.sort_by_cached_key(|(index, _)| Some(natural_key(&scene.groups.get(*index)?.id)));
-        let has_count = matches!(kind, Kind::Stale | Kind::Swept | Kind::Left(_));
+        let has_count = matches!(kind, Kind::Stale | Kind::Swept(_) | Kind::Left(_));
         (has_count || !groups.is_empty()).then(|| Section {
             kind,
+            broker: card.broker,
             heading,
             stayed: Text::new(context.frame.say(keys::FIGURE_STAYED)).dim(),
             groups,
@@ -241,10 +265,10 @@ fn heading(
         Kind::Arrived(Some(from), ..) => (naming(keys::FIGURE_FROM, from), Colour::MOVE),
         Kind::Shared => (Mark::TwoOwners.label(), Colour::ERROR),
         Kind::Stale => (counted(keys::FIGURE_STALE_COUNT.into()), Colour::WARNING),
-        Kind::Swept if context.state.phase() == Some(PhaseKind::Sweep) => {
+        Kind::Swept(_) if context.state.phase() == Some(PhaseKind::Sweep) => {
             (counted(keys::FIGURE_SWEPT.into()), Colour::ACCENT)
         }
-        Kind::Swept => (counted(keys::FIGURE_SWEPT.into()), Colour::DIM),
+        Kind::Swept(_) => (counted(keys::FIGURE_SWEPT.into()), Colour::DIM),
         Kind::Left(Some(to)) => (counted(naming(keys::FIGURE_LEFT_TO, to)), Colour::MOVE),
         Kind::Left(None) => (counted(keys::FIGURE_LEFT.into()), Colour::DIM),
     };
@@ -273,8 +297,8 @@ impl Section<'_> {
     const fn is_folded(&self, level: u8) -> bool {
         match self.kind {
             _ if self.groups.is_empty() => true,
-            Kind::Left(_) => true,
-            Kind::Swept => level >= 1,
+            Kind::Left(_) | Kind::Swept(false) => true,
+            Kind::Swept(true) => level >= 1,
             Kind::Stale => level >= FOLDED,
             _ => false,
         }
@@ -301,7 +325,7 @@ impl Section<'_> {
             Kind::Arrived(_, mark, _) => Some(mark),
             Kind::Shared => Some(Mark::TwoOwners),
             Kind::Stale => Some(Mark::Stale),
-            Kind::Swept | Kind::Left(_) => Some(Mark::Left),
+            Kind::Swept(_) | Kind::Left(_) => Some(Mark::Left),
         }
     }
 }
@@ -390,7 +414,14 @@ pub(super) fn draw(
                     width - COLUMN_GAP,
                     spacing.pitch - gap,
                 );
-                let row = row::draw(context, *group, section.mark(), area, style, symbols);
+                let row = row::draw(
+                    context,
+                    *group,
+                    (section.mark(), section.broker),
+                    area,
+                    style,
+                    symbols,
+                );
                 card.parts.extend(row);
             }
             y += spacing.pitch;

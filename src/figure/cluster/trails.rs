@@ -1,17 +1,31 @@
-//! An arrow from a card that groups have left to each card that has taken some.
+//! An arrow from each card that groups have left to each card that has taken some.
 //! The arrows are drawn only if they cover every move.
 
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
-use super::Context;
-use crate::draw::{Area, Colour, Line};
+use super::layout::Layout;
+use super::{Context, exchange};
+use crate::draw::{Area, Colour, Line, px};
 use crate::{Figure, Subject};
 
-pub(super) fn draw(context: &Context<'_>, cards: &[Figure], area: Area) -> Option<Figure> {
+/// The depth of an arrow below the cards between neighbours, what each card in between adds, and the most.
+const DEPTH: i32 = 16;
+const DEPTH_PER_CARD: i32 = 9;
+const DEPTH_MAX: i32 = 36;
+
+/// Arrows lead straight to the moved groups where all can, and otherwise through the lane below the cards.
+pub(super) fn draw(
+    context: &Context<'_>,
+    layout: &Layout,
+    cards: &[Figure],
+    area: Area,
+) -> Option<Figure> {
     let departures = cards
         .iter()
         .flat_map(|card| card.parts.iter().map(move |part| (card, part)));
-    let lines = Vec::from_iter(departures.filter_map(|(card, part)| match part.subject {
+    let mut lines = Vec::from_iter(departures.filter_map(|(card, part)| match part.subject {
         // The count of the groups that have left is a place without a row of its own.
         Subject::GroupCopy(group) if part.shapes.is_empty() => {
             trail(cards, card.area, part.area, group)
@@ -19,14 +33,52 @@ pub(super) fn draw(context: &Context<'_>, cards: &[Figure], area: Area) -> Optio
         _ => None,
     }));
     let moved = context.scene.groups.iter().filter(|group| group.moved);
-    let ways = moved.map(|group| (&group.moved_from, &group.coordinator));
-    (!lines.is_empty() && lines.len() == BTreeSet::from_iter(ways).len()).then(|| Figure {
+    let ways = BTreeSet::from_iter(moved.map(|group| (&group.moved_from, &group.coordinator)));
+    if lines.len() != ways.len() {
+        if !layout.form.has_lane || exchange::uses_lane(context) {
+            return None;
+        }
+        let card = |id: &Option<Arc<str>>| layout.card(context, id.as_deref()?);
+        let ways = ways.into_iter().map(|(from, to)| card(from).zip(card(to)));
+        lines = through_lane(&ways.collect::<Option<Vec<_>>>()?);
+    }
+    (!lines.is_empty()).then(|| Figure {
         shapes: lines
             .into_iter()
-            .flat_map(|line| line.arrow("trail"))
+            .flat_map(|line| line.style(Colour::MOVE_LINE, 2).arrow("trail"))
             .collect(),
         ..Figure::new(Subject::Picture, area)
     })
+}
+
+/// The ends on one card are spread over its width, in the order in which their arrows nest.
+fn through_lane(ways: &[(Area, Area)]) -> Vec<Line> {
+    let end_on = |card: Area, way: usize| {
+        let ends = ways.iter().enumerate().filter_map(|(index, (from, to))| {
+            let other = match card {
+                _ if card == *from => to,
+                _ if card == *to => from,
+                _ => return None,
+            };
+            let is_right = other.x > card.x;
+            Some((
+                (is_right, Reverse(other.x), (from.x < to.x) != is_right),
+                index,
+            ))
+        });
+        let ends = BTreeSet::from_iter(ends);
+        let place = ends.iter().take_while(|(_, index)| *index != way).count();
+        card.x + card.width * px(place + 1) / px(ends.len() + 1)
+    };
+    let lines = ways.iter().enumerate().map(|(way, (from, to))| {
+        let between = (from.x - to.x).abs() / from.width.max(1) - 1;
+        let (start, end) = (end_on(*from, way), end_on(*to, way));
+        // Of two arrows between the same cards, the outer one is deeper.
+        let outer = i32::from(from.x < to.x) * DEPTH_PER_CARD / 2;
+        let depth = (DEPTH + between * DEPTH_PER_CARD + outer).min(DEPTH_MAX);
+        Line::dip((start, from.bottom() + 1), depth, end)
+    });
+    lines.collect()
 }
 
 /// The arrow from a count on the card `from` to a group. `None` unless that has a full-width row on a neighbouring card.
@@ -43,6 +95,5 @@ fn trail(cards: &[Figure], from: Area, count: Area, group: usize) -> Option<Line
         false => (count.x - 2, row.right() + 1),
     };
     let line = Line::across((start, count.centre_y()), (end, row.centre_y()));
-    (from.y == to.y && (from.x - to.x).abs() < 2 * from.width)
-        .then(|| line.style(Colour::MOVE_LINE, 2))
+    (from.y == to.y && (from.x - to.x).abs() < 2 * from.width).then_some(line)
 }

@@ -9,7 +9,7 @@ use orrery_model::protocol::api::consumer_group::GroupType;
 use orrery_model::protocol::api::{ApiKey, ErrorCode};
 use orrery_scenario::walkthrough::Part;
 use orrery_session::view::inspect::Activity;
-use orrery_session::{PhaseKind, Trigger};
+use orrery_session::{Phase, PhaseKind, Trigger};
 
 use super::Canvas;
 use super::state::Member;
@@ -153,6 +153,15 @@ fn traffic(canvas: &Canvas<'_>, member: &Member) -> Option<Traffic> {
         _ if is_own(&state.focus.next_sender) => Traffic::Nothing,
         (Some(api), ..) => Traffic::Held(api),
         (_, Some(error), ..) => Traffic::Error(error),
+        // A phase draws the request that its caption is about, and no other.
+        _ if state
+            .focus
+            .phase
+            .as_ref()
+            .is_some_and(|phase| phase.at == now && !is_sender(phase, member)) =>
+        {
+            Traffic::Nothing
+        }
         _ if state.focus.is_at_rest && member.is_simulated && canvas.options.has_controls => {
             Traffic::Nothing
         }
@@ -162,6 +171,11 @@ fn traffic(canvas: &Canvas<'_>, member: &Member) -> Option<Traffic> {
         (.., Some(age)) => Traffic::Routine(heartbeat, Some(age).filter(|age| *age < TRAVEL_MS)),
         _ => Traffic::Nothing,
     })
+}
+
+/// Whether a request of this consumer has caused the phase.
+fn is_sender(phase: &Phase, member: &Member) -> bool {
+    matches!(&phase.trigger, Some(Trigger::Request { client: Some(id), .. }) if *id == member.id)
 }
 
 fn draw_traffic(canvas: &Canvas<'_>, traffic: Traffic, y: i32, figure: &mut Figure) {

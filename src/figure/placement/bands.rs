@@ -7,6 +7,7 @@ use orrery_model::base::time::Millis;
 use orrery_session::{Pause, PlacementState};
 
 use super::Plot;
+use super::risk::Arrivals;
 use super::rows::Rows;
 use super::strokes::{Kind, Strokes};
 use super::track::Step;
@@ -14,11 +15,13 @@ use crate::timeline::TimeScale;
 
 const HARM_HEIGHT_MIN: i32 = 2;
 
-pub(super) fn draw(plot: &Plot<'_>, traced: Option<usize>, strokes: &mut Strokes) {
+pub(super) fn draw(plot: &Plot<'_>, traced: Option<usize>, strokes: &mut Strokes) -> Arrivals {
     let (rows, mut before, mut traced_y) = (&plot.rows, None, None);
-    for step in plot.steps {
+    let mut arrivals = Arrivals::new();
+    for (number, step) in plot.steps.iter().enumerate() {
         if let Some(before) = before.replace(step.state) {
-            ribbons(rows, before, step, strokes);
+            let ends = ribbons(rows, before, step, strokes).into_iter();
+            arrivals.extend(ends.map(|(row, y)| ((number, row), (step.end, y))));
         }
         for row in (0..rows.len()).filter(|row| rows.count(step.state, *row) > 0) {
             let (top, height) = rows.band(step.state, row);
@@ -53,6 +56,7 @@ pub(super) fn draw(plot: &Plot<'_>, traced: Option<usize>, strokes: &mut Strokes
         }
     }
     pauses(plot, strokes);
+    arrivals
 }
 
 /// The groups that pause are on the side of a band at which they have arrived.
@@ -139,7 +143,14 @@ pub(super) fn columns<'p>(
 }
 
 /// In each row the ribbons are stacked in the order of their other ends, so that they do not cross there.
-fn ribbons(rows: &Rows, before: &PlacementState, step: &Step<'_>, strokes: &mut Strokes) {
+/// Returns the row and the middle of the end of each ribbon that moves groups.
+fn ribbons(
+    rows: &Rows,
+    before: &PlacementState,
+    step: &Step<'_>,
+    strokes: &mut Strokes,
+) -> Vec<(usize, i32)> {
+    let mut ends = Vec::new();
     let stays = (0..rows.len()).map(|row| ((row, row, Kind::Stays), rows.count(before, row)));
     let mut flows = BTreeMap::from_iter(stays);
     for ((from, to, kind), count) in &step.flows {
@@ -165,10 +176,12 @@ fn ribbons(rows: &Rows, before: &PlacementState, step: &Step<'_>, strokes: &mut 
         };
         let y1 = stacked(&mut left, before, from);
         let y2 = stacked(&mut arrived, step.state, to);
+        ends.extend((from != to).then_some((to, y2 + height / 2)));
         if y1 == y2 {
             strokes.band(kind, (step.start, step.end), y1, height);
         } else {
             strokes.ribbon(kind, [(step.start, y1), (step.end, y2)], height);
         }
     }
+    ends
 }

@@ -8,7 +8,7 @@ use orrery_model::base::messages::{Key, Message, grouped};
 use orrery_model::kaas::assignment::Health;
 
 use super::costs::costs;
-use super::strokes::Kind;
+use super::strokes::{Kind, MOVE_DASH};
 use super::{Plot, Track, lanes, risk};
 use crate::draw::{
     Colour, HEADING_SIZE, LABEL_GAP, LABEL_RADIUS, NARROW_WIDTH, PADDING, Shape, Text,
@@ -222,7 +222,7 @@ pub(super) fn key(frame: Frame, plots: &[Plot<'_>], traced: Option<&str>) -> Vec
 
     let has_bands = plots.iter().any(|plot| plot.rows.line_pitch().is_none());
     let entry = |kind: Kind| {
-        let (_, colour, _) = kind.style();
+        let (_, colour, opacity) = kind.style();
         let label = text(match kind {
             Kind::Outage => keys::PLACEMENT_KEY_OUTAGE,
             Kind::Pause => keys::PLACEMENT_KEY_PAUSE,
@@ -241,12 +241,17 @@ pub(super) fn key(frame: Frame, plots: &[Plot<'_>], traced: Option<&str>) -> Vec
                 Entry::swatch(label, move |shape| shape.fill(colour))
             }
             _ => Entry::new(label, move |centre| {
-                Shape::icon(centre, "M-8 -5C2 -5 -2 5 8 5").stroke(colour, 2)
+                let line = Shape::icon(centre, "M-8 -5C2 -5 -2 5 8 5").stroke(colour, 2);
+                match kind {
+                    Kind::Moves if !has_bands => line.dashes(MOVE_DASH, MOVE_DASH),
+                    _ => line,
+                }
+                .opacity(opacity)
             }),
         }
     };
     let mut entries = Vec::from_iter(kinds.into_iter().rev().map(entry));
-    if plots.iter().any(|plot| !risk::places(plot).is_empty()) {
+    if plots.iter().any(|plot| risk::is_marked(plot)) {
         entries.insert(0, Entry::new(text(keys::PLACEMENT_KEY_RISK), risk::mark));
     }
     for (health, key) in [

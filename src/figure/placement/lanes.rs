@@ -47,12 +47,22 @@ pub(super) fn outline(plot: &Plot<'_>, row: usize) -> (i32, i32) {
 
 pub(super) fn draw(plot: &Plot<'_>, figure: &mut Figure) {
     let (rows, periods) = (&plot.rows, Vec::from_iter(plot.periods()));
+    let placement = &plot.track.placement;
+    let first_listed = Vec::from_iter((0..=placement.unplaced_lane()).map(|lane| {
+        let mut states = placement.states.iter();
+        Some(states.find(|state| state.health_of(lane).is_some())?.at)
+    }));
     for row in 0..rows.len() {
         let health = |(state, _): &(&PlacementState, _)| {
-            let healths = rows
-                .lanes(row)
-                .iter()
-                .filter_map(|lane| state.health_of(*lane));
+            let healths = rows.lanes(row).iter().filter_map(|lane| {
+                // A broker that has left the cluster stays down.
+                let has_left = || {
+                    first_listed
+                        .get(*lane)
+                        .is_some_and(|at| at.is_some_and(|at| at < state.at))
+                };
+                (state.health_of(*lane)).or_else(|| has_left().then_some(Health::Dead))
+            });
             healths
                 .filter(|health| *health != Health::Alive)
                 .max_by_key(|health| *health == Health::Dead)

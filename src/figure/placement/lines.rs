@@ -3,15 +3,22 @@
 use std::collections::BTreeMap;
 
 use super::Plot;
+use super::risk::Arrivals;
 use super::strokes::{Kind, Strokes};
 use crate::draw::{Point, px};
 
-pub(super) fn draw(plot: &Plot<'_>, pitch: i32, traced: Option<usize>, strokes: &mut Strokes) {
+pub(super) fn draw(
+    plot: &Plot<'_>,
+    pitch: i32,
+    traced: Option<usize>,
+    strokes: &mut Strokes,
+) -> Arrivals {
     let rows = &plot.rows;
     // The groups of each row from the top, and the pieces of each group's line.
     let mut orders = vec![Vec::new(); rows.len()];
     let mut lines = BTreeMap::<usize, Vec<[Point; 2]>>::new();
-    for step in plot.steps {
+    let mut ends = Arrivals::new();
+    for (number, step) in plot.steps.iter().enumerate() {
         let mut kinds = BTreeMap::new();
         for (change, kind) in &step.changes {
             let [from, to] =
@@ -52,6 +59,16 @@ pub(super) fn draw(plot: &Plot<'_>, pitch: i32, traced: Option<usize>, strokes: 
                     .map_or(y, |[_, (_, y)]| *y);
                 let kind = kinds.get(group).map_or(Kind::Stays, |(kind, ..)| *kind);
                 let curve = [(step.start, old_y), (step.end, y)];
+                if kinds.get(group).is_some_and(|(_, from, _)| from.is_some()) {
+                    // The first line of a row that has arrived on top, or else the last one.
+                    match index {
+                        0 => _ = ends.insert((number, row), (step.end, y)),
+                        _ if index + 1 == order.len() => {
+                            _ = ends.entry((number, row)).or_insert((step.end, y))
+                        }
+                        _ => {}
+                    }
+                }
                 for (kind, piece) in [
                     (kind, curve),
                     (Kind::Stays, [(step.end, y), (step.next, y)]),
@@ -68,8 +85,10 @@ pub(super) fn draw(plot: &Plot<'_>, pitch: i32, traced: Option<usize>, strokes: 
         }
     }
     let mut paint = |kind, group: usize, edges| {
-        for piece in lines.get(&group).into_iter().flatten() {
-            strokes.line(kind, *piece, edges);
+        for &[(x1, y1), (x2, y2)] in lines.get(&group).into_iter().flatten() {
+            // Thick curves would run into each other, so a pause lies level with its group's new place.
+            let y1 = if kind == Kind::Pause { y2 } else { y1 };
+            strokes.line(kind, [(x1, y1), (x2, y2)], edges);
         }
     };
     let placement = &plot.track.placement;
@@ -85,7 +104,7 @@ pub(super) fn draw(plot: &Plot<'_>, pitch: i32, traced: Option<usize>, strokes: 
         );
     }
     if plot.track.outages.is_empty() {
-        return;
+        return ends;
     }
     let mut lanes = BTreeMap::new();
     for (state, edges) in plot.stretches() {
@@ -97,4 +116,5 @@ pub(super) fn draw(plot: &Plot<'_>, pitch: i32, traced: Option<usize>, strokes: 
             }
         }
     }
+    ends
 }

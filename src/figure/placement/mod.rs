@@ -305,12 +305,12 @@ impl Plot<'_> {
         let traced = traced.and_then(|id| self.track.placement.index_of(id));
         let preview = self.track.preview.map(|(_, at)| self.scale.x(at));
         let (mut strokes, pitch) = (Strokes::new(preview), self.rows.line_pitch());
-        match pitch {
+        let arrivals = match pitch {
             Some(pitch) => lines::draw(self, pitch, traced, &mut strokes),
             None => bands::draw(self, traced, &mut strokes),
-        }
+        };
         figure.shapes.extend(strokes.shapes(pitch));
-        for place in risk::places(self) {
+        for place in risk::places(self, &arrivals) {
             figure.add(risk::mark(place).class("risk"));
         }
         if self.strip.height > 0 {

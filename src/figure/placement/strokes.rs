@@ -10,6 +10,8 @@ const HARM_WIDTH_MIN: i32 = 3;
 const HARM_WIDTH_MAX: i32 = 7;
 const LINE_WIDTH_MIN: i32 = 2;
 const LINE_WIDTH_MAX: i32 = 5;
+/// The dashes of a move whose cost is unknown.
+pub(super) const MOVE_DASH: i32 = 3;
 
 /// What a piece stands for, back to front.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -40,7 +42,7 @@ impl Kind {
     pub(super) const fn style(self) -> (&'static str, Colour, u8) {
         match self {
             Self::Stays => ("placed", Colour::HATCH, 100),
-            Self::Harmless => ("flow", Colour::OUTLINE, 40),
+            Self::Harmless => ("flow", Colour::OUTLINE, 80),
             Self::Moves => ("flow", Colour::MOVE_LINE, 55),
             Self::Pausing => ("flow", Colour::MOVE_LINE, 90),
             Self::Traced => ("traced", Colour::ACCENT, 100),
@@ -125,6 +127,9 @@ impl Strokes {
                         (pitch * 2 / 3).clamp(HARM_WIDTH_MIN, HARM_WIDTH_MAX),
                     ),
                     (_, Kind::Traced) => path.stroke(colour, 2),
+                    (Some(_), Kind::Moves) => path
+                        .stroke(colour, LINE_WIDTH_MIN)
+                        .dashes(MOVE_DASH, MOVE_DASH),
                     (Some(pitch), _) => {
                         path.stroke(colour, (pitch / 2).clamp(LINE_WIDTH_MIN, LINE_WIDTH_MAX))
                     }

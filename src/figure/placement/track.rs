@@ -142,6 +142,14 @@ impl Track {
         Self { stretch, ..self }
     }
 
+    /// Leaves the groups that can lose offsets to a figure beside the chart.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn without_risk(mut self) -> Self {
+        self.sole_action = self.sole_action.map(SoleAction::without_risk);
+        self
+    }
+
     /// The states of a plan.
     pub(crate) fn of_steps(placement: Arc<Placement>, steps: &[PlanStep]) -> Self {
         // Only the tables of Apache Kafka give bare node ids.

@@ -53,7 +53,8 @@ pub(crate) fn boxes(area: Area) -> [Area; 3] {
     })
 }
 
-/// Labels a row with its number and its title, and with what it has decided for the route. Returns the area of the title.
+/// Labels a row with its number and its title, and with what it has decided for the route. Its arithmetic stands on the
+/// route's line. Returns the area of the title.
 pub(crate) fn draw_label(
     frame: Frame,
     route: Option<&Route>,
@@ -76,7 +77,7 @@ pub(crate) fn draw_label(
     figure.add(title.at(x, y));
     if let Some(stage) = stage {
         let rest = Area::new(x, y + line + 1, area.right() - x, area.height - line);
-        stage.draw_words(frame, rest, size, stage.arithmetic(frame, size), figure);
+        stage.draw_words(frame, rest, size, None, figure);
     }
     title_area
 }
@@ -184,7 +185,7 @@ impl Route {
                 title_width + 2 * INSET,
                 TARGET_SIZE,
             ));
-            let mut arithmetic = stage.arithmetic(frame, TEXT_SIZE);
+            let mut arithmetic = stage.arithmetic(frame);
             let rest = Area::new(x, y + LINE_HEIGHT, width, area.height - INSET - LINE_HEIGHT);
             let words = Text::new(frame.say(stage.words.clone())).wrap(width, BOX_LINES_MAX);
             let beside = arithmetic.take_if(|text| {
@@ -208,9 +209,9 @@ impl Route {
 }
 
 impl Stage {
-    fn arithmetic(&self, frame: Frame, size: i32) -> Option<Text> {
+    fn arithmetic(&self, frame: Frame) -> Option<Text> {
         let text = Text::new(frame.say(self.arithmetic.clone()?));
-        Some(text.size(size).colour(Colour::FAINT))
+        Some(text.colour(Colour::FAINT))
     }
 
     /// The middle of the first line is at the top of `area`.

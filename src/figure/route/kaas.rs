@@ -13,7 +13,7 @@ use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::protocol::rules::Divisor;
 use orrery_session::{Scene, broker_order};
 
-use super::{Route, Stage, modulo, naming};
+use super::{Former, Route, Stage, modulo, naming};
 use crate::draw::Colour;
 use crate::keys;
 
@@ -59,6 +59,7 @@ impl Route {
             coordinator: now.owner.broker.map(Arc::from),
             is_pinned,
             preferred: now.preferred().map(Arc::from),
+            former: now.former(old).filter(|_| !is_pinned),
             ..Self::new(group, stages.into())
         }
     }
@@ -80,6 +81,19 @@ impl<'v> Lookup<'v> {
             return None;
         }
         self.view.brokers().id(self.route.preferred?)
+    }
+
+    /// Where the hash led before the number of slots changed, if that has moved the group.
+    fn former(self, old: Self) -> Option<Former> {
+        let (count, broker) = (old.view.brokers().slots(), old.preferred()?);
+        let is_cause = old.owner.broker == Some(broker)
+            && self.owner.broker != Some(broker)
+            && count != self.view.brokers().slots();
+        let arithmetic = modulo(keys::FIGURE_FORMER_MODULO, count, old.route.slot?);
+        is_cause.then(|| Former {
+            broker: broker.into(),
+            arithmetic,
+        })
     }
 
     /// A broker's place among the cards, which are in the order of node ids.
@@ -134,12 +148,11 @@ impl<'v> Lookup<'v> {
         let is_cause = old.owner.broker != self.owner.broker && count != brokers.slots();
         let selects = |key| Message::new(key).with("slot", slot);
         let (words, colour) = match old.preferred() {
-            _ if is_pinned => {
-                let words = self
-                    .preferred()
-                    .map(|id| naming(keys::FIGURE_SLOT_UNUSED, id));
-                (words.unwrap_or(keys::FIGURE_UNUSED.into()), Colour::FAINT)
-            }
+            // With a fallback, the hash would not lead to the slot's broker.
+            _ if is_pinned => match self.preferred().filter(|_| !self.falls_back()) {
+                Some(id) => (naming(keys::FIGURE_SLOT_UNUSED, id), Colour::FAINT),
+                None => (keys::FIGURE_UNUSED.into(), Colour::FAINT),
+            },
             Some(before) if is_cause => (
                 selects(keys::FIGURE_SLOT_CHANGED)
                     .with("before", shown(before))
@@ -156,7 +169,7 @@ impl<'v> Lookup<'v> {
             _ => (selects(keys::FIGURE_SLOT_SELECTED), Colour::DIM),
         };
         Stage {
-            arithmetic: Some(modulo(self.route.hash, brokers.slots(), slot)),
+            arithmetic: (!is_pinned).then(|| modulo(keys::FIGURE_MODULO, brokers.slots(), slot)),
             ..Stage::new(title, words, colour)
         }
     }
@@ -186,9 +199,6 @@ impl<'v> Lookup<'v> {
         };
         let broker = match self.owner.broker {
             None if alive == 0 => return stage(keys::FIGURE_NONE_ALIVE.into(), Colour::ERROR),
-            Some(id) if is_pinned && real(id) == Health::Dead => {
-                return stage(naming(keys::FIGURE_PINNED_DOWN, id), Colour::ERROR);
-            }
             Some(id) if !is_pinned => id,
             Some(_)
                 if let Some(id) = self
@@ -202,8 +212,11 @@ impl<'v> Lookup<'v> {
         };
         if let Some(preferred) = self.preferred().filter(|_| self.falls_back()) {
             let listed = self.view.health(preferred).unwrap_or(Health::Dead);
+            let index = self.view.brokers().index_of(broker);
             let key = if !self.view.has_slots() {
                 keys::FIGURE_SCORE_NEXT
+            } else if listed == real(preferred) && index != Some(self.card_of(broker)) {
+                keys::FIGURE_FALLBACK_SORTED
             } else if listed == real(preferred) {
                 keys::FIGURE_FALLBACK
             } else {
@@ -214,18 +227,14 @@ impl<'v> Lookup<'v> {
                 .route
                 .slot
                 .zip(self.route.alternate)
-                .map(|(slot, index)| {
-                    let modulo = match self.view.design().proposals.fallback {
+                .map(
+                    |(slot, index)| match self.view.design().proposals.fallback {
                         Fallback::BySlot => {
-                            Message::new(keys::FIGURE_FALLBACK_MODULO).with("slot", slot)
+                            modulo(keys::FIGURE_FALLBACK_MODULO, alive, index).with("slot", slot)
                         }
-                        Fallback::ById => keys::FIGURE_FALLBACK_MODULO_BY_ID.into(),
-                    };
-                    modulo
-                        .with("alive", alive)
-                        .with("index", index)
-                        .with("place", index + 1)
-                });
+                        Fallback::ById => modulo(keys::FIGURE_FALLBACK_MODULO_BY_ID, alive, index),
+                    },
+                );
             return Stage {
                 arithmetic,
                 ..stage(words.with("fallback", shown(broker)), Colour::ACCENT)

@@ -48,7 +48,6 @@ impl Route {
         (words, colour): (Message, Colour),
     ) -> Self {
         let hash = java_hash_code(group);
-        let absolute = hash.checked_abs().unwrap_or(0).unsigned_abs();
         let sign = if hash < 0 { "-" } else { "" };
         let digits = grouped(hash.unsigned_abs().into());
         let code = Message::new(keys::FIGURE_HASH_CODE).with("hash", format!("{sign}{digits}"));
@@ -56,7 +55,7 @@ impl Route {
         let stages = vec![
             Stage::new(keys::FIGURE_HASH_CODE_TITLE, code, Colour::DIM),
             Stage {
-                arithmetic: Some(modulo(absolute, count, partition)),
+                arithmetic: Some(modulo(keys::FIGURE_PARTITION_MODULO, count, partition)),
                 ..Stage::new(keys::FIGURE_PARTITION_TITLE, selected, Colour::DIM)
             },
             Stage::new(

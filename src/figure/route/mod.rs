@@ -18,7 +18,7 @@ use crate::keys;
 #[derive(Clone, Debug)]
 pub(super) struct Route {
     flavor: Flavor,
-    group: Arc<str>,
+    pub(super) group: Arc<str>,
     stages: Vec<Stage>,
     /// The broker that the group's clients are sent to.
     pub(super) coordinator: Option<Arc<str>>,
@@ -26,6 +26,15 @@ pub(super) struct Route {
     pub(super) is_pinned: bool,
     /// The broker that has the slot or the partition which the hash selects.
     pub(super) preferred: Option<Arc<str>>,
+    /// The route before the number of slots changed, if that has moved the group.
+    pub(super) former: Option<Former>,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Former {
+    /// The broker of the slot that the hash selected.
+    pub(super) broker: Arc<str>,
+    pub(super) arithmetic: Message,
 }
 
 #[derive(Clone, Debug)]
@@ -64,6 +73,11 @@ impl Route {
             .is_some_and(|stage| stage.colour == Colour::DIM && stage.arithmetic.is_none())
     }
 
+    /// The arithmetic with which the stage with this index decides.
+    pub(super) fn arithmetic(&self, stage: usize) -> Option<Message> {
+        self.stages.get(stage)?.arithmetic.clone()
+    }
+
     fn new(group: &str, stages: Vec<Stage>) -> Self {
         Self {
             flavor: Flavor::Kaas,
@@ -72,6 +86,7 @@ impl Route {
             coordinator: None,
             is_pinned: false,
             preferred: None,
+            former: None,
         }
     }
 }
@@ -80,9 +95,8 @@ pub(super) fn naming(key: Key, broker: &str) -> Message {
     Message::new(key).with("broker", shown(broker))
 }
 
-fn modulo(hash: u32, divisor: u32, result: u32) -> Message {
-    Message::new(keys::FIGURE_MODULO)
-        .with("hash", hash)
+fn modulo(key: Key, divisor: u32, result: u32) -> Message {
+    Message::new(key)
         .with("divisor", divisor)
         .with("result", result)
 }

@@ -125,7 +125,7 @@ fn each_compared_run_is_labelled_with_its_own_peak_lag() {
                 .lag(workload)
                 .samples
                 .iter()
-                .map(|(_, backlog)| backlog.unprocessed)
+                .map(|(_, backlog)| backlog.lag)
                 .max()
                 .unwrap(),
         )
@@ -138,10 +138,9 @@ fn each_compared_run_is_labelled_with_its_own_peak_lag() {
         locale: Locale::English,
     };
     let texts = Drawing::of(&chart::draw(frame, &tracks, workload).figure).texts;
-    let labelled = texts.iter().filter_map(|text| {
-        text.strip_prefix("peak: ")?
-            .strip_suffix(" records unprocessed")
-    });
+    let labelled = texts
+        .iter()
+        .filter_map(|text| text.strip_prefix("peak: ")?.strip_suffix(" records"));
     assert_eq!(Vec::from_iter(labelled), peaks);
 }
 

@@ -131,11 +131,11 @@ fn the_file_says_how_many_pins_the_controller_has_added() {
         let texts = texts(&draw(session, "search"));
         texts
             .into_iter()
-            .find(|text| text.contains("from the controller"))
+            .find(|text| text.contains("The controller has pinned"))
     };
     assert_eq!(
         says_so(&example([kill()])).as_deref(),
-        Some("version 2, on the shared volume. 6 pins are from the controller.")
+        Some("version 2, on the shared volume. The controller has pinned 6 groups.")
     );
     let pin = |group: &str| Edit::Pin {
         groups: vec![group.into()],
@@ -153,15 +153,15 @@ fn the_file_says_how_many_pins_the_controller_has_added() {
     // The controller has pinned orders to kaas-2, and search not at all.
     assert_eq!(
         count(vec![kill(), pin("search")]).as_deref(),
-        Some("6 pins are from the controller.")
+        Some("The controller has pinned 6 groups.")
     );
     assert_eq!(
         count(vec![kill(), pin("orders")]).as_deref(),
-        Some("5 pins are from the controller.")
+        Some("The controller has pinned 5 groups.")
     );
     assert_eq!(
         count(vec![Edit::RollingRestart]).as_deref(),
-        Some("10 pins are from the controller.")
+        Some("The controller has pinned 10 groups.")
     );
 }
 
@@ -171,10 +171,10 @@ fn a_crash_draws_the_fallback_and_a_trail_to_the_new_coordinator() {
     assert_says(
         &figure,
         &[
-            "2,150,836,393 mod 3 = 1",
+            "hash mod 3 = 1",
             "kaas-1 is dead, so the fallback is kaas-2",
-            "slot 1 mod 2 alive = 1: the 2nd",
-            "2nd alive",
+            "slot 1 mod 2 alive = 1",
+            "alive no. 1",
         ],
     );
     assert_eq!(
@@ -195,7 +195,6 @@ fn a_pin_bypasses_the_hash_until_its_broker_dies() {
         &[
             "A new pin moved it to kaas-2",
             "Skipped. Its hash would select kaas-1",
-            "2,150,836,393 mod 3 = 1",
         ],
     );
     assert_eq!(
@@ -219,7 +218,7 @@ fn kafka_routes_by_offsets_partition() {
         &draw(&session, "search"),
         &[
             "The group id hashes to -906,336,856",
-            "906,336,856 mod 50 = 6",
+            "|hash| mod 50 = 6",
             "no. 6 and 16 more",
         ],
     );

@@ -38,5 +38,6 @@ mod placement;
 mod sequences;
 mod slides;
 mod subject;
+mod sweep;
 mod totals;
 mod truth;

@@ -13,8 +13,8 @@ use crate::frames::route::broker_at;
 use crate::phrases::{Phrase, Reader, number};
 use crate::support::*;
 
-const HASH: Phrase = "{n} mod {n} = {n}";
-const FALLBACK: Phrase = "slot {n} mod {n} alive = {n}: the {id}";
+const HASH: Phrase = "{text}hash{text} mod {n} = {n}";
+const FALLBACK: Phrase = "slot {n} mod {n} alive = {n}";
 const DEPARTURES: [Phrase; 3] = [
     "{n} swept from {text}",
     "{n} moved to {text}",
@@ -54,7 +54,8 @@ fn a_scale_out_writes_before_it_moves_and_names_the_divisor() {
         &[
             "The controller pinned it after the hash had chosen",
             "Its hash selects slot 3. With 3 brokers it selected kaas-0",
-            "1,544,569,995 mod 4 = 3",
+            "hash mod 4 = 3",
+            "was mod 3 = 0",
             "4 pins",
             "loads",
             "2 stale groups in memory",
@@ -81,6 +82,20 @@ fn target(figure: &Figure, drawing: &Drawing, session: &Session, class: &str) ->
             .id
             .clone(),
     )
+}
+
+/// FNV-1a in kaas, and the absolute value of Java's `hashCode` in Apache Kafka. The ids are ASCII.
+fn hash_of(session: &Session, id: &str) -> u32 {
+    match session.primary().flavor() {
+        scenario::Flavor::Kaas => id.bytes().fold(0x811c_9dc5, |hash, byte| {
+            (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193)
+        }),
+        scenario::Flavor::Kafka => (id.bytes())
+            .fold(0_i32, |hash, byte| {
+                hash.wrapping_mul(31).wrapping_add(byte.into())
+            })
+            .unsigned_abs(),
+    }
 }
 
 /// The result of "a mod b = c", after checking it.
@@ -129,12 +144,13 @@ fn check_route(
         group.coordinator.as_ref(),
         "{place}"
     );
-    let mut slots = Vec::from_iter(reader.all(HASH, &drawing.texts).into_iter().map(remainder));
-    let slot = group.slot.unwrap();
-    assert_eq!(slots.pop(), Some(slot as usize), "{place}");
     let [None, fallback, Some(hashed)] = arrows else {
         return;
     };
+    let (hash, slot) = (hash_of(session, &group.id).to_string(), group.slot.unwrap());
+    let slots = reader.all(HASH, &drawing.texts).into_iter();
+    let slots = slots.map(|[_, _, divisor, result]| remainder([&hash, divisor, result]));
+    assert_eq!(Vec::from_iter(slots), [slot as usize], "{place}");
     let hashed = scene.broker(&hashed).unwrap();
     tally.count(RouteRule::HashArrowEndsAtTheSlot);
     assert!(
@@ -142,8 +158,7 @@ fn check_route(
         "{place}"
     );
     let fallbacks = reader.all(FALLBACK, &drawing.texts).into_iter();
-    let mut indexes =
-        Vec::from_iter(fallbacks.map(|[slot, alive, index, _]| remainder([slot, alive, index])));
+    let mut indexes = Vec::from_iter(fallbacks.map(remainder));
     if tally.count_if(RouteRule::FallbackArrowEndsAtTheIndex, fallback.is_some()) {
         let brokers = scene.brokers.iter();
         let mut alive = brokers.filter(|broker| broker.listed == Some(Health::Alive));
@@ -193,7 +208,7 @@ fn the_headline_the_strip_and_the_figure_count_the_same_moves() {
         // A manual sweep drops the copies of groups that an earlier action has moved.
         let gone = match outcome.action {
             orrery_session::ActionKind::Sweep => before.primary().scene().stale_copies,
-            // At rest, only a card that has become empty counts the groups that have left it.
+            // At rest, a card counts the groups that it has swept, and if it has become empty those that have left it.
             _ => {
                 let is_counted = |group: &&SceneGroup| {
                     group.moved_from.as_ref().is_some_and(|from| {
@@ -203,7 +218,8 @@ fn the_headline_the_strip_and_the_figure_count_the_same_moves() {
                                 .is_none_or(|broker| broker.groups.is_empty())
                     })
                 };
-                scene.groups.iter().filter(is_counted).count()
+                let swept = scene.brokers.iter().map(|broker| broker.swept.len());
+                scene.groups.iter().filter(is_counted).count() + swept.sum::<usize>()
             }
         };
         assert_eq!(both, (outcome.moved, gone), "{name} {notes:?}");

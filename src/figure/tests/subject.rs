@@ -95,8 +95,8 @@ fn a_bar_names_one_move_once() {
     let session = after(&example(), [Edit::AddBroker(None)]);
     let drawn = chart(&session, frame(1024, 160, Locale::English), "billing");
     let mut texts = Drawing::of(&drawn.figure).texts;
-    texts.retain(|text| ["moved", "resumed"].contains(&&**text));
-    assert_eq!(texts, ["moved", "resumed"]);
+    texts.retain(|text| text.starts_with("moved") || text == "resumed");
+    assert_eq!(texts, ["moved; commits fail", "resumed"]);
 }
 
 const WIDE: Frame = frame(16_000, 0, Locale::English);

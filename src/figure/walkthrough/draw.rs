@@ -211,7 +211,7 @@ impl ShownStep {
                     let title = match (title, self.has_costs()) {
                         (Some(run), true) => format!("{}, {run}", shown(group)),
                         (None, true) => shown(group),
-                        (title, _) => title.unwrap_or_else(|| frame.say(chart::title())),
+                        (title, _) => title.unwrap_or_else(|| frame.say(chart::title_of(group))),
                     };
                     let mut track = Track::new(title, self.ownership(run), workload);
                     // The costs count the records, or say that they are unknown.

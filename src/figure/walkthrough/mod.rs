@@ -107,7 +107,7 @@ impl ShownStep {
         let problem = |field: &str, reason: Message| {
             Message::new(keys::WALKTHROUGH_PROBLEM)
                 .with("number", u64_of(index + 1))
-                .with("path", format!("$.walkthrough[{index}].{field}"))
+                .with("field", field)
                 .with("reason", vec![reason])
         };
         for (field, time) in [("at", step.at), ("from", step.from)] {

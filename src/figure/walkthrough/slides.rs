@@ -152,7 +152,7 @@ impl ShownStep {
         let request = phases
             .iter()
             .skip(first)
-            .position(|phase| phase.kind == PhaseKind::Request);
+            .position(|phase| matches!(phase.kind, PhaseKind::Request | PhaseKind::Heartbeat));
         let step = (result.at? < phases.get(first)?.at)
             .then(|| shown.phase(first + request.unwrap_or_default()))??;
         Some(Step {

@@ -4,7 +4,6 @@
 use std::cmp::Ordering;
 
 use orrery_analysis::answer::{Amount, Answer, Costs, Metric, Tone, value};
-use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 
@@ -29,8 +28,8 @@ pub struct Brief {
     pub costs: Vec<MainCost>,
     /// A comparison has a small table instead, in which the systems stand side by side.
     pub differences: Costs,
-    /// How many groups can lose offsets, unless that is one of the costs.
-    pub offsets_risk: Option<Message>,
+    /// How many groups can lose offsets, and then what this run did and what a loss takes.
+    pub offsets_risk: Option<(Message, Option<Message>)>,
     /// The names of the groups that can lose offsets. If there are many, a note of the full answer
     /// lists them instead.
     pub exposed_names: Option<Message>,
@@ -172,20 +171,11 @@ impl RunSummary {
         let measures = Measure::ALL
             .into_iter()
             .filter(|measure| self.has_costs() && measure.is_worth_showing(self, stated));
-        let mut costs = Vec::from_iter(
+        let costs = Vec::from_iter(
             measures
                 .take(COSTS_MAX)
                 .map(|measure| measure.cost(self, followed)),
         );
-        let mut offsets_risk = self.brief_offsets_risk();
-        if offsets_risk.take_if(|_| costs.len() < COSTS_MAX).is_some() {
-            costs.push(MainCost {
-                amount: Message::new(keys::BRIEF_GROUPS).with("count", u64_of(self.exposed.len())),
-                text: under(self.design, keys::BRIEF_CAN_LOSE.into()),
-                own: None,
-                tone: Tone::Error,
-            });
-        }
         let mut limits = self.limits();
         limits.retain(|limit| !limit.is_offsets_risk());
         let mut qualified = Answer::new(Tone::Neutral, self.subject.clone());
@@ -196,7 +186,7 @@ impl RunSummary {
             starts_with_name: matches!(stated, Some(Harm::OffsetsLost | Harm::Skipped)),
             costs,
             differences: Costs::default(),
-            offsets_risk,
+            offsets_risk: self.brief_offsets_risk(),
             exposed_names: self.exposed_names(),
             limits: qualified.limits,
         })
@@ -208,11 +198,14 @@ impl RunSummary {
             .map(Limit::message)
     }
 
-    pub(super) fn brief_offsets_risk(&self) -> Option<Message> {
+    pub(super) fn brief_offsets_risk(&self) -> Option<(Message, Option<Message>)> {
+        let counted = |key| count(key, self.exposed.len());
+        // Offsets that cannot be stored or loaded are lost in any order of requests.
+        let is_race = self.unstorable_offsets().is_none();
         (!self.exposed.is_empty()).then(|| {
-            under(
-                self.design,
-                count(keys::BRIEF_OFFSETS_RISK, self.exposed.len()),
+            (
+                under(self.design, counted(keys::BRIEF_OFFSETS_RISK)),
+                is_race.then(|| counted(keys::BRIEF_NOT_LOST)),
             )
         })
     }

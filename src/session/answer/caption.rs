@@ -28,7 +28,7 @@ impl Session {
             .phase_index()
             .and_then(|index| self.phases().get(index));
         let flavor = self.primary().flavor();
-        match phase.and_then(|phase| Some((self.phase_title(phase)?, phase.explanation()))) {
+        match phase.and_then(|phase| Some((self.phase_title(phase)?, self.phase_text(phase)))) {
             None => Some((self.outcome(flavor)?.action_title(flavor), None)),
             caption => caption,
         }

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use orrery_analysis::answer::then;
+use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;
@@ -12,7 +13,7 @@ use orrery_model::protocol::event::RejectionReason;
 use orrery_scenario::Flavor;
 
 use super::harm::SwitchedOff;
-use super::words::{brokers, consumer_failure, consumers_from_first, count, groups, named};
+use super::words::{brokers, consumer_failure, consumers_from_first, count, groups, named, time};
 use crate::keys;
 
 /// The reason of an answer, or one of its notes.
@@ -36,6 +37,7 @@ pub(super) enum Explanation {
     Startup,
     /// The possible causes of a harm that no single cause explains.
     Incidents(Vec<Origin>),
+    MovesRebalance,
     MembersLostOnlyInKaas,
     Spared(Flavor),
     PollTimeout {
@@ -92,6 +94,11 @@ pub(super) enum Explanation {
     // Why groups moved, and what they left behind.
     Rehashed,
     RehashedEarly {
+        brokers: usize,
+    },
+    /// Brokers were removed, and this many groups have moved between those that remain.
+    Shrunk {
+        groups: usize,
         brokers: usize,
     },
     BrokersEmptied(Vec<Arc<str>>),
@@ -257,6 +264,7 @@ impl Explanation {
                 .into_iter()
                 .map(|one| one.named_in(keys::OUTCOME_INCIDENT, flavor))
                 .fold(keys::OUTCOME_INCIDENTS.into(), then),
+            Self::MovesRebalance => keys::OUTCOME_MOVES_REBALANCE.into(),
             Self::Startup => keys::OUTCOME_WHY_STARTUP.into(),
             Self::MembersLostOnlyInKaas => keys::OUTCOME_WHY_KAAS_WORSE.into(),
             Self::Spared(flavor) => {
@@ -267,9 +275,7 @@ impl Explanation {
             Self::NoBroker => keys::OUTCOME_WHY_NO_BROKER.into(),
             Self::NoFailover(off) => off.named_in(keys::OUTCOME_SWITCHED_OFF),
             Self::FailoverDelay(flavor) => in_system(keys::OUTCOME_WHY_OUTAGE, flavor),
-            Self::Election(ms) => {
-                Message::new(keys::OUTCOME_ELECTION).with("seconds", duration::tenths(ms))
-            }
+            Self::Election(ms) => Message::new(keys::OUTCOME_ELECTION).with("time", vec![time(ms)]),
             Self::Unplaced { group } => of_group(keys::OUTCOME_UNPLACED, &group),
             Self::Leaderless { group } => of_group(keys::OUTCOME_LEADERLESS, &group),
             Self::OnDeadBroker { group, broker } => {
@@ -303,6 +309,9 @@ impl Explanation {
                 .with("reason", vec![why.message(flavor)]),
             Self::Rehashed => keys::OUTCOME_REHASHED.into(),
             Self::RehashedEarly { brokers } => count(keys::OUTCOME_REHASHED_EARLY, brokers),
+            Self::Shrunk { groups, brokers } => {
+                count(keys::OUTCOME_SHRUNK, groups).with("brokers", u64_of(brokers))
+            }
             Self::BrokersEmptied(ids) => {
                 Message::new(keys::OUTCOME_EMPTIED).with("brokers", brokers(&ids))
             }

@@ -77,7 +77,7 @@ pub(super) fn exposed_groups(
 const COMMITTERS: [Committer; 2] = [Committer::Member, Committer::Assigned];
 
 /// Each of these states in which running brokers take groups over. A restarted broker takes over its own groups.
-fn takeovers(
+pub(super) fn takeovers(
     placement: &Placement,
     states: Range<usize>,
     position: u32,

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use orrery_analysis::answer::{Amount, Metric, Tone};
 use orrery_analysis::ownership::disruption::Disruption;
 use orrery_model::base::cast::u64_of;
-use orrery_model::base::duration::{self, seconds};
+use orrery_model::base::duration::seconds;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::time::Millis;
 use orrery_model::client::State;
@@ -293,8 +293,7 @@ impl Harms {
     pub(super) fn coverage(&self, start: Millis, groups: Message) -> Message {
         let scope = match start {
             0 => Message::new(keys::OUTCOME_SCOPE_RUN),
-            _ => Message::new(keys::OUTCOME_SCOPE_SINCE)
-                .with("time", duration::Clock::Tenths.format(start)),
+            _ => Message::new(keys::OUTCOME_SCOPE_SINCE),
         };
         self.at_rate(scope.with("groups", vec![groups]))
     }

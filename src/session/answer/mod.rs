@@ -9,6 +9,7 @@ mod caption;
 mod chain;
 mod comparison;
 mod contrast;
+mod early_commit;
 mod explanation;
 mod exposure;
 mod followed;

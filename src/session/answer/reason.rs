@@ -8,7 +8,7 @@ use orrery_model::protocol::event::EventKind;
 use orrery_scenario::Flavor;
 
 use super::chain::{Chain, commits, overruns};
-use super::explanation::{Explanation, Move, Origin, Reaction, Wait};
+use super::explanation::{Explanation, Fault, Move, Origin, Reaction, Wait};
 use super::harm::Harm;
 use super::push_new;
 use super::run_summary::RunSummary;
@@ -55,9 +55,26 @@ impl RunSummary {
             .reduce(Explanation::and);
         // Candidates for the reason are in order of preference. A remark is never the reason.
         let mut candidates = vec![cause.take_if(|_| worst.is_some_and(Harm::is_lasting))];
-        remarks.push(self.election());
+        let failover = self.slow_failover();
+        remarks.push(self.election().filter(|_| failover.is_none()));
         if !self.is_series {
-            candidates.extend([self.empty_brokers(), self.rehash(), self.unpinned()]);
+            // Why groups have moved comes first, and then briefly why that has paused them.
+            let is_rebuilt = matches!(
+                cause,
+                Some(Explanation::Waited(
+                    Origin {
+                        fault: Fault::Move,
+                        ..
+                    },
+                    Wait::Rebuild
+                ))
+            );
+            let rehash = self.rehash().or_else(|| self.shrunk());
+            let rehash = rehash.map(|why| match cause.take_if(|_| is_rebuilt) {
+                Some(_) => why.and(Explanation::MovesRebalance),
+                None => why,
+            });
+            candidates.extend([self.empty_brokers(), rehash, self.unpinned()]);
         }
         let memory = [swept(scene), stale_copies(scene)];
         if self.outcome.action == ActionKind::Sweep && !self.is_series {
@@ -65,7 +82,7 @@ impl RunSummary {
         } else {
             remarks.splice(..0, memory);
         }
-        candidates.push(cause);
+        candidates.push(failover.into_iter().chain(cause).reduce(Explanation::and));
         // Neither groups that stay nor the way in which consumers have recovered explain a harm.
         let recovery = [
             self.no_move(),
@@ -234,6 +251,25 @@ impl RunSummary {
             return Some(cause);
         }
         Some(cause.and(Explanation::BrokersEmptied(emptied)))
+    }
+
+    /// Why removing brokers has moved groups that were on others.
+    fn shrunk(&self) -> Option<Explanation> {
+        let scene = self.run.scene();
+        let is_removal = matches!(self.outcome.action, ActionKind::RemoveBrokers(_));
+        let groups = scene.brokers.iter().map(|broker| broker.lost).sum();
+        let brokers = scene.brokers.len();
+        (is_removal && self.run.flavor() == Flavor::Kaas && self.design.is_kaas() && groups > 0)
+            .then_some(Explanation::Shrunk { groups, brokers })
+    }
+
+    /// Why groups had no coordinator, if that has lasted longer than any pause.
+    fn slow_failover(&self) -> Option<Explanation> {
+        let is_largest = self.outage_ms > self.harms.longest_pause_ms()
+            && !self.harms.worst().is_some_and(Harm::is_lasting);
+        let is_crash = matches!(self.outcome.action, ActionKind::Kill(_));
+        let delay = is_crash.then(|| Explanation::FailoverDelay(self.run.flavor()));
+        (self.election().or(delay)).filter(|_| is_largest && self.is_failover() && !self.is_series)
     }
 
     /// Why a group moved when its pin was removed.

@@ -1,6 +1,7 @@
 //! What the actions of a scope have done in one system, and the answer for that system alone.
 
 use std::collections::BTreeSet;
+use std::ops::Range;
 use std::sync::Arc;
 
 use orrery_analysis::answer::{Amount, Answer, Costs, Metric, Step};
@@ -247,9 +248,9 @@ impl RunSummary {
     /// The worst effect on consumers.
     fn effect(&self, group: Option<&str>) -> Option<Message> {
         match self.harms.worst() {
-            _ if self.had_no_broker => {
-                Some(Message::new(keys::OUTCOME_NO_BROKER).with("time", vec![time(self.outage_ms)]))
-            }
+            _ if self.had_no_broker => Some(
+                Message::new(keys::OUTCOME_NO_BROKER).with("time", vec![time(self.no_broker_ms())]),
+            ),
             Some(harm) => self.harms.clause(harm),
             None if !self.is_measured => counted(
                 keys::OUTCOME_STILL_PAUSED,
@@ -261,6 +262,20 @@ impl RunSummary {
             None => (self.harms.disruption.is_some() && self.has_costs())
                 .then(|| keys::OUTCOME_NOT_PAUSED.into()),
         }
+    }
+
+    /// The longest time without a running broker that has ended since the start.
+    fn no_broker_ms(&self) -> Millis {
+        let (now, mut times) = (self.run.simulation().now(), Vec::<Range<Millis>>::new());
+        for time in self.run.placement().times_without_broker() {
+            match times.last_mut() {
+                Some(last) if last.end == time.start => last.end = time.end,
+                _ => times.push(time),
+            }
+        }
+        times.retain(|time| (self.start..=now).contains(&time.end));
+        let lengths = times.iter().map(|time| time.end - time.start);
+        lengths.max().unwrap_or_default()
     }
 
     /// Whether a network fault has cost consumers their membership. Fetches are not simulated, so they count as consuming.

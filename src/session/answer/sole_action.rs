@@ -23,6 +23,13 @@ pub struct SoleAction {
 }
 
 impl SoleAction {
+    /// The same without the groups at risk, for a chart beside a figure that marks them.
+    #[must_use]
+    pub fn without_risk(self) -> Self {
+        let exposed = BTreeSet::new();
+        Self { exposed, ..self }
+    }
+
     /// What the groups have gone through since the action.
     #[must_use]
     pub fn histories(&self, placement: &Placement) -> BTreeMap<GroupHistory, Vec<GroupLanes>> {

@@ -23,6 +23,8 @@ pub(super) struct Window<'r> {
     pub(super) version: Option<i64>,
     /// kaas: the first write that lost offsets for good.
     pub(super) loss: Option<usize>,
+    /// kaas: whether a faulty sweep leaves stale groups.
+    pub(super) misses_stale_groups: bool,
     /// Whether any offset has been committed.
     pub(super) has_offsets: bool,
 }
@@ -39,8 +41,9 @@ type Link = Option<(usize, PhaseKind)>;
 impl Window<'_> {
     pub(super) fn chain(&self) -> Chain {
         let causes = Vec::from_iter(self.moves().into_iter().flatten());
+        let keeps_coordinators = causes.is_empty() && !self.action.may_move_groups();
         let is_about_members =
-            causes.is_empty() && !self.action.may_move_groups() || self.rebalances_for_topic();
+            self.loss.is_none() && (keeps_coordinators || self.rebalances_for_topic());
         let group = self.group(is_about_members);
         let mut links = match group.as_deref().filter(|_| is_about_members) {
             Some(group) => self.membership(group),
@@ -132,15 +135,16 @@ impl Window<'_> {
 
     fn version(&self, wanted: i64) -> [Link; 4] {
         let is_written = |event: &Event| event.what == EventKind::Recomputed { version: wanted };
+        let is_loaded = |event: &Event| matches!(event.what, EventKind::AssignmentApplied { version, .. } if version == wanted);
         [
             self.first(PhaseKind::Notice, |event| is_written(event) && event.because == Cause::AliveSetChanged),
             self.first(PhaseKind::Write, is_written),
-            self.first(PhaseKind::Load, |event| {
-                matches!(event.what, EventKind::AssignmentApplied { version, .. } if version == wanted)
-            }),
+            self.first(PhaseKind::Load, is_loaded),
             self.last(PhaseKind::Sweep, |event| {
                 matches!(event.what, EventKind::GroupLost { version, .. } | EventKind::GroupRelinquished { version } if version == wanted)
-            }),
+            })
+            // A sweep that drops nothing has no event of its own, and follows the load.
+            .or_else(|| self.last(PhaseKind::Sweep, is_loaded).filter(|_| self.misses_stale_groups)),
         ]
     }
 
@@ -151,15 +155,7 @@ impl Window<'_> {
         } else {
             PhaseKind::Resume
         };
-        let rejoin = self.last(PhaseKind::Rejoin, |event| {
-            matches!(
-                event.what,
-                EventKind::StateChanged {
-                    to: GroupState::PreparingRebalance,
-                    ..
-                } | EventKind::GroupEpochBumped { .. }
-            )
-        });
+        let rejoin = self.last(PhaseKind::Rejoin, begins_rebalance);
         let reconnect = || {
             // A lookup can name a broker that is down, which the consumer then loses again.
             let last = self.last(PhaseKind::Reconnect, |event| {
@@ -179,9 +175,7 @@ impl Window<'_> {
             }),
             self.loss.map(|index| (index, PhaseKind::Loss)),
             rejoin.or_else(|| reconnect().filter(|_| has_coordinator)),
-            self.last(resumes, |event| {
-                matches!(event.what, EventKind::ClientAssigned { .. })
-            }),
+            self.last(resumes, assigns),
         ]
     }
 
@@ -329,6 +323,31 @@ impl Window<'_> {
             .or_else(|| find(&changes_members))
             .or_else(|| find(&|event| self.is_commit(event)))
     }
+}
+
+/// Whether other groups have rejoined or resumed before the event of such a phase.
+pub(super) fn is_after_others(events: &[Event], event: &Event, kind: PhaseKind) -> bool {
+    let is_alike = match kind {
+        PhaseKind::Rejoin => begins_rebalance,
+        PhaseKind::Offsets | PhaseKind::Resume => assigns,
+        _ => return false,
+    };
+    let mut earlier = events.iter().take_while(|other| other.at < event.at);
+    earlier.any(|other| is_alike(other) && other.group != event.group)
+}
+
+const fn begins_rebalance(event: &Event) -> bool {
+    matches!(
+        event.what,
+        EventKind::StateChanged {
+            to: GroupState::PreparingRebalance,
+            ..
+        } | EventKind::GroupEpochBumped { .. }
+    )
+}
+
+const fn assigns(event: &Event) -> bool {
+    matches!(event.what, EventKind::ClientAssigned { .. })
 }
 
 const fn changes_coordinator(event: &Event) -> bool {

@@ -37,6 +37,8 @@ pub struct Phase {
     /// The index of the action.
     pub action: usize,
     pub(super) position: Position,
+    /// Whether other groups have reached this phase at an earlier time.
+    is_after_others: bool,
 }
 
 impl Phase {

@@ -1,17 +1,19 @@
 //! Gives each phase its position on the timeline.
 
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 use orrery_model::base::cast::{u32_of, usize_of};
 use orrery_model::protocol::event::{Event, EventKind};
+use orrery_model::protocol::rules::Sweep;
 use orrery_scenario::Playback;
 
-use super::derive::{Chain, Window};
+use super::derive::{Chain, Window, is_after_others};
 use super::{Phase, PhaseKind, Trigger};
 use crate::script::Script;
 use crate::timeline::{Position, Timeline};
-use crate::{Action, Run};
+use crate::{Action, Run, Scene};
 
 /// One action in one system.
 struct Placer<'t> {
@@ -90,6 +92,7 @@ fn of_action(
         is_about_members: chains.iter().all(|(chain, _)| chain.is_about_members),
         action: index,
         position: timeline.position(start),
+        is_after_others: false,
     };
     let mut phases = vec![first.clone()];
     for (chain, placer) in chains {
@@ -125,10 +128,21 @@ impl Placer<'_> {
             version: before
                 .and_then(|change| Some(change.in_force.as_ref()?.assignment().assignment_version)),
             loss: self.loss(),
+            misses_stale_groups: self.misses_stale_groups(),
             has_offsets: first_commit
                 .is_some_and(|index| index < playback.events_before(self.frames.end)),
         }
         .chain()
+    }
+
+    /// Whether a faulty sweep leaves stale groups at the end of the action.
+    fn misses_stale_groups(&self) -> bool {
+        let playback = self.playback();
+        let kaas = playback.last_state().system().kaas();
+        kaas.is_ok_and(|cluster| cluster.design().rules.sweep != Sweep::Resident) && {
+            let end = playback.state_at(self.frames.end);
+            Scene::new(end.system(), end.system(), BTreeSet::new, &[]).stale_copies > 0
+        }
     }
 
     /// The index of the first event that overwrote an offsets file and lost offsets that no commit
@@ -190,6 +204,7 @@ impl Placer<'_> {
                 trigger: Trigger::of(self.events(), index),
                 group: chain.group.clone(),
                 position: reached,
+                is_after_others: is_after_others(self.events(), event, kind),
                 ..first.clone()
             });
         }

@@ -1,13 +1,16 @@
 //! The name and the explanation of each phase.
 
+use orrery_analysis::wording::counted;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::protocol::Timer;
+use orrery_model::protocol::api::ApiKey;
 use orrery_model::protocol::event::EventKind;
-use orrery_scenario::AssignmentChange;
+use orrery_model::protocol::group::GroupState;
+use orrery_scenario::{AssignmentChange, Flavor};
 
 use super::{Phase, PhaseKind, Trigger};
 use crate::placement::PlacementState;
@@ -23,6 +26,30 @@ impl Session {
             phase.plain_title()?,
             [keys::PHASE_PINS, keys::PHASE_MOVES],
         )
+    }
+
+    /// The caption of the phase at the position. The last one of a move says what that has left behind.
+    pub(crate) fn phase_text(&self, phase: &Phase) -> Option<Message> {
+        let left_behind = || {
+            let scene = self.run(Flavor::Kaas)?.scene();
+            let moved = scene.groups.iter().filter(|group| group.moved);
+            let pinned = moved.filter(|group| group.pinned).count();
+            let key = match pinned {
+                0 => keys::PHASE_LEFT_UNPINNED,
+                _ if pinned == scene.moved => keys::PHASE_LEFT_PINNED,
+                _ => keys::PHASE_LEFT_SOME_PINNED,
+            };
+            Some(counted(key, scene.moved)?.with("pinned", u64_of(pinned)))
+        };
+        match (phase.kind, phase.flavor) {
+            (PhaseKind::Offsets | PhaseKind::Resume, Some(Flavor::Kaas))
+                if self.design().is_kaas() =>
+            {
+                left_behind()
+            }
+            _ => None,
+        }
+        .or_else(|| phase.explanation())
     }
 
     /// Like [`Self::phase_title`], in whole sentences.
@@ -118,19 +145,39 @@ impl Phase {
         self.message(keys::PHASE_TEXT)
     }
 
+    /// What its texts are about: their variant, and the group's new state if there is one.
+    fn topic(&self) -> (&'static str, &'static str) {
+        let is_join = matches!(
+            self.trigger,
+            Some(Trigger::Request {
+                api: ApiKey::JoinGroup,
+                ..
+            })
+        );
+        match (self.kind, self.event.as_ref().map(|event| &event.what)) {
+            _ if self.is_preferred_election() => ("preferred", ""),
+            (_, Some(EventKind::TopicsSeen)) => ("metadata", ""),
+            (PhaseKind::Sweep, Some(EventKind::AssignmentApplied { .. })) => ("unswept", ""),
+            (
+                PhaseKind::State,
+                Some(EventKind::StateChanged {
+                    to: to @ GroupState::PreparingRebalance,
+                    ..
+                }),
+            ) if is_join => ("held", to.as_str()),
+            (kind, Some(EventKind::StateChanged { to, .. })) => (kind.into(), to.as_str()),
+            (kind, _) => (kind.into(), ""),
+        }
+    }
+
     fn message(&self, key: Key) -> Option<Message> {
         let (event, flavor) = self.event.as_ref().zip(self.flavor)?;
-        let (state, version) = match event.what {
-            EventKind::StateChanged { to, .. } => (to.as_str(), 0),
+        let (kind, state) = self.topic();
+        let version = match event.what {
             EventKind::Recomputed { version } | EventKind::AssignmentApplied { version, .. } => {
-                ("", version)
+                version
             }
-            _ => ("", 0),
-        };
-        let kind = match event.what {
-            _ if self.is_preferred_election() => "preferred",
-            EventKind::TopicsSeen => "metadata",
-            _ => self.kind.into(),
+            _ => 0,
         };
         let broker = event.broker.as_ref().map(|id| flavor.broker_name(id));
         let name = |name: Option<&str>| name.map(shown).unwrap_or_default();
@@ -139,6 +186,7 @@ impl Phase {
                 .with("kind", kind)
                 .with("system", flavor.as_str())
                 .with("state", state)
+                .with("order", if self.is_after_others { "last" } else { "all" })
                 .with("version", version.to_string())
                 .with(
                     "trigger",

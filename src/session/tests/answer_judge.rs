@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_analysis::answer::Metric;
-use orrery_model::base::duration::Clock;
 use orrery_model::client;
 use orrery_model::sim::Simulation;
 use orrery_scenario::Flavor;
@@ -151,7 +150,7 @@ fn rules(
         let says = |action: &Arc<Action>| {
             caption.starts_with(&match action.at {
                 0 => "All groups, whole run".to_owned(),
-                at => format!("All groups since {}", Clock::Tenths.format(at)),
+                _ => "All groups since the action".to_owned(),
             })
         };
         rules.push((

@@ -374,7 +374,7 @@ fn a_second_action_says_what_its_numbers_cover_and_where_its_pause_comes_from() 
     let answer = answer(&after(&example(), [Edit::AddBroker(None), kill("kaas-1")]));
     assert_eq!(
         answer.costs.caption().unwrap().text(),
-        "All groups since 00:20.0, at 10 records/s per partition"
+        "All groups since the action, at 10 records/s per partition"
     );
     assert!(answer.conclusion.text().ends_with("no consumer for 3 s"));
     assert!(reason(&answer).ends_with("an initial delay of 3 s."));
@@ -462,4 +462,34 @@ fn only_a_pin_to_a_dead_broker_gets_a_remedy() {
             .len()
     });
     assert_eq!(steps, [0, 1]);
+}
+
+#[test]
+fn the_reason_begins_with_the_largest_cost() {
+    let of = |edit| reason(&answer(&after(&example(), [edit])));
+    let of_controller = of(kill("kaas-0"));
+    assert!(
+        of_controller.starts_with("The controller was down"),
+        "{of_controller}"
+    );
+    assert!(of(kill("kaas-1")).starts_with("kaas keeps members only in memory"));
+    assert_eq!(
+        of(Edit::RemoveBroker("kaas-1".into())),
+        "The hash now divides by 2, so 3 groups have also left a broker that remains. Each moved group rebalances, with an initial delay of 3 s."
+    );
+}
+
+#[test]
+fn the_time_without_any_broker_ends_when_one_starts() {
+    let kills = ["kaas-0", "kaas-1", "kaas-2"].map(kill);
+    let session = after(&after(&example(), kills), [Edit::Start("kaas-1".into())]);
+    let [.., last_kill, start] = session.actions() else {
+        panic!("too few actions");
+    };
+    let expected = format!(
+        "every broker was down for {} s",
+        (start.at - last_kill.at) / 1_000
+    );
+    let conclusion = answer(&session).conclusion.text();
+    assert!(conclusion.ends_with(&expected), "{conclusion}");
 }

@@ -162,3 +162,35 @@ fn a_repair_says_which_order_of_events_was_tried() {
         "{limits:?}"
     );
 }
+
+#[test]
+fn the_offered_commit_loses_the_offsets_of_the_followed_group() {
+    let edits = [
+        kill("kaas-1"),
+        pin("search", Some("kaas-0")),
+        Edit::RemoveBroker("kaas-1".into()),
+    ];
+    for edit in edits {
+        let mut session = after(&example(), [edit.clone()]);
+        let headline = session.headline(None).unwrap();
+        let (at, commit) = session.early_commit(&headline, Some("search")).unwrap();
+        session.seek_time(at);
+        let mut session = begin(&session, commit);
+        session.play();
+        session.finish_playing();
+        let conclusion = session.headline(None).unwrap().answer.conclusion.text();
+        assert!(
+            conclusion.contains("search lost committed offsets"),
+            "{edit:?}: {conclusion}"
+        );
+    }
+    // The consumers' own commits precede their joins here, and would store every offset again.
+    let drained = after(&example(), [Edit::Drain("kaas-1".into())]);
+    let headline = drained.headline(None).unwrap();
+    assert_eq!(drained.early_commit(&headline, Some("search")), None);
+    let repaired = after(&example(), [rule("offsetsLoad", "always"), kill("kaas-1")]);
+    assert_eq!(
+        repaired.early_commit(&repaired.headline(None).unwrap(), None),
+        None
+    );
+}

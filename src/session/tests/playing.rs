@@ -1,5 +1,7 @@
 //! Pacing, and the caches that make playing incremental.
 
+use std::collections::BTreeMap;
+
 use orrery_model::client::Pause;
 use orrery_scenario::Stride;
 use orrery_session::Progress;
@@ -9,11 +11,14 @@ use crate::support::*;
 const FRAME_MS: u32 = 16;
 
 #[test]
-fn an_action_plays_in_a_few_seconds_with_few_scenes() {
+fn a_replay_without_captions_takes_a_few_seconds_and_few_scenes() {
     let stall = consumer("search-1", Command::Pause(Pause::Poll));
     for (edit, expected_scenes) in [(kill("kaas-1"), 2), (stall, 1)] {
-        let mut session = begin(&example(), edit);
-        let held = 1_100 * u32::try_from(session.phases().len()).unwrap();
+        let start = begin(&example(), edit);
+        let mut session = after(&start, []);
+        session.replay_from(&start);
+        // The first phase has been shown already.
+        let held = 1_100 * u32::try_from(session.phases().len() - 1).unwrap();
         let mut scenes = Vec::new();
         let mut played = 0;
         while session.is_playing() {
@@ -26,9 +31,41 @@ fn an_action_plays_in_a_few_seconds_with_few_scenes() {
         scenes.dedup_by(|one, other| Arc::ptr_eq(one, other));
         assert_eq!(scenes.len(), expected_scenes);
         assert!(
-            session.is_at_end() && (held..=held + 2_500 + FRAME_MS).contains(&played),
+            session.is_at_end() && (held..=held + 2_500 + 8 * FRAME_MS).contains(&played),
             "{played}"
         );
+    }
+}
+
+#[test]
+fn each_phase_lasts_as_long_as_its_caption_takes_at_240_words_per_minute() {
+    let edits = [
+        kill("kaas-0"),
+        kill("kaas-1"),
+        Edit::AddBroker(None),
+        consumer("billing-2", Command::Crash),
+        add_consumers("billing", 1),
+    ];
+    for systems in [Systems::Kaas, Systems::Kafka] {
+        for edit in edits.clone() {
+            let mut session = begin(&shown(&example(), systems), edit);
+            // The time for which each caption stands.
+            let mut shown_ms = BTreeMap::<_, usize>::new();
+            while session.is_playing() {
+                let story = session.story();
+                let line = &story.lines[story.current.unwrap()];
+                if let Some(caption) = &line.caption {
+                    *shown_ms.entry((line.start, caption.text())).or_default() += 50;
+                }
+                session.tick(50);
+            }
+            // The last caption stays.
+            shown_ms.pop_last();
+            for ((_, caption), ms) in shown_ms {
+                let words = caption.split_whitespace().count();
+                assert!(ms >= 250 * words, "{ms} ms for {caption}");
+            }
+        }
     }
 }
 

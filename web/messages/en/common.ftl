@@ -15,3 +15,4 @@ common-to-steps = Go to the steps
 common-from-copy = From the snapshot.
 common-as-command = Or on the command line
 common-step-groups = All of these groups
+common-install-hint = kaas-orrery is the command of this project's npm package. The README says how to install it.

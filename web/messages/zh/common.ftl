@@ -15,3 +15,4 @@ common-to-steps = 转到处理步骤
 common-from-copy = 来自快照。
 common-as-command = 或使用命令行
 common-step-groups = 这些消费者组的完整列表
+common-install-hint = kaas-orrery 是本项目 npm 包提供的命令。安装方法见 README。

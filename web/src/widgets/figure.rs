@@ -121,28 +121,30 @@ pub fn Patterns() -> Html {
     html! { <svg class="figure-patterns" aria-hidden="true">{ element(figure::patterns(Palette::Variables)) }</svg> }
 }
 
-/// Keeps an element at a place in its parent. The content security policy forbids `style` attributes.
+/// Puts an element at a place in its parent. The content security policy forbids `style` attributes.
+pub fn place(
+    element: &HtmlElement,
+    Area {
+        x,
+        y,
+        width,
+        height,
+    }: Area,
+) {
+    element.style().set_css_text(&format!(
+        "left:{x}px;top:{y}px;width:{width}px;height:{height}px"
+    ));
+}
+
+/// Keeps an element at a place in its parent.
 #[hook]
 pub fn use_area(area: Area) -> NodeRef {
     let node = use_node_ref();
-    use_effect_with(
-        (node.clone(), area),
-        |(
-            node,
-            Area {
-                x,
-                y,
-                width,
-                height,
-            },
-        )| {
-            if let Some(element) = node.cast::<HtmlElement>() {
-                element.style().set_css_text(&format!(
-                    "left:{x}px;top:{y}px;width:{width}px;height:{height}px"
-                ));
-            }
-        },
-    );
+    use_effect_with((node.clone(), area), |(node, area)| {
+        if let Some(element) = node.cast() {
+            place(&element, *area);
+        }
+    });
     node
 }
 

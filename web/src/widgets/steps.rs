@@ -69,6 +69,8 @@ fn Steps(props: &StepsProps) -> Html {
             html! { <li value={number.map(|number| number.to_string())}>{ body }</li> }
         });
     let mut items = Vec::from_iter(items).into_iter();
+    let mut commands = props.steps.iter().filter_map(|step| step.command.as_ref());
+    let runs_orrery = commands.any(|command| command.text(&props.target).contains("kaas-orrery "));
     // The fields for the cluster stand once, below the first heading.
     let mut first_fields = Some(fields::row(of_cluster));
     let sections = sections(&props.steps).into_iter().map(|section| {
@@ -83,7 +85,7 @@ fn Steps(props: &StepsProps) -> Html {
             </>
         }
     });
-    html! { <div class="answer-remedy" aria-live="off" tabindex="-1">{ for sections }</div> }
+    html! { <div class="answer-remedy" aria-live="off" tabindex="-1">{ for sections }if runs_orrery { <p class="hint">{ t(keys::COMMON_INSTALL_HINT) }</p> }</div> }
 }
 
 /// A step's text with all its fields, and its command.

@@ -6,7 +6,7 @@ figure-mark-consumer = consumer { $activity }
 figure-mark-hashed = placed by hash
 figure-mark-group = group
 figure-mark-pinned = pinned in assignment.json
-figure-mark-off-hash = pinned, differs from the hash
+figure-mark-off-hash = pinned; without the pin, it would be elsewhere
 figure-mark-moved = moved
 figure-mark-needless = needless move from a healthy broker
 figure-mark-left = previous place
@@ -17,7 +17,6 @@ figure-mark-not-processed = owned but not processed
 figure-mark-duplicate = two consumers
 figure-mark-revoked = revoked
 figure-mark-unprocessed = lag not yet processed
-figure-mark-uncommitted = processed, not yet committed
 figure-mark-committed = assumed commit
 
 ## Two snapshots
@@ -41,7 +40,7 @@ figure-copies-state = { $state ->
     [dead] listed as dead
     [frozen] may be frozen
     [insync] in sync
-    [outofsync] not in sync
+    [outofsync] not fully in sync
    *[unknown] not in this snapshot
 }
 
@@ -59,7 +58,7 @@ figure-pin-count = { $count ->
    *[other] { $count } pins
 }
 figure-pin-dead = Pinned to { $broker }, which is dead
-figure-not-pinned = This group has no pin
+figure-not-pinned = A pin ties a group to a broker. This group has no pin
 figure-pinned = Pinned to { $broker }
 figure-pin-unknown = Pinned to { $broker }, which is not a broker
 figure-pinned-earlier = The controller has pinned it to { $broker }
@@ -78,22 +77,23 @@ figure-slot-unused = Skipped. Its hash would select { $broker }
 figure-fallback-unused = Skipped. The fallback would be { $broker }
 figure-no-slots = There is no slot to select
 figure-hash-unused = The faulty rule ignores the hash
-figure-modulo = { $hash } mod { $divisor } = { $result }
+figure-modulo = hash mod { $divisor } = { $result }
+figure-former-modulo = was mod { $divisor } = { $result }
+figure-partition-modulo = |hash| mod { $divisor } = { $result }
 figure-unused = Skipped
 figure-none-alive = No broker is alive
 figure-alive = { $broker } is alive
 figure-alive-again = { $broker } is alive again, and takes it back
 figure-still-listed = { $broker } is { $health }, but still listed as alive
-figure-pinned-down = Skipped, although { $broker } is not running
 figure-fallback = { $broker } is { $health }, so the fallback is { $fallback }
+figure-fallback-sorted = { $broker } is { $health }. With ids sorted as text, the fallback is { $fallback }
 figure-listed-fallback = { $broker } is listed as { $health }, so the fallback is { $fallback }
-figure-fallback-modulo = slot { $slot } mod { $alive } alive = { $index }: the { figure-ordinal }
-figure-fallback-modulo-by-id = hash mod { $alive } alive = { $index }: the { figure-ordinal }
+figure-fallback-modulo = slot { $slot } mod { $divisor } alive = { $result }
+figure-fallback-modulo-by-id = hash mod { $divisor } alive = { $result }
 figure-score-selected = { $broker } has the highest score for its id
 figure-score-next = { $broker } is { $health }, and { $fallback } has the next highest score
+figure-score-label = highest score
 figure-listed-brokers = listed
-figure-hash-label = hash of { $group }
-figure-fallback-label = fallback
 figure-hash-code-title = hashCode
 figure-hash-code = The group id hashes to { $hash }
 figure-partition-title = Offsets partition
@@ -112,23 +112,18 @@ figure-leader-unknown = Unknown without the topic description
 figure-file = version { $version }, on the shared volume.
 figure-file-with-pins = { figure-file } { $pins }
 figure-file-with-pins-short = version { $version }. { $pins }
-figure-controller-pins = { $count ->
-    [one] 1 pin is
-   *[other] { $count } pins are
-} from the controller.
+figure-controller-pins = The controller has pinned { $count ->
+    [one] 1 group
+   *[other] { $count } groups
+}.
 figure-file-pending = Brokers have not loaded version { $version } yet.
 figure-file-ignored = Brokers ignore version { $version }, which is not newer than theirs.
 figure-file-unreadable = is missing or invalid.
 figure-offsets-topic = has { $count } partitions, whose leaders are the coordinators.
 figure-slot = slot { $number }
 figure-slot-named = slot { $number }: { $broker }
-figure-alive-ordinal = { figure-ordinal } alive
-figure-ordinal = { $place }{ NUMBER($place, type: "ordinal") ->
-    [one] st
-    [two] nd
-    [few] rd
-   *[other] th
-}
+figure-alive-number = alive no. { $number }
+figure-number = no. { $number }
 figure-no-slot = no slot
 figure-not-alive = not alive
 figure-unlisted = not listed
@@ -227,6 +222,9 @@ figure-stale-count = { $count ->
    *[other] { $count } stale groups in memory
 }
 figure-swept = { $count } swept from memory
+figure-sweep-kept = kept
+figure-sweep-dropped = dropped
+figure-sweep-missed = not dropped
 figure-copy = { $group }, now on { $broker }, { $kind }
 figure-state = { $state ->
     [none] not in memory
@@ -348,7 +346,6 @@ figure-log-last = last assigned: { $partitions }
 figure-log-assigned = assigned
 figure-log-lost = lost
 figure-log-briefly = { $state }, briefly
-figure-log-over = { $seconds } s over
 figure-log-silence = { $kind ->
     [gap] no poll for about { $seconds } s
     [poll] no poll
@@ -384,6 +381,7 @@ figure-run-moves = { $count ->
    *[other] , { $stale } stale groups
 }
 figure-chart = Who consumes each partition
+figure-chart-of = Who consumes each partition in { $group }
 
 ## Offsets
 
@@ -433,7 +431,7 @@ figure-instant-rebalance = instant rebalance
 figure-rebalance = rebalance
 figure-state-row = state
 figure-total-lag = total lag
-figure-peak-lag = peak: { $lag } records unprocessed
+figure-peak-lag = peak: { $lag } records
 figure-in-total = This group, { $extent ->
     [open] so far
    *[whole] whole run
@@ -446,14 +444,14 @@ figure-gap = { $time } { $state ->
 }{ $cause ->
     [none] {""}
     [move] , to rejoin at the new coordinator
-    [session-and-rebalance] , waiting for { $setting } and a rebalance
+    [timer-and-owner] , waiting for { $setting } and then for a new owner
     [session] : { $setting } runs from the last heartbeat
    *[other] , waiting for { $setting }
 }
 figure-gap-open = still { $state }
 figure-wait = { $cause ->
     [move] { $seconds } s to rejoin
-    [session-and-rebalance] { $seconds } s: session timeout and rebalance
+    [timer-and-owner] { $seconds } s: { $setting }, then a new owner
     [session] { $seconds } s: the rest of { $setting }
    *[other] { $seconds } s for { $setting }
 }
@@ -552,8 +550,11 @@ bars-length = { $state }: { $time }
 bars-open = { $state }, not ended
 bars-on = on { $broker }
 bars-moved-to = moved to { $broker }
+bars-before = not moved yet
+bars-moved-unnoticed = moved; commits to the former broker fail
+bars-moved-unnoticed-short = moved; commits fail
 bars-resumed = resumed
-bars-not-interrupted = no move and no pause
+bars-not-interrupted = no move; consumers keep their partitions
 bars-not-simulated = not moved; consumers are not simulated
 bars-moved-not-simulated = moved; consumers are not simulated
 timeline-break = ({ $time } left out)
@@ -562,7 +563,7 @@ timeline-preview = preview
 
 ## Walkthroughs
 
-walkthrough-problem = Step { $number } ({ $path }): { $reason }
+walkthrough-problem = Step { $number }, field “{ $field }”: { $reason }
 walkthrough-no-time = The run ends at { $end } ms, before { $time } ms.
 walkthrough-no-group = There is no group { $group } at { $time } ms.
 walkthrough-needs-group = This figure needs a group, and there is none at that time.

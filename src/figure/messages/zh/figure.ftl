@@ -6,7 +6,7 @@ figure-mark-consumer = 消费者{ $activity }
 figure-mark-hashed = 按哈希放置
 figure-mark-group = 消费者组
 figure-mark-pinned = 固定在 assignment.json 中
-figure-mark-off-hash = 已固定，与哈希结果不同
+figure-mark-off-hash = 已固定；若无固定项，它会在别处
 figure-mark-moved = 已迁移
 figure-mark-needless = 不必要的迁移：原 broker 正常
 figure-mark-left = 原位置
@@ -17,7 +17,6 @@ figure-mark-not-processed = 已分配但未处理
 figure-mark-duplicate = 两个消费者
 figure-mark-revoked = 撤销
 figure-mark-unprocessed = 尚未处理的积压
-figure-mark-uncommitted = 已处理但尚未提交
 figure-mark-committed = 假定的提交
 
 figure-copies = 前后对比
@@ -39,7 +38,7 @@ figure-copies-state = { $state ->
     [dead] 被标记为宕机
     [frozen] 可能已卡死
     [insync] 已同步
-    [outofsync] 未同步
+    [outofsync] 未完全同步
    *[unknown] 此快照中没有
 }
 
@@ -54,7 +53,7 @@ figure-topic-title = __consumer_offsets
 figure-pins = 固定项
 figure-pin-count = { $count } 项
 figure-pin-dead = 固定到已宕机的 { $broker }
-figure-not-pinned = 该组没有固定项
+figure-not-pinned = 固定项把组绑定到一个 broker。该组没有固定项
 figure-pinned = 已固定到 { $broker }
 figure-pin-unknown = 已固定到 { $broker }，但它不是 broker
 figure-pinned-earlier = 控制器已将其固定到 { $broker }
@@ -73,7 +72,9 @@ figure-slot-unused = 已跳过。哈希本会选中 { $broker }
 figure-fallback-unused = 已跳过。后备本会是 { $broker }
 figure-no-slots = 没有可选的槽位
 figure-hash-unused = 错误规则不使用哈希
-figure-modulo = { $hash } mod { $divisor } = { $result }
+figure-modulo = 哈希 mod { $divisor } = { $result }
+figure-former-modulo = 原为 mod { $divisor } = { $result }
+figure-partition-modulo = |哈希| mod { $divisor } = { $result }
 figure-unused = 已跳过
 figure-none-alive = 没有存活的 broker
 figure-alive = { $broker } 存活
@@ -83,27 +84,26 @@ figure-still-listed = { $broker } { $health ->
     [dead] 已宕机
    *[alive] 存活
 }，但仍被标记为存活
-figure-pinned-down = 已跳过，尽管 { $broker } 未运行
 figure-fallback = { $broker } { $health ->
     [draining] 排空中
     [dead] 已宕机
    *[alive] 存活
 }，因此改由后备 { $fallback } 协调
+figure-fallback-sorted = { $broker } { figure-health }。ID 按文本排序，后备是 { $fallback }
 figure-listed-fallback = { $broker } 被标记为{ $health ->
     [draining] 排空中
     [dead] 已宕机
    *[alive] 存活
 }，因此改由后备 { $fallback } 协调
-figure-fallback-modulo = 槽位 { $slot } mod { $alive } = { $index }，取{ figure-ordinal }
-figure-fallback-modulo-by-id = 哈希 mod { $alive } = { $index }，取{ figure-ordinal }
+figure-fallback-modulo = 槽位 { $slot } mod { $divisor } 个存活 = { $result }
+figure-fallback-modulo-by-id = 哈希 mod { $divisor } 个存活 = { $result }
 figure-score-selected = { $broker } 对其 ID 得分最高
 figure-score-next = { $broker } { $health ->
     [draining] 正在排空
    *[dead] 已宕机
 }，{ $fallback } 得分次高
+figure-score-label = 得分最高
 figure-listed-brokers = 已列出
-figure-hash-label = { $group } 的哈希
-figure-fallback-label = 后备
 figure-hash-code-title = hashCode
 figure-hash-code = 组 ID 的哈希为 { $hash }
 figure-partition-title = Offset 分区
@@ -122,15 +122,15 @@ figure-leader-unknown = 缺少主题描述，无法确定
 figure-file = 版本 { $version }，位于共享卷。
 figure-file-with-pins = { figure-file }{ $pins }
 figure-file-with-pins-short = 版本 { $version }。{ $pins }
-figure-controller-pins = { $count } 个固定项由控制器添加。
+figure-controller-pins = 控制器已固定 { $count } 个组。
 figure-file-pending = broker 尚未加载版本 { $version }。
 figure-file-ignored = 版本 { $version } 不比 broker 已有的新，因此被忽略。
 figure-file-unreadable = 缺失或无效。
 figure-offsets-topic = 有 { $count } 个分区，其 leader 就是协调器。
 figure-slot = 槽位 { $number }
 figure-slot-named = 槽位 { $number }：{ $broker }
-figure-alive-ordinal = 存活的{ figure-ordinal }
-figure-ordinal = 第 { $place } 个
+figure-alive-number = 存活 { $number } 号
+figure-number = { $number } 号
 figure-no-slot = 无槽位
 figure-not-alive = 未存活
 figure-unlisted = 未列出
@@ -224,6 +224,9 @@ figure-left = 迁出 { $count } 个
 figure-left-to = { $count } 个组迁往 { $broker }
 figure-stale-count = 内存中有 { $count } 个残留组
 figure-swept = 已从内存清理 { $count } 个
+figure-sweep-kept = 保留
+figure-sweep-dropped = 丢弃
+figure-sweep-missed = 未丢弃
 figure-copy = { $group }，现位于 { $broker }，{ $kind }
 figure-state = { $state ->
     [none] 不在内存中
@@ -338,7 +341,6 @@ figure-log-last = 最后分配：{ $partitions }
 figure-log-assigned = 已分配
 figure-log-lost = 已失去
 figure-log-briefly = { $state }（短暂）
-figure-log-over = 超出 { $seconds } 秒
 figure-log-silence = { $kind ->
     [gap] 约 { $seconds } 秒未 poll
     [poll] 未 poll
@@ -370,6 +372,7 @@ figure-run-moves = 本步 { $count } 次迁移{ $needless ->
    *[other] ，{ $stale } 个残留组
 }
 figure-chart = 每个分区由谁消费
+figure-chart-of = { $group } 的每个分区由谁消费
 
 ## Offsets
 
@@ -419,7 +422,7 @@ figure-instant-rebalance = 瞬间完成的重平衡
 figure-rebalance = 重平衡
 figure-state-row = 状态
 figure-total-lag = 总积压
-figure-peak-lag = 峰值：{ $lag } 条记录未处理
+figure-peak-lag = 峰值：{ $lag } 条记录
 figure-in-total = 本组，{ $extent ->
     [open] 截至目前
    *[whole] 整次运行
@@ -432,7 +435,7 @@ figure-gap = { $time }{ $state ->
 }{ $cause ->
     [none] {""}
     [move] ，向新协调器重新加入
-    [session-and-rebalance] ，等待 { $setting } 和重平衡
+    [timer-and-owner] ，先等待 { $setting }，再等待接管
     [session] ：{ $setting } 从最后一次心跳算起
    *[other] ，等待 { $setting }
 }
@@ -442,7 +445,7 @@ figure-gap-open = 仍{ $state ->
 }
 figure-wait = { $cause ->
     [move] 重新加入用时 { $seconds } 秒
-    [session-and-rebalance] { $seconds } 秒：会话超时加重平衡
+    [timer-and-owner] { $seconds } 秒：{ $setting } 加接管
     [session] { $seconds } 秒：{ $setting } 的剩余时间
    *[other] 等待 { $setting } { $seconds } 秒
 }
@@ -520,8 +523,11 @@ bars-length = { $state }：{ $time }
 bars-open = { $state }，尚未结束
 bars-on = 位于 { $broker }
 bars-moved-to = 已迁到 { $broker }
+bars-before = 尚未迁移
+bars-moved-unnoticed = 已迁移；发往原 broker 的提交失败
+bars-moved-unnoticed-short = 已迁移；提交失败
 bars-resumed = 已恢复
-bars-not-interrupted = 未迁移，也未暂停
+bars-not-interrupted = 未迁移；消费者保留分区
 bars-not-simulated = 未迁移；未模拟消费者
 bars-moved-not-simulated = 已迁移；未模拟消费者
 timeline-break = （略去 { $time }）
@@ -530,7 +536,7 @@ timeline-preview = 预览
 
 ## Walkthroughs
 
-walkthrough-problem = 第 { $number } 步（{ $path }）：{ $reason }
+walkthrough-problem = 第 { $number } 步的“{ $field }”字段：{ $reason }
 walkthrough-no-time = 运行在 { $end } 毫秒结束，早于 { $time } 毫秒。
 walkthrough-no-group = { $time } 毫秒时不存在消费者组 { $group }。
 walkthrough-needs-group = 此图需要一个消费者组，但此时没有。

@@ -165,12 +165,21 @@ impl Bar {
             ))
         };
         let before = match self.history.is_simulated {
-            _ if self.is_affected() => naming(keys::BARS_ON, |lanes| lanes.first),
+            _ if self.is_affected() => naming(keys::BARS_ON, |lanes| lanes.first)
+                .or_else(|| self.history.moved_at.map(|_| keys::BARS_BEFORE.into())),
             true => Some(keys::BARS_NOT_INTERRUPTED.into()),
             false => Some(keys::BARS_NOT_SIMULATED.into()),
         };
         let unknown = (!self.history.is_simulated).then(|| keys::BARS_MOVED_NOT_SIMULATED.into());
+        // Until they rejoin, the members of a moved group still send their commits to the former coordinator.
+        let mut later = self.history.interruptions.iter();
+        let is_unnoticed = self.history.moved_at >= Some(time.start)
+            && later.any(|one| one.kind == Interruption::NoConsumer && one.start == time.end);
+        let unnoticed = [keys::BARS_MOVED_UNNOTICED, keys::BARS_MOVED_UNNOTICED_SHORT];
+        let [long, short] = unnoticed.map(|key| is_unnoticed.then(|| key.into()));
         let after = [
+            long,
+            short,
             unknown,
             naming(keys::BARS_MOVED_TO, |lanes| lanes.last),
             naming(keys::BARS_ON, |lanes| lanes.last),

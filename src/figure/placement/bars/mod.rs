@@ -313,12 +313,15 @@ fn label(frame: Frame, scale: &TimeScale, stretch: &Stretch) -> Option<(usize, T
 /// The same label again after an interruption would read as a second move. A later stretch keeps its label only
 /// if it has room for a longer form than the stretch of the move.
 fn name_move_once(frame: Frame, scale: &TimeScale, line: &mut [Stretch]) {
-    let form = |stretch: &Stretch| label(frame, scale, stretch).map(|(index, _)| index);
+    // Forms count from the shortest, because only the first stretch can say that commits fail.
+    let form = |stretch: &Stretch| {
+        label(frame, scale, stretch).map(|(index, _)| stretch.labels.len() - index)
+    };
     let mut moved = line.iter_mut().filter(|one| one.state == State::Moved);
     let Some(of_move) = moved.next().and_then(|first| form(first)) else {
         return;
     };
-    for later in moved.filter(|later| form(later).is_none_or(|own| own >= of_move)) {
+    for later in moved.filter(|later| form(later).is_none_or(|own| own <= of_move)) {
         later.labels = vec![keys::BARS_RESUMED.into()];
     }
 }

@@ -12,7 +12,7 @@ use crate::totals::Totals;
 
 const FILE_LOADED: Phrase = "{text}.json: {text}, loaded by {id}";
 const LOADS_OFFSETS: Phrase = "{text} The first JoinGroup makes it load the group's offsets file.";
-const RESUME: Phrase = "Consumers resume";
+const RESUME: Phrase = "{text}onsumers resume";
 const MOVED: Phrase = "{text}: {n} moved";
 const NONE_MOVED: Phrase = "{text}: none moved";
 const LOADS_VERSION: Phrase = "Brokers load v{n}";

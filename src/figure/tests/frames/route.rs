@@ -6,7 +6,7 @@ use orrery_session::{Action, ActionKind, Run, Scene, SceneBroker};
 
 use super::judge::{Judge, Rule};
 use crate::drawing::Drawing;
-use crate::phrases::{Phrase, number};
+use crate::phrases::Phrase;
 use crate::support::*;
 use crate::truth::State;
 
@@ -14,7 +14,7 @@ const DEAD: Phrase = "{id} is dead, {text}";
 const ALIVE: Phrase = "{id} is alive";
 const PIN_CHANGED: Phrase = "A new pin moved it to {id}";
 const FALLBACK: Phrase = "{text}, so the fallback is {id}";
-pub const INDEX: Phrase = "slot {n} mod {n} alive = {n}: the {id}";
+pub const INDEX: Phrase = "slot {n} mod {n} alive = {n}";
 const DECISIONS: [Phrase; 5] = [
     ALIVE,
     PIN_CHANGED,
@@ -100,15 +100,17 @@ pub fn check(
     }
 
     let fallback = reader.all(FALLBACK, texts).pop().map(|[_, broker]| broker);
-    if let Some(([_, _, index, ordinal], broker)) = reader.all(INDEX, texts).pop().zip(fallback) {
+    if let Some(([_, _, index], broker)) = reader.all(INDEX, texts).pop().zip(fallback) {
         let brokers = &run.scene().brokers;
         let mut alive_set = drawing.of_class("entry").skip(brokers.len()).zip(brokers);
         let is_listed = alive_set.any(|(entry, above)| {
-            entry.text.trim_end_matches(" alive") == ordinal && shown(&above.id) == broker
+            entry
+                .text
+                .trim_start_matches(|ch: char| !ch.is_ascii_digit())
+                == index
+                && shown(&above.id) == broker
         });
-        let place = number(ordinal.trim_end_matches(char::is_alphabetic));
-        let is_right = is_listed && place == number(index) + 1;
-        judge.check(Rule::FallbackIndexIsInTheAliveSet, is_right, texts);
+        judge.check(Rule::FallbackIndexIsInTheAliveSet, is_listed, texts);
     }
 
     let name = drawing.of_class("route-group").next();

@@ -13,9 +13,9 @@ const OPERATORS: [&str; 3] = ["hashes to", "哈希为", " mod "];
 pub const PHRASES: &[Phrase] = &[
     "The group id hashes to {n}",
     "组 ID 的哈希为 {n}",
-    "{n} mod {n} = {n}",
+    "hash mod {n} = {n}",
     super::route::INDEX,
-    "槽位 {n} mod {n} = {n}，取第 {n} 个",
+    "槽位 {n} mod {n} 个存活 = {n}",
 ];
 
 pub fn check_figure(judge: &Judge, drawing: &Drawing) {

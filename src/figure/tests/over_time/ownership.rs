@@ -11,7 +11,7 @@ use crate::phrases::Phrase;
 
 const GROUP: &str = "billing";
 const TOTAL: Phrase = "This group, {text}: {n} partition-second{text}";
-const PEAK_LAG: Phrase = "peak: {n} records unprocessed";
+const PEAK_LAG: Phrase = "peak: {n} records";
 const INSTANT_GAP: Phrase = "handover in 0 ms (simulated requests take no time)";
 pub const PHRASES: &[Phrase] = &[TOTAL, PEAK_LAG, INSTANT_GAP];
 

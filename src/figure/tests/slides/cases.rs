@@ -92,6 +92,8 @@ pub fn histories() -> Vec<History> {
         group: Some("billing".into()),
         ..Step::default()
     };
+    let crash = after(&example(), [consumer("billing-2", Command::Crash)]);
+    add("a crash of a consumer", crash, &group, 1);
     let group_run = || {
         let crash = consumer("billing-2", Command::Crash);
         [add_consumers("billing", 1), crash, kill("kaas-1")]

@@ -33,6 +33,8 @@ enum Rule {
     ANamedPauseIsDrawn,
     CardsHaveNoTitleAboutAPause,
     ANamedOffsetIsDrawn,
+    ANamedRequestIsTheDrawnOne,
+    AGroupWithoutAPinIsDrawnSo,
     ASumOfLagsSaysSo,
     TheCostsAloneCountRecords,
     AChartMarksItsActionsOutsideBreaks,

@@ -18,6 +18,13 @@ const ROOM: Frame = Frame {
     locale: Locale::English,
 };
 const STATES: [&str; 3] = ["Stable", "PreparingRebalance", "CompletingRebalance"];
+const REQUESTS: [&str; 5] = [
+    "JoinGroup",
+    "SyncGroup",
+    "LeaveGroup",
+    "OffsetCommit",
+    "REBALANCE_IN_PROGRESS",
+];
 /// The placeholders whose value is an offset.
 const OFFSETS: [&str; 4] = ["position", "committed", "pending", "stored"];
 
@@ -67,6 +74,28 @@ pub fn check(judge: &Judge, slide: &ShownStep) {
     }
     check_placeholders(judge, slide, &texts);
     check_parts(judge, slide, &drawings, &texts);
+    check_caption(judge, slide, &drawings, &texts);
+}
+
+/// What the text below the title names must not be contradicted either.
+fn check_caption(judge: &Judge, slide: &ShownStep, drawings: &[Drawing], texts: &str) {
+    let caption = [slide.title(ROOM.locale), slide.text(ROOM.locale)].join(" ");
+    let requests = drawings.iter().flat_map(|one| one.of_class("request"));
+    let responses = drawings.iter().flat_map(|one| one.of_class("response"));
+    let drawn = Vec::from_iter(requests.chain(responses).map(text));
+    let named = Vec::from_iter(REQUESTS.iter().filter(|name| caption.contains(*name)));
+    // A lesson may name a request that is yet to come, while only heartbeats pass.
+    let is_quiet = slide.step.phase.is_none()
+        && (drawn.iter()).all(|name| name.to_lowercase().contains("heartbeat"));
+    if slide.step.figure == Group && !named.is_empty() && !is_quiet {
+        let holds = named.iter().any(|name| drawn.concat().contains(*name));
+        judge.check(ANamedRequestIsTheDrawnOne, holds, (&caption, drawn));
+    }
+    if slide.step.figure == Cluster && caption.contains(" has no pin") {
+        let is_pinned = ["controller pinned it", "Pinned to", "has pinned it"];
+        let holds = !is_pinned.iter().any(|words| texts.contains(words));
+        judge.check(AGroupWithoutAPinIsDrawnSo, holds, &caption);
+    }
 }
 
 /// Checks the slide that Present has made for an action of this session.

@@ -5,7 +5,7 @@
 figure-activity = { $activity ->
     [reading] reading
     [idle] idle
-    [stale-coordinator] without coordinator
+    [stale-coordinator] still using the former coordinator
     [finding-coordinator] finding coordinator
     [joining] joining
     [stalled] stalled
@@ -53,12 +53,22 @@ phase-title = { $kind ->
     [leaders] Leaders change
     [preferred] Preferred leaders return
     [sweep] Stale groups are swept
+    [unswept] Stale groups stay
     [restore] Groups are loaded
     [loss] Offsets are lost
     [reconnect] Consumers reconnect
-    [rejoin] Consumers rejoin
-    [offsets] Consumers resume
-    [resume] Consumers resume
+    [rejoin] { $order ->
+        [last] The last consumers
+       *[all] Consumers
+    } rejoin
+    [offsets] { $order ->
+        [last] The last consumers
+       *[all] Consumers
+    } resume
+    [resume] { $order ->
+        [last] The last consumers
+       *[all] Consumers
+    } resume
     [timer] The { $trigger } expires
     [metadata] { $consumer } refreshes its metadata
     [request] { $trigger } arrives
@@ -78,6 +88,7 @@ phase-sentence = { $kind ->
     [leaders] The offsets partitions get new leaders.
     [preferred] The preferred leaders return.
     [sweep] The brokers drop their stale groups.
+    [unswept] The brokers keep their stale groups.
     [restore] The new coordinators load their groups.
     [loss] A commit erases offsets of { $group }.
     [reconnect] The consumers find their new coordinator.
@@ -92,6 +103,7 @@ phase-sentence = { $kind ->
     [owners] The partitions get their new owners.
     [commit] The coordinator stores the offsets.
     [rejection] The broker rejects the request.
+    [held] A rebalance begins.
    *[state] { $state ->
         [PreparingRebalance] A rebalance begins.
         [CompletingRebalance] All members have joined.
@@ -138,12 +150,13 @@ phase-text = { $kind ->
         [kafka] The broker has sent no heartbeat for broker.session.timeout.ms, so the controller replaces it as a leader.
        *[kaas] The controller, { $broker }, sees from their heartbeats that the brokers have changed.
     }
-    [write] assignment.json v{ $version } lists the brokers, and pins the groups that a running broker reports. No broker has loaded it yet.
+    [write] assignment.json v{ $version } lists the brokers, and pins the groups that running brokers report, so that later changes leave them there.
     [ignore] The brokers keep the version that they have loaded.
     [load] Each broker polls the file and now routes by v{ $version }. Consumers of a moved group keep their partitions until they notice.
     [leaders] The leader of a group's partition of __consumer_offsets is its coordinator, so groups move with their partitions.
     [preferred] Every leader.imbalance.check.interval.seconds, the controller gives partitions back to their preferred leaders. Their groups follow.
-    [sweep] Each broker drops the groups that it no longer coordinates from memory, with their members.
+    [sweep] Each broker goes through the groups in its memory, and drops those that it no longer coordinates.
+    [unswept] The faulty sweep misses the groups that have moved away, so they stay in their former broker's memory.
     [restore] The new coordinator reads members and committed offsets from its partitions of __consumer_offsets.
     [loss] A commit reached { $broker } before a JoinGroup had loaded the offsets of { $group }. It rewrote the file without the other partitions.
     [reconnect] The consumers find the new coordinator. It knows them, so there is no rebalance.
@@ -151,19 +164,20 @@ phase-text = { $kind ->
         [kafka] The consumers join their group again, and its partitions are assigned anew.
        *[kaas] The consumers find their coordinator and join again. The first JoinGroup makes it load the group's offsets file.
     }
-    [offsets] The consumers resume at their committed offsets. If the coordinator has none, auto.offset.reset decides where they start.
+    [offsets] The consumers have their partitions again.
     [resume] The consumers have their partitions again. They commit no offsets in this run.
     [timer] Until the { $trigger } expires, the member keeps its partitions, although it does not process them.
     [metadata] A classic group's coordinator does not watch topics, so only a consumer's metadata can start this rebalance.
     [request] The coordinator learns of the change from a { $trigger } request.
     [heartbeat] The other members learn of the rebalance when a heartbeat returns REBALANCE_IN_PROGRESS, and then send JoinGroup.
     [revoke] { $consumer } gives up partitions before another member can get them.
-    [owners] The consumers receive their partitions, and start at the committed offsets. If the coordinator has none, auto.offset.reset decides where they start.
+    [owners] The consumers receive their partitions.
     [commit] The coordinator stores the offsets. The partition's next owner starts there.
     [rejection] The error cannot be retried, so { $consumer } stops.
+    [held] The coordinator holds this JoinGroup until all members have sent one.
    *[state] { $state ->
-        [PreparingRebalance] The coordinator holds each JoinGroup until all members have sent one.
-        [CompletingRebalance] All members have joined. Their leader divides the partitions and sends the result in SyncGroup.
+        [PreparingRebalance] The members have changed, so the partitions must be divided again. The other members do not know that yet.
+        [CompletingRebalance] All members have joined, and their leader divides the partitions.
         [Stable] This rebalance is complete.
         [Assigning] The members have changed, and the coordinator has yet to compute a target assignment.
         [Reconciling] The coordinator has a target assignment, and moves partitions one heartbeat at a time.
@@ -171,6 +185,15 @@ phase-text = { $kind ->
        *[other] The group is deleted with its offsets.
     }
 }
+phase-left-unpinned = { $count ->
+    [one] The moved group has no pin, so the hash places it
+   *[other] The { $count } moved groups have no pin, so the hash places them
+} again when the brokers change.
+phase-left-pinned = { $count ->
+    [one] The moved group is pinned, so it stays while its
+   *[other] The { $count } moved groups are pinned, so they stay while their
+} broker is alive.
+phase-left-some-pinned = Pins hold { $pinned } of the { $count } moved groups. The hash places the others again when the brokers change.
 
 ## A group's offsets file
 
@@ -459,6 +482,11 @@ outcome-would-fail = { $count ->
 ## Answers: why groups move or stay
 
 outcome-rehashed = The number of hash slots changed, which moves groups that are not pinned yet.
+outcome-shrunk = The hash now divides by { $brokers }, so { $count ->
+    [one] 1 group has
+   *[other] { $count } groups have
+} also left a broker that remains.
+outcome-moves-rebalance = Each moved group rebalances, with an initial delay of 3 s.
 outcome-rehashed-early = At { $count } brokers, the controller rehashed the unpinned groups and pinned them; adding all brokers at once can place them differently.
 outcome-emptied = No group is left on { $brokers }.
 outcome-stay-empty = { $count ->
@@ -539,13 +567,16 @@ outcome-pins-added = { $count ->
      [one] The controller also pinned { $count } active group.
     *[other] The controller also pinned { $count } active groups.
     }
-outcome-election = Failover waited { $seconds } s for a new controller.
+outcome-election = The controller was down, so no group could move until a new one was elected after { $time }.
 outcome-offsets-condition = kaas loses offsets if a commit reaches the new coordinator before the first JoinGroup.
 outcome-offsets-kaas = { outcome-offsets-condition } That depends on timing, so one simulated run cannot rule it out.
 outcome-can-lose-offsets = { $count ->
     [one] 1 group
    *[other] { $count } groups
-} { brief-can-lose }: { $names }.
+} can lose offsets { $design ->
+    [proposal] with this design
+   *[kaas] on real kaas
+}: { $names }.
 outcome-moves-not-traced = If a coordinator has moved or restarted, its groups can lose offsets on real kaas.
 outcome-can-skip = 0 in this run
 outcome-all-exposed = These groups can lose offsets: { $names }.
@@ -639,10 +670,10 @@ outcome-cut-off = { $count ->
    *[other] { $count } consumers were removed from their groups
 }
 outcome-all-down = every broker was down
-outcome-no-broker = { outcome-all-down }, and groups had no broker for up to { $time }
+outcome-no-broker = { outcome-all-down } for { $time }
 outcome-not-ended = not ended
 outcome-scope-run = { $groups }, whole run
-outcome-scope-since = { $groups } since { $time }
+outcome-scope-since = { $groups } since the action
 outcome-scope-rate = { $scope }, at { $rate } records/s per partition
 outcome-all-groups = All groups
 outcome-costs = Costs
@@ -673,15 +704,17 @@ brief-pause = { $spread ->
    *[other] { $count } partitions
 }
 brief-own = ({ $amount } in { $group })
-brief-groups = { $count ->
+brief-offsets-risk = { $count ->
     [one] 1 group
    *[other] { $count } groups
-}
-brief-can-lose = can lose offsets { $design ->
+} can lose offsets { $design ->
     [proposal] with this design
    *[kaas] on real kaas
-}
-brief-offsets-risk = { brief-groups } { brief-can-lose }.
+}.
+brief-not-lost = { $count ->
+    [one] It
+   *[other] They
+} lost none in this run. A loss needs a commit before the first JoinGroup.
 outcome-why-startup = That pause was at the start, while the group's first consumers divided the partitions.
 outcome-why-repeated-kaas = { $names } kept members only in memory, so the consumers lost their partitions before they could commit, and the uncommitted records were read again.
 outcome-why-waited = { $wait ->

@@ -5,7 +5,7 @@
 figure-activity = { $activity ->
     [reading] 消费中
     [idle] 空闲
-    [stale-coordinator] 协调器已失效
+    [stale-coordinator] 仍在使用原协调器
     [finding-coordinator] 正在查找协调器
     [joining] 正在加入
     [stalled] 已卡住
@@ -49,12 +49,22 @@ phase-title = { $kind ->
     [leaders] Leader 变更
     [preferred] 首选 leader 回归
     [sweep] 清理残留组
+    [unswept] 残留组未被清理
     [restore] 加载消费者组
     [loss] Offset 丢失
     [reconnect] 消费者重新连接
-    [rejoin] 消费者重新加入
-    [offsets] 消费者恢复消费
-    [resume] 消费者恢复消费
+    [rejoin] { $order ->
+        [last] 最后一批消费者
+       *[all] 消费者
+    }重新加入
+    [offsets] { $order ->
+        [last] 最后一批消费者
+       *[all] 消费者
+    }恢复消费
+    [resume] { $order ->
+        [last] 最后一批消费者
+       *[all] 消费者
+    }恢复消费
     [timer] { $trigger }到期
     [metadata] { $consumer } 刷新元数据
     [request] 收到 { $trigger }
@@ -74,6 +84,7 @@ phase-sentence = { $kind ->
     [leaders] Offset 分区选出新的 leader。
     [preferred] 首选 leader 回归。
     [sweep] 各 broker 丢弃其残留组。
+    [unswept] 各 broker 保留了残留组。
     [restore] 新的协调器加载其消费者组。
     [loss] 一次提交抹掉了 { $group } 的 Offset。
     [reconnect] 消费者找到了新的协调器。
@@ -88,6 +99,7 @@ phase-sentence = { $kind ->
     [owners] 分区有了新的所有者。
     [commit] 协调器保存 Offset。
     [rejection] Broker 拒绝了该请求。
+    [held] 重平衡开始。
    *[state] { $state ->
         [PreparingRebalance] 重平衡开始。
         [CompletingRebalance] 所有成员都已加入。
@@ -129,12 +141,13 @@ phase-text = { $kind ->
         [kafka] 该 broker 在 broker.session.timeout.ms 内没有发送心跳，控制器因此另选 leader。
        *[kaas] 控制器 { $broker } 通过心跳发现 broker 发生了变化。
     }
-    [write] assignment.json v{ $version } 列出各 broker，并固定运行中的 broker 所报告的组。还没有 broker 加载它。
+    [write] assignment.json v{ $version } 列出各 broker，并固定运行中的 broker 所报告的组，使之后的变化不再移动它们。
     [ignore] 各 broker 继续使用已加载的版本。
     [load] 每个 broker 轮询该文件，现在按 v{ $version } 路由。已迁移的组的消费者在察觉之前仍保留分区。
     [leaders] 消费者组所在 __consumer_offsets 分区的 leader 就是它的协调器，所以组随分区迁移。
     [preferred] 控制器每隔 leader.imbalance.check.interval.seconds 把分区交还给首选 leader，组随之迁移。
-    [sweep] 每个 broker 从内存中丢弃不再由自己协调的组及其成员。
+    [sweep] 每个 broker 逐个检查内存中的组，丢弃不再由自己协调的组。
+    [unswept] 错误的清理规则漏掉了已迁走的组，它们因此留在原 broker 的内存中。
     [restore] 新协调器从自己的 __consumer_offsets 分区读取成员和已提交的 Offset。
     [loss] 在 JoinGroup 加载 { $group } 的 Offset 之前，一次提交先到达 { $broker }。它重写了文件，其中没有其他分区。
     [reconnect] 消费者找到新协调器。协调器认识它们，所以不发生重平衡。
@@ -142,19 +155,20 @@ phase-text = { $kind ->
         [kafka] 消费者重新加入它们的组，由协调器重新分配分区。
        *[kaas] 消费者找到协调器并重新加入。第一个 JoinGroup 使协调器加载该组的 Offset 文件。
     }
-    [offsets] 消费者从已提交的 Offset 继续。如果协调器没有该 Offset，则由 auto.offset.reset 决定起点。
+    [offsets] 消费者重新获得分区。
     [resume] 消费者重新获得分区。它们在本次运行中不提交 Offset。
     [timer] 在{ $trigger }到期之前，该成员虽不处理分区，却一直保留它们。
     [metadata] classic 消费者组的协调器不关注主题，因此只有消费者的元数据能触发这次重平衡。
     [request] 协调器通过 { $trigger } 请求得知变化。
     [heartbeat] 其他成员在心跳返回 REBALANCE_IN_PROGRESS 时得知重平衡，随后发送 JoinGroup。
     [revoke] { $consumer } 先放弃分区，其他成员才能得到它们。
-    [owners] 消费者收到各自的分区，从已提交的 Offset 开始。如果协调器没有该 Offset，则由 auto.offset.reset 决定起点。
+    [owners] 消费者收到各自的分区。
     [commit] 协调器保存这些 Offset。分区的下一个所有者从那里开始。
     [rejection] 该错误无法重试，{ $consumer } 因此停止。
+    [held] 协调器暂不响应这个 JoinGroup，直到所有成员都已发送。
    *[state] { $state ->
-        [PreparingRebalance] 协调器暂不响应 JoinGroup，直到所有成员都已发送。
-        [CompletingRebalance] 所有成员都已加入。leader 划分分区，并通过 SyncGroup 发送结果。
+        [PreparingRebalance] 成员变了，分区须重新划分。其他成员还不知道。
+        [CompletingRebalance] 所有成员都已加入，由其中的 leader 划分分区。
         [Stable] 本次重平衡已完成。
         [Assigning] 成员已变化，协调器还没有计算目标分配。
         [Reconciling] 协调器已有目标分配，随每次心跳逐步迁移分区。
@@ -162,6 +176,9 @@ phase-text = { $kind ->
        *[other] 该组连同 Offset 一起被删除。
     }
 }
+phase-left-unpinned = 已迁移的 { $count } 个组没有固定项，broker 再有变化时仍由哈希放置。
+phase-left-pinned = 已迁移的 { $count } 个组已被固定，只要其 broker 存活就不再迁移。
+phase-left-some-pinned = 已迁移的 { $count } 个组中有 { $pinned } 个被固定。broker 再有变化时，其余的仍由哈希放置。
 
 ## A group's offsets file
 
@@ -379,6 +396,8 @@ outcome-would-fail = 将有 { $count } 个组无法提交。
 ## Answers: why groups move or stay
 
 outcome-rehashed = 哈希槽位数变了，尚未固定的组因此迁移。
+outcome-shrunk = 哈希的除数变为 { $brokers }，因此还有 { $count } 个组离开了保留下来的 broker。
+outcome-moves-rebalance = 每个迁移的组都要重平衡，初始延迟为 3 秒。
 outcome-rehashed-early = 扩到 { $count } 个 broker 时，控制器对未固定的组重新哈希并将其固定；一次添加全部 broker 的结果可能不同。
 outcome-emptied = { $brokers } 上已没有组。
 outcome-stay-empty = { $brokers } 没有分到组：{ $reason }
@@ -420,7 +439,7 @@ outcome-stale = { $brokers } 的内存中仍有 { $count } 个残留组。
 outcome-swept = { $brokers } 已从内存中清理 { $groups }。
 outcome-pins-removed = { $count } 个组的固定被移除，改按哈希放置。
 outcome-pins-added = 控制器还固定了 { $count } 个活跃的组。
-outcome-election = 故障切换等待了 { $seconds } 秒，才有新的控制器。
+outcome-election = 控制器已宕机，在 { $time }后选出新的控制器之前，没有组能迁移。
 outcome-offsets-condition = 如果提交先于第一个 JoinGroup 到达新协调器，kaas 就会丢失 Offset。
 outcome-offsets-kaas = { outcome-offsets-condition }这取决于时序，一次模拟无法排除。
 outcome-can-lose-offsets = { $design ->
@@ -489,10 +508,10 @@ outcome-paused = { $count } 个分区{ $spread ->
 outcome-not-paused = 没有分区失去消费者
 outcome-cut-off = { $count } 个消费者被移出其组
 outcome-all-down = 所有 broker 都曾停止
-outcome-no-broker = { outcome-all-down }，各组最长有 { $time }没有 broker
+outcome-no-broker = { outcome-all-down }，持续 { $time }
 outcome-not-ended = 尚未结束
 outcome-scope-run = { $groups }，整次运行
-outcome-scope-since = { $groups }，自 { $time } 起
+outcome-scope-since = { $groups }，自该操作起
 outcome-scope-rate = { $scope }，每个分区每秒 { $rate } 条记录
 outcome-all-groups = 所有组
 outcome-costs = 代价
@@ -520,12 +539,11 @@ brief-pause = 期间 { $count } 个分区{ $owner ->
    *[varied] （最长）
 }
 brief-own = { $group }：{ $amount }
-brief-groups = { $count } 个组
-brief-can-lose = { $design ->
+brief-offsets-risk = { $count } 个组{ $design ->
     [proposal] 在这个设计下
    *[kaas] 在真实的 kaas 上
-}可能丢失 Offset
-brief-offsets-risk = { brief-groups }{ brief-can-lose }。
+}可能丢失 Offset。
+brief-not-lost = 这 { $count } 个组在本次运行中没有丢失。提交先于第一个 JoinGroup 到达时才会丢失。
 outcome-why-startup = 这次暂停发生在启动时，当时该组的首批消费者正在分配分区。
 outcome-why-repeated-kaas = { $names } 只在内存中保存成员信息，消费者因此来不及提交就失去了分区，未提交的记录被再次读取。
 outcome-why-waited = { $wait ->

@@ -58,7 +58,10 @@ pub fn download_zip(name: &str, files: &[(String, String)]) -> Result<(), String
 impl Export {
     pub async fn run(self, document: Document, route: &Route, task: &Task) -> TaskResult<()> {
         task.begin(keys::SHARE_EXPORTING);
-        let stem = document.file_name();
+        let stem = match route.step {
+            Some(_) => document.session().file_name(&document.deck_title()),
+            None => document.file_name(),
+        };
         match self {
             Self::Copy(format) => browser::copy(format.text(document, route, task).await?),
             Self::Download(format) => {

@@ -136,6 +136,6 @@ pub fn remedy(props: &PresenterProps) -> Option<Html> {
     };
     let (id, on_navigate) = (explains.as_ref().unwrap_or(name), props.on_navigate.clone());
     Some(
-        html! { <p><button type="button" class="link" onclick={move |_| show_runbook_entry(id, &on_navigate)}>{ t(keys::PRESENT_REMEDY) }</button></p> },
+        html! { <p><button type="button" class="link" onclick={move |_| show_runbook_entry(id, None, &on_navigate)}>{ t(keys::PRESENT_REMEDY) }</button></p> },
     )
 }

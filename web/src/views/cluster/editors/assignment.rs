@@ -47,7 +47,7 @@ pub fn AssignmentEditor(props: &EditorProps) -> Html {
         let editor = editor.clone();
         move |_| {
             let selected = editor.selected.as_ref().filter(|_| !editor.is_elsewhere());
-            editor.follow(editor.last_pinned().or(selected));
+            editor.follow(editor.last_pinned().or(selected).or(editor.last_written()));
         }
     });
     use_effect_with(editor.selected.clone(), {
@@ -127,6 +127,16 @@ impl Controls {
             ActionKind::Pin { groups, .. } => groups.first(),
             _ => None,
         }
+    }
+
+    /// The last pin of the file, if the last action wrote that and the user has not put the cursor elsewhere.
+    fn last_written(&self) -> Option<&Arc<str>> {
+        let document = &self.submitter.document;
+        let last = document
+            .actions()
+            .get(document.actions_started().checked_sub(1)?)?;
+        let is_written = last.kind == ActionKind::WriteAssignment && *self.cursor == Pos::default();
+        Some(&self.content.pins.last().filter(|_| is_written)?.group)
     }
 
     /// Whether the user has put the cursor outside the pins. A new version of the file leaves it there.

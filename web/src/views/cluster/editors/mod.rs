@@ -63,7 +63,7 @@ pub fn EditorPanel(props: &EditorProps) -> Html {
     };
     let class = classes!(
         "editor",
-        (props.editor == Editor::Assignment).then_some("editor-wide")
+        (props.editor == Editor::Assignment).then_some("editor-file")
     );
     html! { <Panel key={title.clone()} {class} title={title.clone()} on_close={&props.on_close}>{ body }</Panel> }
 }

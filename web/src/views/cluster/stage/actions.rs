@@ -58,7 +58,12 @@ fn PowerButton(props: &BrokerActionsProps) -> Html {
     };
     let is_hovered = use_state_eq(|| false);
     let is_busy = use_state_eq(|| false);
-    let tooltip = use_tooltip(props.clone(), is_hovered.then(|| edit.clone()));
+    let forecast = use_tooltip(props.clone(), is_hovered.then(|| edit.clone()));
+    let has_slot = broker.health != Health::Dead && broker.slot.is_some();
+    let tooltip = forecast.map(|forecast| match has_slot {
+        true => format!("{forecast} {}", t(keys::CLUSTER_KILL_HINT)),
+        false => forecast,
+    });
     let hover = use_callback(is_hovered.setter(), |value: bool, is_hovered| {
         is_hovered.set(value)
     });

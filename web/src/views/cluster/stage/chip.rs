@@ -1,21 +1,22 @@
 //! Groups as named rows that can be selected.
 
+use orrery::figure::Mark;
 use orrery::figure::cluster::risk_label;
-use orrery::figure::{Area, Mark};
 use orrery::scenario::Flavor;
 use orrery::session::{Run, SceneGroup};
 use yew::prelude::*;
 
 use super::cluster::GroupDisplay;
 use super::marks;
+use super::travel::{Places, Spot, use_travel};
 use crate::app::messages::{keys, say, t, tell};
 use crate::app::names;
 use crate::views::cluster::selection::SelectionChange;
-use crate::widgets::figure::use_area;
 
 #[derive(PartialEq, Properties)]
 pub struct ChipProps {
-    pub area: Area,
+    pub spot: Spot,
+    pub places: Places,
     /// The group's index in the scene.
     pub index: usize,
     /// Describes it on a broker that is not its coordinator.
@@ -29,7 +30,9 @@ pub struct ChipProps {
 /// A click selects the group, and a double click opens its figure.
 #[component]
 pub fn Chip(props: &ChipProps) -> Html {
-    let (node, groups) = (use_area(props.area), &props.groups);
+    let groups = &props.groups;
+    let places = props.copy.is_none().then(|| props.places.clone());
+    let node = use_travel(props.spot.clone(), groups.run.scene(), props.index, places);
     let group = &groups.run.scene().groups[props.index];
     let (id, is_selected) = (|| group.id.clone(), groups.selected.has_group(&group.id));
     let select = groups.on_select.reform({

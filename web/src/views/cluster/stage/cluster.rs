@@ -17,6 +17,7 @@ use super::chip::Chip;
 use super::file::FileControls;
 use super::runs::{GroupsAtRisk, ShownRun, placements};
 use super::table::GroupTable;
+use super::traced::Traced;
 use super::{RunState, StageProps, keyboard, travel};
 use crate::app::document::DocumentAction;
 use crate::app::messages::{keys, say, t};
@@ -76,8 +77,7 @@ pub struct ClusterFiguresProps {
     pub stage: StageProps,
     pub runs: Vec<ShownRun>,
     pub frame: Frame,
-    /// The group whose route all runs draw.
-    pub group: Option<Arc<str>>,
+    pub traced: Traced,
     pub on_point: Callback<Option<Arc<str>>>,
 }
 
@@ -87,7 +87,7 @@ pub fn ClusterFigures(
         stage,
         runs,
         frame,
-        group,
+        traced,
         on_point,
     }: &ClusterFiguresProps,
 ) -> Html {
@@ -131,8 +131,7 @@ pub fn ClusterFigures(
         let has_kaas_ids = shown.run.scene().has_kaas_ids();
         let note = note.or_else(|| (is_simulated_kafka && has_kaas_ids).then(|| t(keys::CLUSTER_KAFKA_NOTE)));
         html! {
-            <System named={stage.result.named.clone()} key={shown.title.clone()} shown={shown.clone()} options={*options} {frame} scenes={scenes.clone()}
-                group={group.clone()} selected={selected.clone()} filter={stage.filter.clone()} {note} {has_route} {suggests_kill} forecast={&forecast}
+            <System named={stage.result.named.clone()} key={shown.title.clone()} shown={shown.clone()} options={*options} {frame} scenes={scenes.clone()} traced={traced.clone()} selected={selected.clone()} filter={stage.filter.clone()} {note} {has_route} {suggests_kill} forecast={&forecast}
                 {on_point} on_action={&stage.on_action} on_select={&stage.on_select} on_setting={&stage.on_setting} />
         }
     });
@@ -143,7 +142,7 @@ pub fn ClusterFigures(
                 <Segmented label={t(keys::CLUSTER_RUN)} options={runs.iter().map(|shown| shown.title.clone()).collect::<Vec<_>>()}
                     selected={current} on_select={move |index| set_chosen.set(Some(index))} />
             }
-            <div class="cluster-systems">{ for sections }</div>
+            <div class={classes!("cluster-systems", document.is_playing().then_some("playing"))}>{ for sections }</div>
         </>
     }
 }
@@ -156,8 +155,7 @@ struct SystemProps {
     frame: Frame,
     /// Those of all compared runs.
     scenes: Vec<SameArc<Scene>>,
-    /// The group whose route is drawn.
-    group: Option<Arc<str>>,
+    traced: Traced,
     selected: Selected,
     filter: Filter,
     note: Option<String>,
@@ -197,7 +195,8 @@ fn System(props: &SystemProps) -> Html {
         ..
     } = &props.shown;
     let has_caption = props.scenes.len() > 1;
-    let cards = travel::use_travel(run.shared_scene());
+    let cards = travel::use_focus_on_group(run.shared_scene());
+    let places = travel::use_places(props.frame);
     let section = use_area(Area::new(0, 0, props.frame.width, props.frame.height));
     let matches = use_matches(run.clone(), props.filter.clone());
     let on_select = use_callback(
@@ -239,7 +238,7 @@ fn System(props: &SystemProps) -> Html {
         .then(|| t(keys::CLUSTER_NO_BROKERS));
     let notes = Vec::from_iter(no_brokers.into_iter().chain(notes));
     let options = ClusterOptions {
-        group: props.group.as_deref(),
+        group: props.traced.drawn().map(|id| &**id),
         selected: &props.selected.groups,
         matches: &groups.matches,
         has_controls: *is_own,
@@ -259,9 +258,12 @@ fn System(props: &SystemProps) -> Html {
     let parts = Parts {
         props,
         groups: &groups,
+        places,
         file: FileControls {
             scene: run.shared_scene(),
-            followed: props.group.clone(),
+            followed: props.traced.drawn().cloned(),
+            has_kaas_rules: (run.simulation().system().kaas())
+                .is_ok_and(|kaas| kaas.design().is_kaas()),
             on_action: props.on_action.clone(),
             on_setting: props.on_setting.clone(),
         },
@@ -277,6 +279,7 @@ fn System(props: &SystemProps) -> Html {
 struct Parts<'a> {
     props: &'a SystemProps,
     groups: &'a GroupDisplay,
+    places: travel::Places,
     file: FileControls,
 }
 
@@ -323,15 +326,19 @@ impl Parts<'_> {
                 let is_chip = |other: &&Figure| {
                     matches!(other.subject, Subject::Group(_)) || !other.description.is_empty()
                 };
-                let is_first = card
-                    .parts
-                    .iter()
-                    .find(is_chip)
-                    .is_some_and(|first| first.subject == part.subject);
+                let mut chips = card.parts.iter().filter(is_chip);
+                let turn = chips
+                    .position(|chip| chip.subject == part.subject)
+                    .unwrap_or_default();
+                let spot = travel::Spot {
+                    in_card: area,
+                    in_figure: part.area,
+                    turn,
+                };
                 let copy = Some(part.description.clone()).filter(|text| !text.is_empty());
                 let key = format!("group {} {}", copy.is_some(), scene.groups[*index].id);
                 html! {
-                    <Chip {key} {area} index={*index} {copy} {is_first}
+                    <Chip {key} {spot} places={self.places.clone()} index={*index} {copy} is_first={turn == 0}
                         groups={groups.clone()}>{ self.content(part) }</Chip>
                 }
             }
@@ -350,7 +357,10 @@ impl Parts<'_> {
                 };
                 html! { <CellList key={format!("cells {}", cells.is_stale)} {area} cells={cells.clone()} {label} groups={groups.clone()}>{ self.content(part) }</CellList> }
             }
-            Subject::OpenGroup(id) => {
+            Subject::OpenGroup(drawn) => {
+                // The pointer leaves a group on its way here, so the link is never for one that is only pointed at.
+                let id = props.traced.followed.as_ref().unwrap_or(drawn);
+                let class = classes!("link", "cluster-open", (id != drawn).then_some("aside"));
                 let label = say(keys::CLUSTER_OPEN_GROUP)
                     .arg("group", names::clipped(id, 33))
                     .text();
@@ -364,7 +374,7 @@ impl Parts<'_> {
                 let onclick = groups.on_open.reform(move |_| id.clone());
                 figure::controls(
                     area,
-                    html! { <button type="button" class="link cluster-open" aria-label={label} {onclick}>{ text }</button> },
+                    html! { <button type="button" {class} aria-label={label} {onclick}>{ text }</button> },
                 )
             }
 

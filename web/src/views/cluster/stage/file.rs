@@ -24,6 +24,8 @@ pub struct FileControls {
     pub scene: SameArc<Scene>,
     /// The group whose route is drawn. Lists of groups begin with it.
     pub followed: Option<Arc<str>>,
+    /// The hints about the hash hold only under kaas' own rules.
+    pub has_kaas_rules: bool,
     pub on_action: Callback<DocumentAction>,
     pub on_setting: Callback<Setting>,
 }
@@ -46,8 +48,17 @@ impl FileControls {
                 let onclick = self.edit(Edit::AddBroker(None)).reform(|_| ());
                 html! { <button type="button" class="btn file-add file-add-broker" {onclick}>{ t(keys::CLUSTER_ADD_BROKER) }</button> }
             }
-            Subject::SlotAction(index) => button(self.removal(broker(index))),
-            Subject::AliveAction(index) => button(self.switch(broker(index))),
+            Subject::SlotAction(index) => button(
+                self.removal(broker(index)),
+                self.has_kaas_rules.then_some(keys::CLUSTER_REMOVE_HINT),
+            ),
+            Subject::AliveAction(index) => {
+                let drains = broker(index).health == Health::Alive;
+                button(
+                    self.switch(broker(index)),
+                    (drains && self.has_kaas_rules).then_some(keys::CLUSTER_SWITCH_HINT),
+                )
+            }
             Subject::EditAssignment(FileControl::AddPin(index)) => html! {
                 <Menu label={naming(keys::CLUSTER_PIN_TO, broker(index))} text={t(keys::CLUSTER_ADD_PIN)} class="file-add">
                     <NewPins file={self.clone()} broker={*index} />
@@ -110,25 +121,33 @@ pub fn naming(key: Key, broker: &SceneBroker) -> String {
     say(key).arg("broker", names::shown(&broker.id)).text()
 }
 
-fn button((label, on_click): Effect) -> Html {
-    html! { <EntryButton {label} {on_click} /> }
+/// `hint` says how it differs from the other ways of taking groups from a broker.
+fn button((label, on_click): Effect, hint: Option<Key>) -> Html {
+    html! { <EntryButton {label} hint={hint.map(t)} {on_click} /> }
 }
 
 #[derive(PartialEq, Properties)]
 struct EntryButtonProps {
     label: AttrValue,
+    hint: Option<String>,
     on_click: Callback<()>,
 }
 
 /// A button over a drawn entry. It shows its effect on focus, and once the pointer has moved over it.
 /// `:hover` would also match when a menu closes above the button.
 #[component]
-fn EntryButton(EntryButtonProps { label, on_click }: &EntryButtonProps) -> Html {
+fn EntryButton(
+    EntryButtonProps {
+        label,
+        hint,
+        on_click,
+    }: &EntryButtonProps,
+) -> Html {
     let is_pointed_at = use_state_eq(|| false);
     let setter = is_pointed_at.setter();
     let point = Callback::from(move |value| setter.set(value));
     html! {
-        <button type="button" class={classes!("file-entry", is_pointed_at.then_some("pointed-at"))} aria-label={label}
+        <button type="button" class={classes!("file-entry", is_pointed_at.then_some("pointed-at"))} aria-label={label} aria-description={hint.clone()}
             onclick={on_click.reform(|_| ())} onmousemove={point.reform(|_| true)} onmouseleave={point.reform(|_| false)} />
     }
 }

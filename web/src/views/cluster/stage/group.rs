@@ -14,6 +14,7 @@ use yew::prelude::*;
 
 use super::arrangement::{GAP, Heights, use_arrangement};
 use super::ownership::{self, OwnershipChart};
+use super::runs::shown_time;
 use super::{RunState, Stacked};
 use crate::app::document::DocumentAction;
 use crate::app::lab::Lab;
@@ -32,7 +33,7 @@ const OBSERVE_MS: u32 = 500;
 #[component]
 pub fn GroupStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
     let group = &stage.group.clone().unwrap_or_default();
-    let (now, workload) = (stage.document.now(), stage.options.workload);
+    let (now, workload) = (shown_time(&stage.document, runs), stage.options.workload);
     let observed = use_observed(stage.document.lab().cloned(), group.clone());
     let playbacks: Vec<_> = runs
         .iter()
@@ -108,7 +109,7 @@ pub fn GroupStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
                 if has_history && stage.options.records {
                     <Records {histories} {frame} now={time} />
                 } else if has_history {
-                    <OwnershipChart stage={stage.clone()} {histories} {frame} />
+                    <OwnershipChart stage={stage.clone()} {histories} {frame} group={group.clone()} {now} />
                 } else {
                     <p class="hint">{ t(keys::CLUSTER_NO_HISTORY) }</p>
                 }

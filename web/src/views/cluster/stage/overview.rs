@@ -43,10 +43,10 @@ pub fn ClusterStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
                     <FilterBar runs={Vec::from_iter(stage.document.runs().iter().map(RunState::new))} moves_period={stage.document.moves_period()}
                         is_playing={stage.document.is_playing()} {on_height} filter={stage.filter.clone()} on_filter={&stage.on_filter} on_select={&stage.on_change} />
                 }
-                <ClusterFigures stage={stage.clone()} runs={runs.clone()} frame={sized(height - taken)} group={traced.clone()} {on_point} />
+                <ClusterFigures stage={stage.clone()} runs={runs.clone()} frame={sized(height - taken)} traced={traced.clone()} {on_point} />
             }
             if let Some(height) = chart {
-                <PlacementChart stage={stage.clone()} runs={runs.clone()} frame={sized(height)} {traced} />
+                <PlacementChart stage={stage.clone()} runs={runs.clone()} frame={sized(height)} traced={traced.drawn().cloned()} marks_risk={figure.is_none()} />
             }
         </>
     }

@@ -26,6 +26,8 @@ pub struct OwnershipChartProps {
     pub stage: StageProps,
     pub histories: Histories,
     pub frame: Frame,
+    pub group: Arc<str>,
+    pub now: u64,
 }
 
 #[component]
@@ -34,16 +36,17 @@ pub fn OwnershipChart(
         stage,
         histories,
         frame,
-        ..
+        group,
+        now,
     }: &OwnershipChartProps,
 ) -> Html {
-    let (document, workload) = (&stage.document, stage.options.workload);
+    let workload = stage.options.workload;
     let tracks = Same(use_memo(
         (histories.clone(), workload, stage.stretch()),
         |(histories, workload, stretch)| {
             let track = |(title, ownership): &(String, Arc<Ownership>)| {
                 let title = if histories.len() == 1 {
-                    tell(&chart::title())
+                    tell(&chart::title_of(group))
                 } else {
                     title.clone()
                 };
@@ -57,6 +60,7 @@ pub fn OwnershipChart(
         (Same::new(chart.figure.clone()), chart)
     });
 
-    let playhead = Same::new(chart.1.playhead(*frame, document.now()));
+    let playhead =
+        (*now == stage.document.now()).then(|| Same::new(chart.1.playhead(*frame, *now)));
     html! { <SeekableChart stage={stage.clone()} figure={chart.0.clone()} {playhead} scale={chart.1.scale().clone()} /> }
 }

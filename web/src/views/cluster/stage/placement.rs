@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::StageProps;
 use super::arrangement::Heights;
-use super::runs::{ShownRun, placements};
+use super::runs::{ShownRun, placements, shown_time};
 use super::timeline::SeekableChart;
 use crate::views::cluster::state::Shown;
 use crate::widgets::same::Same;
@@ -32,6 +32,8 @@ pub struct PlacementChartProps {
     pub frame: Frame,
     /// The group whose line stands out.
     pub traced: Option<Arc<str>>,
+    /// Whether no figure above the chart marks the groups that can lose offsets.
+    pub marks_risk: bool,
 }
 
 #[component]
@@ -41,6 +43,7 @@ pub fn PlacementChart(
         runs,
         frame,
         traced,
+        marks_risk,
     }: &PlacementChartProps,
 ) -> Html {
     let document = &stage.document;
@@ -65,8 +68,9 @@ pub fn PlacementChart(
             traced,
             *frame,
             stage.stretch(),
+            *marks_risk,
         ),
-        |(_, titles, preview, traced, frame, stretch)| {
+        |(_, titles, preview, traced, frame, stretch, marks_risk)| {
             let track = |(shown, title): (&ShownRun, &Option<String>)| match preview
                 .as_ref()
                 .and_then(|edited| Some((&**edited, edited.run(shown.run.flavor())?)))
@@ -78,7 +82,14 @@ pub fn PlacementChart(
                 }
                 .within(stretch.clone().unwrap_or(0..u64::MAX)),
             };
-            let tracks = Vec::from_iter(runs.iter().zip(titles).map(track));
+            let tracks = runs.iter().zip(titles).map(track);
+            let tracks = Vec::from_iter(tracks.map(|track| {
+                if *marks_risk {
+                    track
+                } else {
+                    track.without_risk()
+                }
+            }));
             let chart = placement::over_time(*frame, &tracks, traced.as_deref());
             (Same::new(chart.figure.clone()), chart)
         },
@@ -87,6 +98,7 @@ pub fn PlacementChart(
         return Html::default();
     }
     let positions = Vec::from_iter(runs.iter().map(|shown| shown.run.position()));
-    let playhead = Same::new(chart.1.playhead(document.now(), &positions));
+    let now = Some(shown_time(document, runs)).filter(|now| *now == document.now());
+    let playhead = now.map(|now| Same::new(chart.1.playhead(now, &positions)));
     html! { <SeekableChart stage={stage.clone()} figure={chart.0.clone()} {playhead} scale={chart.1.scale.clone()} class="cluster-placement" /> }
 }

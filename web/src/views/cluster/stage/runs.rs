@@ -56,6 +56,14 @@ pub fn placements(runs: &[ShownRun]) -> Vec<SameArc<Placement>> {
         .collect()
 }
 
+/// The time that the figures show. At the document's end, compared runs are at their own, which may be later.
+pub fn shown_time(document: &Document, runs: &[ShownRun]) -> u64 {
+    let others = runs.iter().filter_map(|shown| shown.other.as_ref());
+    others
+        .map(|other| other.now())
+        .fold(document.now(), u64::max)
+}
+
 /// The document's systems.
 pub fn of_document(stage: &StageProps) -> Vec<ShownRun> {
     // A summary is about the result, which the figure of a phase does not show yet.

@@ -15,7 +15,8 @@ use crate::widgets::same::Same;
 pub struct SeekableChartProps {
     pub stage: StageProps,
     pub figure: Same<Figure>,
-    pub playhead: Same<Figure>,
+    /// A chart has none while it shows compared runs beyond the document's clock.
+    pub playhead: Option<Same<Figure>>,
     pub scale: TimeScale,
     #[prop_or_default]
     pub class: Classes,
@@ -38,7 +39,9 @@ pub fn SeekableChart(props: &SeekableChartProps) -> Html {
     html! {
         <div class={classes!("figure-stack", props.class.clone())}>
             <ChartBody figure={props.figure.clone()} {on_seek} />
-            <Drawing figure={props.playhead.clone()} class="figure-overlay">{ figure::content(&props.playhead, &|_, _| None) }</Drawing>
+            if let Some(playhead) = &props.playhead {
+                <Drawing figure={playhead.clone()} class="figure-overlay">{ figure::content(playhead, &|_, _| None) }</Drawing>
+            }
         </div>
     }
 }

@@ -8,14 +8,23 @@ use yew::prelude::*;
 use super::StageProps;
 use super::runs::ShownRun;
 
-/// The group whose route is drawn in all runs, and the callback that points at one.
-///
-/// It is the group whose costs the story has, except while another is pointed at.
+/// The groups whose route all runs can draw.
+#[derive(Clone, PartialEq)]
+pub struct Traced {
+    /// The group whose costs the story has.
+    pub followed: Option<Arc<str>>,
+    pointed: Option<Arc<str>>,
+}
+
+impl Traced {
+    pub fn drawn(&self) -> Option<&Arc<str>> {
+        self.pointed.as_ref().or(self.followed.as_ref())
+    }
+}
+
+/// Also returns the callback that points at a group.
 #[hook]
-pub fn use_traced(
-    stage: &StageProps,
-    runs: &[ShownRun],
-) -> (Option<Arc<str>>, Callback<Option<Arc<str>>>) {
+pub fn use_traced(stage: &StageProps, runs: &[ShownRun]) -> (Traced, Callback<Option<Arc<str>>>) {
     let selected = stage.selected.groups.first().cloned();
     let (pointed, context) = (
         use_state_eq(|| None),
@@ -44,12 +53,9 @@ pub fn use_traced(
     let pointed = (*pointed)
         .clone()
         .filter(|(id, when)| *when == context && own.run.scene().group(id).is_some());
-    (
-        pointed
-            .map(|(id, _)| id)
-            .or(selected)
-            .or(followed)
-            .or((*notable).clone()),
-        on_point,
-    )
+    let traced = Traced {
+        followed: selected.or(followed).or((*notable).clone()),
+        pointed: pointed.map(|(id, _)| id),
+    };
+    (traced, on_point)
 }

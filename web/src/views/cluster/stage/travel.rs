@@ -1,8 +1,14 @@
-//! Animates named groups from their previous position to the new one.
+//! Places named groups, and lets them glide from where they were.
+//!
+//! Yew interrupts a long render, and the browser may paint before the next effect runs. So the effect that places a
+//! group also starts its animation. A new element is invisible until then.
 
+use std::cell::RefCell;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use js_sys::{Function, JSON};
+use orrery::figure::{Area, Frame};
 use orrery::session::Scene;
 use serde_json::json;
 use wasm_bindgen::{JsCast, JsValue};
@@ -10,99 +16,112 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::platform::{browser, dom};
-use crate::widgets::same::SameArc;
+use crate::widgets::figure::place;
+use crate::widgets::same::{Same, SameArc};
 
-/// Returns the reference for the element that holds the cards.
+const TRAVEL_MS: usize = 700;
+const SHIFT_MS: usize = 250;
+/// Groups that change cards leave one after the other, once the others have made room.
+const STAGGER_MS: usize = 220;
+const STAGGERED_MAX: usize = 8;
+
+/// The element of each group that has been drawn, and its place in the figure.
+pub type Places = Same<RefCell<BTreeMap<Arc<str>, (HtmlElement, Area)>>>;
+
+/// Groups start anew in another frame, and after they have been out of view.
 #[hook]
-pub fn use_travel(scene: SameArc<Scene>) -> NodeRef {
-    let cards = use_node_ref();
-    // During a render, the document still shows the previous scene.
-    let previous = use_memo(scene.clone(), |_| positions(&cards));
-    use_effect_with((scene, cards.clone()), move |(_, cards)| {
-        let current = positions(cards);
-        keep_focus(&previous, &current);
+pub fn use_places(frame: Frame) -> Places {
+    let places: Places = Same(use_memo(frame, |_| RefCell::default()));
+    let drawn = places.clone();
+    // This runs after the effects of the groups, when each moved group has its new element.
+    use_effect(move || (drawn.borrow_mut()).retain(|_, (element, _)| element.is_connected()));
+    places
+}
+
+/// Where a group's row stands.
+#[derive(Clone, PartialEq)]
+pub struct Spot {
+    pub in_card: Area,
+    pub in_figure: Area,
+    /// Its rank among the rows of its card, in which the sweep reaches it.
+    pub turn: usize,
+}
+
+/// Returns the reference for a group's row. A stale group has no `places`, because it does not travel.
+#[hook]
+pub fn use_travel(spot: Spot, scene: &Arc<Scene>, index: usize, places: Option<Places>) -> NodeRef {
+    let (node, scene) = (use_node_ref(), scene.clone());
+    use_effect_with((node.clone(), spot, places), move |(node, spot, places)| {
+        let Some(element) = node.cast::<HtmlElement>() else {
+            return;
+        };
+        place(&element, spot.in_card);
+        let _ = (element.style()).set_property("--turn", &spot.turn.to_string());
+        let (id, to) = (scene.groups[index].id.clone(), spot.in_figure);
+        let before = (places.as_ref())
+            .and_then(|places| places.borrow_mut().insert(id, (element.clone(), to)));
+        let Some((former, from)) = before.filter(|(_, from)| (from.x, from.y) != (to.x, to.y))
+        else {
+            return;
+        };
+        // A group gets a new element when it changes cards. The others only make room.
+        let (duration_ms, delay_ms) = if former == element {
+            (SHIFT_MS, 0)
+        } else {
+            let earlier = scene.groups[..index].iter().filter(|group| group.moved);
+            let turn = earlier.take(STAGGERED_MAX).count();
+            (TRAVEL_MS, SHIFT_MS + turn * STAGGER_MS)
+        };
         if !browser::prefers("(prefers-reduced-motion: reduce)") {
-            animate_changes(&previous, &current);
+            let _ = animate(
+                &element,
+                (from.x - to.x, from.y - to.y),
+                duration_ms,
+                delay_ms,
+            );
+        }
+    });
+    node
+}
+
+/// Returns the reference for the element that holds the cards. The keyboard focus follows a group to its new card.
+#[hook]
+pub fn use_focus_on_group(scene: SameArc<Scene>) -> NodeRef {
+    let cards = use_node_ref();
+    let chips = |cards: &NodeRef, selector| {
+        let chips = cards.cast().map(|cards| dom::elements(&cards, selector));
+        chips.into_iter().flatten()
+    };
+    let id = |chip: &Element| chip.get_attribute("data-group");
+    // During a render, the document still shows the previous scene.
+    let focused = use_memo(scene.clone(), |_| {
+        id(&chips(&cards, "[data-group]:focus").next()?)
+    });
+    use_effect_with((scene, cards.clone()), move |(_, cards)| {
+        if focused.is_some()
+            && dom::find(":focus").is_none()
+            && let Some(chip) = chips(cards, "[data-group]").find(|chip| id(chip) == *focused)
+        {
+            // Not deferred: with reduced motion, the next scene replaces this element in the same task.
+            dom::focus_element(chip.unchecked_ref());
         }
     });
     cards
 }
 
-/// A group's element and its layout position, which running animations do not affect.
-struct Position {
-    element: HtmlElement,
-    has_focus: bool,
-    x: i32,
-    y: i32,
-}
-
-fn positions(cards: &NodeRef) -> BTreeMap<String, Position> {
-    let chips = cards
-        .cast()
-        .map(|cards| dom::elements(&cards, "[data-group]"))
-        .unwrap_or_default();
-    let position = |chip: Element| {
-        let id = chip.get_attribute("data-group")?;
-        let element: HtmlElement = chip.dyn_into().ok()?;
-        let card: HtmlElement = element.offset_parent()?.dyn_into().ok()?;
-        Some((
-            id,
-            Position {
-                x: card.offset_left() + element.offset_left(),
-                y: card.offset_top() + element.offset_top(),
-                has_focus: element.matches(":focus") == Ok(true),
-                element,
-            },
-        ))
-    };
-    chips.into_iter().filter_map(position).collect()
-}
-
-/// The keyboard focus follows a group to its new card.
-fn keep_focus(previous: &BTreeMap<String, Position>, current: &BTreeMap<String, Position>) {
-    let focused = previous.iter().find(|(_, position)| position.has_focus);
-    if let Some(position) = focused.and_then(|(id, _)| current.get(id))
-        && dom::find(":focus").is_none()
-    {
-        // Not deferred: with reduced motion, the next scene replaces this element in the same task.
-        dom::focus_element(&position.element);
-    }
-}
-
-fn animate_changes(previous: &BTreeMap<String, Position>, current: &BTreeMap<String, Position>) {
-    let pairs = current
-        .iter()
-        .filter_map(|(id, to)| Some((previous.get(id)?, to)));
-    let mut delay_ms = 0;
-    for (from, to) in pairs.filter(|(from, to)| (from.x, from.y) != (to.x, to.y)) {
-        // A group gets a new element when it changes cards. The others only make room.
-        if from.element == to.element {
-            let _ = animate(from, to, SHIFT_MS, 0);
-        } else {
-            let _ = animate(from, to, TRAVEL_MS, delay_ms);
-            delay_ms = (delay_ms + STAGGER_MS).min(TRAVEL_MS);
-        }
-    }
-}
-
 /// Calls `Element.animate`, which `web-sys` offers only as an unstable API.
 fn animate(
-    from: &Position,
-    to: &Position,
-    duration_ms: u32,
-    delay_ms: u32,
+    element: &HtmlElement,
+    (x, y): (i32, i32),
+    duration_ms: usize,
+    delay_ms: usize,
 ) -> Result<JsValue, JsValue> {
-    let frames =
-        json!({ "translate": [format!("{}px {}px", from.x - to.x, from.y - to.y), "0 0"] });
+    let frames = json!({ "translate": [format!("{x}px {y}px"), "0 0"] });
     let options = json!({ "duration": duration_ms, "delay": delay_ms, "fill": "backwards", "composite": "add", "easing": "ease-in-out" });
-    let animate: Function = dom::property(&to.element, "animate").dyn_into()?;
+    let animate: Function = dom::property(element, "animate").dyn_into()?;
     animate.call2(
-        &to.element,
+        element,
         &JSON::parse(&frames.to_string())?,
         &JSON::parse(&options.to_string())?,
     )
 }
-
-const TRAVEL_MS: u32 = 700;
-const SHIFT_MS: u32 = 300;
-const STAGGER_MS: u32 = 70;

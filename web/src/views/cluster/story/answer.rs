@@ -9,10 +9,11 @@ use crate::widgets::steps::steps_under_headings;
 use crate::widgets::{answer, ui};
 
 /// The conclusion with its reason and main costs, and the details. A phone has the figure between the two.
+/// `risk_link` belongs to the risk to offsets.
 pub fn laid_out(
     told: &Answer,
     brief: Option<&Brief>,
-    links: Html,
+    (links, risk_link): (Html, Html),
     is_open: &UseStateHandle<bool>,
 ) -> (Html, Html) {
     let top = html! {
@@ -22,7 +23,9 @@ pub fn laid_out(
             if let Some(brief) = brief {
                 // They change with the followed group, which must not repeat the whole headline.
                 <div class="story-costs" aria-live="off">{ for brief.costs.iter().map(main_cost) }</div>
-                if let Some(risk) = &brief.offsets_risk { <p class="answer-limits story-risk">{ tell(risk) }</p> }
+                if let Some((risk, condition)) = &brief.offsets_risk {
+                    <p class="answer-limits story-risk"><b>{ tell(risk) }</b>{ " " }<span>{ for condition.iter().map(tell) }</span>{ " " }{ risk_link }</p>
+                }
             }
         </>
     };

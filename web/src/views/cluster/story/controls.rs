@@ -57,6 +57,11 @@ pub fn Controls(props: &ControlsProps) -> Html {
             <button type="button" class="btn icon" aria-label={t(label)} title={t(label)} aria-disabled={(!is_possible).to_string()} {onclick}>{ ui::icon_as("chevr", class) }</button>
         }
     };
+    let skip = props.on_action.reform(|_| {
+        // The button goes when playback ends.
+        dom::focus(".story-play");
+        DocumentAction::Finish
+    });
     let had_drawer = use_mut_ref(|| false);
     *had_drawer.borrow_mut() |= props.has_drawer;
     let is_untouched = !*had_drawer.borrow()
@@ -66,6 +71,9 @@ pub fn Controls(props: &ControlsProps) -> Html {
         && document.actions().iter().all(|action| action.is_setup());
     html! {
         <div class={classes!("story-controls", is_untouched.then_some("untouched"))} role="group" aria-label={t(keys::DRAWER_PLAYBACK)}>
+            if document.is_playing() && !document.is_live() {
+                <button type="button" class="link story-skip" onclick={skip}>{ t(keys::STORY_SKIP) }</button>
+            }
             <div class="story-time">{ slider(document, &props.on_action) }<span role="timer">{ Clock::Tenths.format(document.now()) }</span></div>
             { arrow("backward", keys::CLUSTER_PREVIOUS_PHASE, document.phase_index().is_some(), DocumentAction::PreviousPhase) }
             <button type="button" class={classes!("btn", "story-play", (!is_untouched).then_some("primary"))} onclick={toggle.reform(|_| ())}>{ t(play) }</button>

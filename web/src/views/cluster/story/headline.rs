@@ -13,6 +13,7 @@ use crate::app::document::{Document, DocumentAction};
 use crate::app::examples::Example;
 use crate::app::messages::{keys, locale, say, t};
 use crate::app::route::Navigation;
+use crate::platform::dom;
 use crate::views::cluster::selection::SelectionChange;
 use crate::views::learn::erasure_link;
 use crate::widgets::same::Same;
@@ -57,12 +58,17 @@ pub fn Headline(props: &HeadlineProps) -> Html {
                 .filter(|_| matches!(compared.worse, Some(Worse::Neither | Worse::Unknown)));
             let offer = offer.map(|on_reveal| link(t(keys::STORY_REVEAL), on_reveal));
             let links = html! { <>{ for offer }{ erasure_link(compared, &props.on_navigate) }</> };
-            laid_out(compared, None, links, &has_notes)
+            laid_out(compared, None, (links, Html::default()), &has_notes)
         }
         (_, Some(opening), _) => opening,
         (.., Some(told)) => {
-            let links =
-                html! { <>{ erasure_link(&told.answer, &props.on_navigate) }{ links(props) }</> };
+            let lesson = erasure_link(&told.answer, &props.on_navigate);
+            let is_at_risk =
+                (told.brief.as_ref()).is_some_and(|brief| brief.offsets_risk.is_some());
+            let links = match is_at_risk {
+                true => (links(props), early_commit(props).unwrap_or(lesson)),
+                false => (html! { <>{ lesson }{ links(props) }</> }, Html::default()),
+            };
             laid_out(&told.answer, told.brief.as_ref(), links, &has_notes)
         }
         (.., None) => Default::default(),
@@ -128,6 +134,18 @@ pub(super) fn links(props: &HeadlineProps) -> Html {
             }
         </>
     }
+}
+
+/// Sends the commit that loses offsets at its time, as an edit that Undo takes back.
+fn early_commit(props: &HeadlineProps) -> Option<Html> {
+    let ((at, edit), on_action) = (props.result.early_commit.clone()?, props.on_action.clone());
+    let play = Callback::from(move |()| {
+        dom::focus(".cluster-figures");
+        on_action.emit(DocumentAction::SeekTime(at));
+        on_action.emit(edit.clone().into());
+        on_action.emit(DocumentAction::Play);
+    });
+    Some(link(t(keys::STORY_PLAY_LOSS), &play))
 }
 
 pub(super) fn link(label: String, on_click: &Callback<()>) -> Html {

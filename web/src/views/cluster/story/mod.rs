@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 use orrery::analysis::overview::NamedGroup;
 use orrery::figure::cluster::ClusterState;
-use orrery::session::{self, Session};
+use orrery::session::{self, Edit, Session};
 use yew::prelude::*;
 
 pub use self::controls::Controls;
@@ -37,6 +37,8 @@ pub struct ActionResult {
     pub followed: Option<Arc<str>>,
     /// Until the first edit of a real cluster, the group that its verdict names.
     pub named: Option<NamedGroup>,
+    /// The commit with which a group at risk loses offsets, and its time.
+    pub early_commit: Option<(u64, Edit)>,
 }
 
 #[derive(PartialEq, Properties)]
@@ -107,8 +109,9 @@ pub fn use_action_result(
             history.retain(|earlier, _| *earlier <= actions);
             let before = history.values().next_back().cloned().flatten();
             let next = ClusterState::of_run(session.primary()).group_after(before.as_deref());
+            // A rolling restart affects all groups.
             let kept = before.as_ref().filter(|id| {
-                session.keeps_followed_group() && session.primary().scene().group(id).is_some()
+                session.ended_restart().is_some() && session.primary().scene().group(id).is_some()
             });
             let affected = named
                 .as_ref()
@@ -120,7 +123,10 @@ pub fn use_action_result(
                 .as_deref()
                 .filter(|_| chosen.is_some() || session.can_undo());
             let headline = session.headline_following(group.as_deref(), first);
+            let early_commit = (headline.as_ref())
+                .and_then(|told| session.early_commit(told, followed.as_deref()));
             ActionResult {
+                early_commit,
                 session,
                 headline,
                 followed,

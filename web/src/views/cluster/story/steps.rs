@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use orrery::base::duration::Clock;
 use orrery::base::messages::Message;
 use orrery::session::{PhaseKind, Story, StoryLine, told_time};
 use yew::prelude::*;
@@ -115,7 +114,7 @@ fn List(props: &ListProps) -> Html {
             <li key={format!("{:?} {}", line.start, line.depth)} {class}>
                 <button type="button" aria-current={is_current.then_some("step")} aria-expanded={line.opens.then_some("false")} onclick={props.on_action.reform(move |_| DocumentAction::Seek(target))}>
                     <span>if let Some(system) = line.system { <small>{ system.name().trim_start_matches("Apache ") }</small>{ " " } }{ tell(&line.title) }if line.opens { { ui::icon("chevr") } }</span>{ " " }
-                    <time class={is_simultaneous.then_some("visually-hidden")}>{ time }</time>
+                    if let Some(time) = time { <time class={is_simultaneous.then_some("visually-hidden")}>{ time }</time> }
                 </button>
                 if let Some(caption) = caption { <p class="story-caption" aria-hidden="true">{ ui::flowing(&tell(caption)) }</p> }
             </li>
@@ -143,17 +142,12 @@ fn List(props: &ListProps) -> Html {
     }
 }
 
-/// The time of an action, or that of a phase since its action.
-fn time_of(story: &Story, index: usize) -> String {
+/// The time of a phase since its action. Only the slider has the clock of the whole run.
+fn time_of(story: &Story, index: usize) -> Option<String> {
     let (line, earlier) = (&story.lines[index], &story.lines[..index]);
-    let at = line.start.time();
-    match earlier.iter().rfind(|other| other.depth < line.depth) {
-        Some(action) => format!(
-            "+{}",
-            tell(&told_time(at.saturating_sub(action.start.time())))
-        ),
-        None => Clock::Tenths.format(at),
-    }
+    let action = earlier.iter().rfind(|other| other.depth < line.depth)?;
+    let ms = line.start.time().saturating_sub(action.start.time());
+    Some(format!("+{}", tell(&told_time(ms))))
 }
 
 /// Scrolls the list, and not the page, to the current line.

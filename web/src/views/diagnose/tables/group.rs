@@ -22,7 +22,7 @@ pub struct GroupProps {
     pub selected: Option<String>,
 }
 
-/// Shows the selected group or that with the most lag, and nothing if no table has offsets or members.
+/// Shows the selected group or the running one with the most lag, and nothing if no table has offsets or members.
 #[component]
 pub fn DescribedGroup(GroupProps { opened, selected }: &GroupProps) -> Html {
     let (node, chosen) = (use_node_ref(), use_state_eq(String::new));
@@ -37,7 +37,15 @@ pub fn DescribedGroup(GroupProps { opened, selected }: &GroupProps) -> Html {
         let mut groups: Vec<_> = described
             .map(|(id, group)| (id.clone(), group.lag()))
             .collect();
-        groups.sort_by_key(|(_, lag)| Reverse(*lag));
+        // The lag of a group that was stopped is no problem by itself.
+        let is_stopped = |id: &String| {
+            opened
+                .tables
+                .groups
+                .get(id)
+                .is_some_and(|group| group.is_stopped())
+        };
+        groups.sort_by_key(|(id, lag)| (is_stopped(id), Reverse(*lag)));
         groups.truncate(GROUPS_MAX);
         groups
     });

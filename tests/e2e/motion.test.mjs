@@ -1,0 +1,68 @@
+// Groups glide to their new coordinator, also when the browser paints in the middle of a render.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { assertHeadline } from "./support/cluster.mjs";
+import { button, openPage } from "./support/page.mjs";
+import { groupChip, settled } from "./support/panels.mjs";
+
+const MOVING = { context: { reducedMotion: "no-preference" } };
+
+/** Runs in the page. Returns the x position of a group in each frame that shows it, until it rests on `broker`. */
+async function positions([group, broker]) {
+  const seen = [];
+  for (;;) {
+    await new Promise(requestAnimationFrame);
+    const chip = document.querySelector(`[data-group="${group}"]`);
+    if (!chip || getComputedStyle(chip).opacity === "0") continue;
+    seen.push(Math.round(chip.getBoundingClientRect().x));
+    // The figure has every row placed once its render is complete, and so has started every animation.
+    const isComplete = !document.querySelector(".figure-part:not([style])");
+    if (isComplete && chip.closest(`[data-broker="${broker}"]`) && chip.getAnimations().length === 0) return seen;
+  }
+}
+
+test("on a slow machine, a group is never drawn at its destination before it has travelled there", async (t) => {
+  const page = await openPage(t, MOVING);
+  await button(page, "Kill kaas-1").click();
+  await button(page, "Pause").click();
+  await page.getByRole("button", { name: /^Controller writes/ }).click();
+  const browser = await page.context().newCDPSession(page);
+  await browser.send("Emulation.setCPUThrottlingRate", { rate: 8 });
+  const frames = Promise.all(["billing", "search"].map((group) => page.evaluate(positions, [group, "kaas-2"])));
+  await button(page, "Next phase").click();
+  for (const seen of await frames) {
+    assert.ok(seen[0] < seen.at(-1), `${seen}`);
+    assert.deepEqual(
+      seen,
+      seen.toSorted((one, other) => one - other),
+    );
+  }
+});
+
+test("the user can skip to the result, and then play the order of requests that loses offsets", async (t) => {
+  const page = await openPage(t, MOVING);
+  await button(page, "Kill kaas-1").click();
+  await button(page, "Skip to the result").click();
+  await button(page, "Play").and(page.locator(":focus")).waitFor();
+  assert.equal(await page.getByRole("timer").innerText(), "00:16.0");
+  assert.match(
+    await page.locator(".story-risk").innerText(),
+    /^4 groups can lose offsets on real kaas. They lost none/,
+  );
+  await button(page, "Play that case").click();
+  await button(page, "Skip to the result").click();
+  await assertHeadline(page, /billing lost committed offsets$/);
+});
+
+test("the route follows a group that has moved, and the link below the cards stays with it", async (t) => {
+  const page = await openPage(t);
+  await button(page, "+ Broker").click();
+  await button(page, "Remove kaas-3 from the broker set").click();
+  await settled(page);
+  const followed = await page.locator(".route-group").textContent();
+  await page.getByRole("button", { name: new RegExp(`^${followed}, from kaas-3`) }).waitFor();
+  await groupChip(page, "billing").hover();
+  assert.equal(await page.locator(".route-group").textContent(), "billing");
+  assert.match(await page.locator(".cluster-open").textContent(), new RegExp(followed));
+});
