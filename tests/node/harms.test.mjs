@@ -221,7 +221,14 @@ test("lost records and the lower offset are accepted one by one", () => {
 test("a step that acts on many groups has all of them", () => {
   const args = ["plan", "many-groups.tar.gz", "--restart=all"];
   const [{ groups, namesGroups, text }] = answerOf(...args).steps;
-  assert.deepEqual([groups.length, namesGroups, text], [25, false, "Stop the consumers of these 25 groups."]);
+  assert.deepEqual(
+    [groups.length, namesGroups, text],
+    [
+      25,
+      false,
+      "Stop the consumers of these 25 groups. They stay stopped until the last step. In tests, restarting or adding one broker under guard took about 2 minutes.",
+    ],
+  );
   for (const format of ["text", "md"]) {
     const [, list] = /these 25 groups\.\n(.*?)\n+ *2\. /s.exec(run(...args, "--all", `--format=${format}`).stdout);
     assert.deepEqual(list.trim().split(/,\s+/), groups);
