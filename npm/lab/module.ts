@@ -1,10 +1,9 @@
 // Loads the lab's Wasm module. The library's module is not needed to run a lab.
-import { readFileSync } from "node:fs";
-
 import * as bindings from "../lib/lab-glue.js";
 import { register } from "../lib/modules.js";
+import { readWasm } from "../lib/wasm-file.js";
 
-bindings.initSync({ module: readFileSync(new URL("./lab.wasm", import.meta.url)) });
+bindings.initSync({ module: readWasm(() => new URL("./lab.wasm", import.meta.url)) });
 register(bindings);
 
 export const Core = bindings.Lab;

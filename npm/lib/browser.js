@@ -7,3 +7,4 @@ export function init() {
 }
 
 export * from "./api.js";
+export * from "./node-only.js";

@@ -7,3 +7,4 @@ loadInline();
 export async function init() {}
 
 export * from "./api.js";
+export * from "./node-only.js";

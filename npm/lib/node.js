@@ -1,9 +1,8 @@
 // The entry for Node: all is ready when the import returns, for `import` and for `require`.
-import { readFileSync } from "node:fs";
-
 import { loadSync } from "./core.js";
+import { readWasm } from "./wasm-file.js";
 
-loadSync(readFileSync(new URL("./core.wasm", import.meta.url)));
+loadSync(readWasm(() => new URL("./core.wasm", import.meta.url), ', or import "kaas-orrery/inline"'));
 
 /** Nothing to wait for in Node; the same call as in a browser. */
 export async function init() {}

@@ -5,16 +5,10 @@ import { join } from "node:path";
 import { test } from "node:test";
 
 import * as orrery from "kaas-orrery";
-import * as inline from "kaas-orrery/inline";
 import { tests } from "./support/project.mjs";
 import { vocabulary } from "./types/vocabulary.mjs";
 
 const read = (path) => readFileSync(join(tests, "..", path), "utf8");
-
-test("the inline entry exports everything that is not Node only", () => {
-  const nodeOnly = ["analyzeVolume", "claims", "diagnoseFiles", "readVolume", "recheck"];
-  assert.deepEqual([...Object.keys(inline), ...nodeOnly].sort(), Object.keys(orrery).sort());
-});
 
 test("types.d.ts lists each rule's default variant first", () => {
   // The compiler ignores the order of a union, but the documentation of RuleVariants relies on it.

@@ -77,7 +77,8 @@ test("browser.js can repeat init() after a failed fetch", () => {
 
 test("browser.js asks for init() in every call before it", () => {
   const script = `
-    const { init, OrreryError, Cluster, Placement, ...functions } = orrery;
+    const { init, OrreryError, Cluster, Placement, ...others } = orrery;
+    const { analyzeVolume, claims, diagnoseFiles, readVolume, recheck, ...functions } = others;
     const validCalls = [() => new Cluster({}), () => new Placement([]), () => orrery.fnv1a32("a")];
     seen.errors = [...validCalls, ...Object.values(functions)].map((call) => {
       try { call(); } catch (error) { return [error.name, error.code, error.message].join(" "); }
