@@ -62,9 +62,9 @@ export function json(value, name, expected = "JSON text or an object") {
   return { text: JSON.stringify(value) ?? wrong(value, name, expected), written: false };
 }
 
-/** Removes a byte order mark or kubectl's notices from JSON text. */
+/** Removes a byte order mark, kubectl's notices and what pasting adds from JSON text. */
 function repaired(value) {
-  if (["{}", "[]"].includes(value[0] + value.trimEnd().at(-1))) return { text: value };
+  if (["{}", "[]"].includes(value[0] + value.trimEnd().at(-1)) && /^[[{ \t\r\n]*["\]}]/.test(value)) return { text: value };
   const [text, repairs] = anyModule().repairText(value);
   return { text, repairs };
 }

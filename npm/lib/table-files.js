@@ -4,7 +4,7 @@ import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 
 import { core } from "./core.js";
-import { ask, OrreryError } from "./error.js";
+import { ask, OrreryError, refuse } from "./error.js";
 import { openInput } from "./input.js";
 import { consume, readTables } from "./kafka-tables.js";
 
@@ -38,6 +38,27 @@ export async function tablesInFolder(folder, limits) {
     else input?.free();
   }
   return found.length > 0 ? found : undefined;
+}
+
+/**
+ * The tables in a folder and in the folders directly below it, or undefined if the folder itself has none.
+ * @param {string} folder
+ * @param {VolumeLimits} [limits]
+ * @returns {Promise<TableInput[] | undefined>}
+ */
+export async function tablesWithSubfolders(folder, limits) {
+  const found = await tablesInFolder(folder, limits);
+  // A manifest lists all that its snapshot has.
+  if (!found || found.some(({ path }) => core().isManifest(path))) return found;
+  const entries = await readdir(folder, { withFileTypes: true });
+  const names = entries.filter((entry) => entry.isDirectory() && !entry.name.startsWith(".")).map(({ name }) => name);
+  for (const name of names.sort()) {
+    found.push(...((await tablesInFolder(join(folder, name), limits)) ?? []));
+    if (core().isOneSet(found.map(({ path }) => path))) continue;
+    for (const { input } of found) input.free();
+    refuse("volume-several", { path: folder, folders: `".", ${JSON.stringify(name)}` });
+  }
+  return found;
 }
 
 /**

@@ -15,7 +15,7 @@ import { openInput, STDIN } from "./input.js";
 import { analyzeTables } from "./kafka-tables.js";
 import { sentence } from "./messages.js";
 import { ANALYSIS_OPTIONS, GATE_OPTIONS, openReport } from "./report.js";
-import { readInputs, reducedFiles, tableFiles, tablesInFolder } from "./table-files.js";
+import { readInputs, reducedFiles, tableFiles, tablesInFolder, tablesWithSubfolders } from "./table-files.js";
 
 /** See types.d.ts. */
 export async function readVolume(path, settings) {
@@ -84,7 +84,7 @@ class Reader {
     }
     const root = await rootOf(path, this.#policy);
     if (!root) {
-      const tables = await tablesInFolder(path, this.#limits);
+      const tables = await tablesWithSubfolders(path, this.#limits);
       return tables ? { root: path, tables } : this.volume(await this.#onlyCopyIn(path));
     }
     // Who may list a directory may still not enter it, and would take its files for missing ones.

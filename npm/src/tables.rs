@@ -210,6 +210,17 @@ pub fn is_table_name(path: &str) -> bool {
     input::is_table_name(path)
 }
 
+/// Whether the tables at these paths, in a folder and its subfolders, are one set.
+#[wasm_bindgen(js_name = isOneSet)]
+#[must_use]
+#[expect(
+    clippy::needless_pass_by_value,
+    reason = "wasm-bindgen passes a list by value"
+)]
+pub fn is_one_set(paths: Vec<String>) -> bool {
+    input::is_one_set(paths.iter().map(String::as_str))
+}
+
 /// Whether a text that starts like this is JSON, and so holds no tables.
 #[wasm_bindgen(js_name = startsAsJson)]
 #[must_use]

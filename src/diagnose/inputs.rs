@@ -250,7 +250,14 @@ impl Inputs {
                 .with("line", line)
         }));
         let recognized = counts.events + settings;
-        let text = Text::repaired(document.into_owned());
+        // The start of a log is not unwrapped a second time.
+        let text = match counts.events {
+            0 => Text::repaired(document.into_owned()),
+            _ => Text {
+                text: document.into_owned(),
+                repairs: Vec::new(),
+            },
+        };
         let has_manifest = || self.tables.iter().any(|file| is_manifest(&file.path));
         let is_part = tables::is_part(&name)
             && (text.text.is_empty() || tables::is_group_list(&name, &text.text) || has_manifest());

@@ -62,6 +62,14 @@ impl Format {
         }
     }
 
+    /// The format that the top-level keys of a JSON object show, whatever follows them.
+    pub(crate) fn by_keys(text: &str) -> Option<Self> {
+        let mut keys = KeyScan::default();
+        // The scan stops at the first such key, which the parser reports as an error.
+        _ = serde_json::Deserializer::from_str(text).deserialize_map(&mut keys);
+        keys.format
+    }
+
     /// The path that a file of this format has in a volume, if any.
     #[must_use]
     pub fn volume_path(self, file_name: &str) -> Option<String> {
@@ -102,7 +110,7 @@ pub fn may_belong_to_volume(file: &File) -> bool {
 }
 
 /// Whether one of the first lines has a log level and a time.
-fn is_log(text: &str) -> bool {
+pub(crate) fn is_log(text: &str) -> bool {
     text.lines().take(LOG_LINES_CHECKED).any(|line| {
         let mut words = line.split(|ch: char| !ch.is_ascii_uppercase());
         line.contains(':')

@@ -14,8 +14,8 @@ mod error;
 pub mod list;
 pub mod log;
 mod open;
+mod paste;
 pub mod policy;
-mod prompt;
 mod released;
 #[doc(hidden)]
 pub mod settings;

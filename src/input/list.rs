@@ -10,6 +10,7 @@ use orrery_model::base::json::{self, Path, quoted, shortened};
 use orrery_model::base::limits::LIST_IDS_MAX;
 use orrery_model::base::messages::Message;
 
+use super::paste;
 use super::settings::is_settings;
 use super::text::without_notices;
 use crate::keys;
@@ -39,7 +40,8 @@ pub fn split_names(text: &str) -> Vec<&str> {
 /// error of a command, has an unclosed quote, or is too long.
 pub fn parse_ids(text: &str, is_known: &dyn Fn(&str) -> bool) -> Result<IdList, Message> {
     let text = text.trim_start_matches('\u{feff}');
-    let text = without_notices(text).unwrap_or_else(|| text.to_owned());
+    let text = paste::unwrapped(text);
+    let text = without_notices(&text).unwrap_or_else(|| text.into_owned());
     let items = text.split(|ch| matches!(ch, '\n' | '\r') || SEPARATORS.contains(&ch));
     if u64_of(items.filter(|item| !item.trim().is_empty()).count()) > LIST_IDS_MAX {
         return Err(Message::new(keys::LIST_TOO_LONG).with("limit", LIST_IDS_MAX));

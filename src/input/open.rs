@@ -151,6 +151,10 @@ impl Opened {
                 return Err(InputError::Foreign { format, first_line });
             }
             Self::Volume(entries) => entries,
+            // Text that was not read is known only by its name.
+            Self::Oversized(problem) if !name.to_lowercase().contains("assignment") => {
+                return Err(InputError::Unread { problem });
+            }
             Self::Oversized(problem) => vec![Entry::new(
                 ASSIGNMENT.to_owned(),
                 FileKind::File,

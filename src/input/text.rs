@@ -1,12 +1,14 @@
 //! Decodes text and undoes what shells, editors and kubectl do to it in copying.
 
+use std::borrow::Cow;
+
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use serde::{Deserialize, Serialize};
 
 use super::InputError;
 use super::detect::Format;
-use super::prompt::without_prompts;
+use super::paste;
 use super::tables::{is_only_interruption, is_table};
 use crate::keys;
 
@@ -29,7 +31,7 @@ pub enum Repair {
     Utf32,
     /// A UTF-8 byte order mark was removed.
     ByteOrderMark,
-    /// Lines that kubectl, tar or a shell printed around the data were removed.
+    /// What kubectl, tar, a shell, a chat or a ticket added to the data was removed.
     Notice,
     /// Archive entries with an absolute or escaping path outside the volume were skipped.
     UnsafePaths,
@@ -85,7 +87,8 @@ impl Text {
         Ok(text)
     }
 
-    /// Removes a byte order mark, notices and prompts. Kafka's tables keep theirs, which name groups or errors.
+    /// Removes a byte order mark, notices, and what pasting adds. Kafka's tables keep their prompts and notices,
+    /// which name groups or errors.
     #[must_use]
     pub fn repaired(mut text: String) -> Self {
         let mut repairs = Vec::new();
@@ -93,8 +96,13 @@ impl Text {
             text = text.trim_start_matches(BYTE_ORDER_MARK).to_owned();
             repairs.push(Repair::ByteOrderMark);
         }
-        let data = without_notices(&text);
-        let data = without_prompts(data.as_ref().unwrap_or(&text)).or(data);
+        let unwrapped = match paste::unwrapped(&text) {
+            Cow::Borrowed(_) => None,
+            Cow::Owned(unwrapped) => Some(unwrapped),
+        };
+        let was_wrapped = unwrapped.is_some();
+        let data = without_notices(unwrapped.as_ref().unwrap_or(&text)).or(unwrapped);
+        let data = paste::document(data.as_ref().unwrap_or(&text), was_wrapped).or(data);
         if let Some(data) = data.filter(|_| !is_table(&text) && !is_only_interruption(&text)) {
             text = data;
             repairs.push(Repair::Notice);
@@ -235,7 +243,7 @@ fn invalid_after(valid: &[u8]) -> InputError {
 
 pub(super) const BYTE_ORDER_MARK: &str = "\u{feff}";
 
-/// How the lines start that `2>&1`, a pasted prompt or a Markdown fence adds to a command's output.
+/// How the lines start that `2>&1` or a pasted prompt adds to a command's output.
 const NOTICES: &[&str] = &[
     "Defaulted container ",
     "Defaulting container name ",
@@ -250,5 +258,4 @@ const NOTICES: &[&str] = &[
     "Warning: ",
     "tar: ",
     "$ ",
-    "```",
 ];

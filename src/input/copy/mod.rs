@@ -20,7 +20,7 @@ pub use self::rollout::Rollout;
 pub use self::search::Search;
 use crate::detect::is_archive_name;
 use crate::keys;
-use crate::tables::{Group, OffsetsPartition, OffsetsTopic, Quorum, QuorumFailure};
+use crate::tables::{Group, Location, OffsetsPartition, OffsetsTopic, Quorum, QuorumFailure};
 
 /// The facts beside a volume or a set of tables. By default, all are unknown.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -37,6 +37,8 @@ pub struct Extras {
     pub quorum: Option<Quorum>,
     /// Why `copy` could not read them.
     pub quorum_failure: Option<QuorumFailure>,
+    /// The output of `describe --status`, while the files are being read.
+    pub quorum_status: Option<Location>,
     /// The calls of Kafka's tools that a manifest dates.
     pub calls: Vec<Call>,
     /// Whether Kafka's tools ran with `--command-config`, which usually holds a login.

@@ -6,7 +6,7 @@ use super::is_manifest;
 use crate::archive::{Entry, Problem};
 use crate::detect::is_archive_name;
 use crate::policy::{ROOT_DIR, is_partition_file, is_secret};
-use crate::tables::{belongs_to_tables, is_table_name, may_hold_tables};
+use crate::tables::{belongs_to_tables, is_one_set, is_table_name, may_hold_tables};
 use crate::volume::FileKind;
 use crate::{InputError, Opened};
 
@@ -82,7 +82,7 @@ impl Search {
     /// # Errors
     /// There is none, there are several, or its archive cannot be read.
     pub fn finish(self) -> Result<Vec<Entry>, InputError> {
-        let mut copies = self.archives;
+        let mut sets: Vec<(String, Vec<Entry>)> = Vec::new();
         for (folder, mut files) in self.folders {
             let has_manifest = files.keys().any(|path| is_manifest(path));
             files.retain(|path, file| {
@@ -91,11 +91,25 @@ impl Search {
             });
             if files
                 .values()
-                .any(|file| file.problem != Some(Problem::Utf8))
+                .all(|file| file.problem == Some(Problem::Utf8))
             {
-                copies.push((folder, Ok(files.into_values().collect())));
+                continue;
+            }
+            // A folder precedes its subfolders.
+            let above = sets.iter_mut().find(|(top, own)| {
+                let paths = own
+                    .iter()
+                    .chain(files.values())
+                    .map(|file| file.path.as_str());
+                (top.is_empty() || folder.starts_with(&format!("{top}/"))) && is_one_set(paths)
+            });
+            match above {
+                Some((_, own)) => own.extend(files.into_values()),
+                None => sets.push((folder, files.into_values().collect())),
             }
         }
+        let mut copies = self.archives;
+        copies.extend(sets.into_iter().map(|(folder, files)| (folder, Ok(files))));
         if copies.len() > 1 {
             return Err(InputError::several(
                 copies.into_iter().map(|(path, _)| path),

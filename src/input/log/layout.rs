@@ -9,16 +9,14 @@ use std::sync::LazyLock;
 
 use memchr::memmem::Finder;
 use orrery_model::base::hash::xxh64;
-use regex::Regex;
 
 use super::template::{Captures, VALUE_BYTES_MAX, token};
 use super::wrapped::begins_record;
 use super::{ClientLibrary, Field, Level, Program};
+use crate::paste::without_escapes;
 
 /// Removes JSON and logfmt escapes of any depth, CSV's doubled quotes and ANSI colours.
 pub(super) fn plain(line: &str) -> Cow<'_, str> {
-    static COLOUR: LazyLock<Option<Regex>> =
-        LazyLock::new(|| Regex::new(r"\x1b\[[0-9;]*[mK]").ok());
     let mut text = Cow::Borrowed(line);
     if memchr::memchr3(b'"', b'\\', 0x1b, line.as_bytes()).is_none() {
         return text;
@@ -29,9 +27,9 @@ pub(super) fn plain(line: &str) -> Cow<'_, str> {
     if text.contains('\\') {
         text = unescaped(&text).into();
     }
-    match &*COLOUR {
-        Some(colour) if text.contains('\x1b') => colour.replace_all(&text, "").into_owned().into(),
-        _ => text,
+    match without_escapes(&text) {
+        Cow::Owned(plain) => plain.into(),
+        Cow::Borrowed(_) => text,
     }
 }
 

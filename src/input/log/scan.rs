@@ -11,6 +11,7 @@ use super::relevance::is_normal;
 use super::structured::Structured;
 use super::wrapped::{Wrapped, begins_record};
 use super::{Event, Field, Settings, Signal, Store, Timestamp, layout};
+use crate::paste;
 
 /// The rest of a longer line is skipped. In an export the limit applies to each record.
 pub const LINE_BYTES_MAX: usize = 1 << 20;
@@ -134,8 +135,9 @@ impl Scanner {
         self.counts.lines += 1;
         let number = self.counts.lines;
         let text = text_of(without_mark(self.within_limit(line, number)));
+        let text = paste::Line::of(&text).text;
         if let Some(header) = self.header.take() {
-            match header.continuation(&layout::plain(&text)) {
+            match header.continuation(&layout::plain(text)) {
                 Some(scopes) if scopes.starts_with("=> ") => {
                     self.header = Some(header);
                     return;
@@ -147,9 +149,9 @@ impl Scanner {
                 None => self.read_line(&header.text, header.line, store),
             }
         }
-        self.header = Header::find(&text, number);
+        self.header = Header::find(text, number);
         if self.header.is_none() {
-            self.read_line(&text, number, store);
+            self.read_line(text, number, store);
         }
     }
 
@@ -350,12 +352,18 @@ fn lossy(bytes: &[u8]) -> Cow<'_, str> {
     str::from_utf8(bytes).map_or_else(|_| String::from_utf8_lossy(bytes), Into::into)
 }
 
-/// Browsers and chat programs turn spaces into no-break spaces.
+/// Browsers and chat programs replace spaces and quotes. A log's messages have no other spaces than plain ones.
 fn text_of(line: &[u8]) -> Cow<'_, str> {
     let text = lossy(line);
-    // These start the no-break spaces in UTF-8.
+    // These start the no-break spaces and the curly quotes in UTF-8.
     match memchr::memchr2(0xc2, 0xe2, line) {
-        Some(_) => text.replace(['\u{a0}', '\u{2007}', '\u{202f}'], " ").into(),
+        Some(_) => {
+            let spaced = text.replace(['\u{a0}', '\u{2007}', '\u{202f}'], " ");
+            match paste::with_straight_quotes(&spaced) {
+                Cow::Owned(straight) => straight.into(),
+                Cow::Borrowed(_) => spaced.into(),
+            }
+        }
         None => text,
     }
 }

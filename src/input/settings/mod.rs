@@ -21,6 +21,7 @@ use orrery_model::base::cast::u64_of;
 use self::keys::Mention;
 
 pub use self::values::{Setting, Settings, UnresolvedReason};
+use crate::paste;
 
 /// A larger text is not read as a settings file.
 const BYTES_MAX: usize = 1 << 20;
@@ -80,7 +81,7 @@ pub fn read(text: &str, name: &str, is_log: bool) -> Reading {
         return Reading::default();
     }
     let mut found = Found::default();
-    let start = start
+    let start = paste::unwrapped(start)
         .replace("\r\n", "\n")
         .replace('\r', "\n")
         .replace(['\u{a0}', '\u{2007}', '\u{202f}'], " ");

@@ -4,6 +4,7 @@ use orrery_model::base::cast::u64_of;
 
 use super::{Found, Problem, json, keys};
 use crate::log::{DUMP_HEADER, is_dumped};
+use crate::paste::two_cells;
 
 impl Found {
     /// Reads a text that starts at line `first` of the file.
@@ -144,10 +145,12 @@ impl Found {
 
 /// `key=value`, `key: value` or `key value`.
 fn pair(line: &str) -> Option<(&str, &str)> {
-    let (key, value) = line.split_once(['=', ':']).or_else(|| {
-        let (key, value) = line.trim_end().split_once([' ', '\t'])?;
-        (!value.trim_start().contains(' ')).then_some((key, value))
-    })?;
+    let (key, value) = two_cells(line)
+        .or(line.split_once(['=', ':']))
+        .or_else(|| {
+            let (key, value) = line.trim_end().split_once([' ', '\t'])?;
+            (!value.trim_start().contains(' ')).then_some((key, value))
+        })?;
     Some((key.trim(), value)).filter(|(key, _)| is_key(key) && !key.starts_with('-'))
 }
 

@@ -1,5 +1,7 @@
 //! Decides which files belong to a set of tables.
 
+use std::collections::BTreeSet;
+
 use super::QuorumFailure;
 use super::interruption::is_only_interruption;
 use super::lines::{is_group_list, is_table, time};
@@ -74,6 +76,14 @@ pub fn belongs_to_tables(path: &str, text: &str, has_manifest: bool) -> bool {
         || is_only_interruption(text)
         || saved_quorum_failure(path, text).is_some()
         || lists_under_replicated(path, text) && is_blank(text)
+}
+
+/// Whether the tables of a folder and of its subfolders are one set. A manifest or a repeated name shows another snapshot.
+#[must_use]
+#[doc(hidden)]
+pub fn is_one_set<'a>(paths: impl IntoIterator<Item = &'a str>) -> bool {
+    let mut names = BTreeSet::new();
+    (paths.into_iter()).all(|path| !is_manifest(path) && names.insert(plain_name(path)))
 }
 
 /// Whether `kaas-orrery copy` gives a tool's output this name.

@@ -7,10 +7,11 @@ use memchr::memmem::Finder;
 use super::group::REBALANCING;
 use super::header::Header;
 use super::kcat::Metadata;
-use super::pasted::{self, cleaned, is_jira_block};
+use super::pasted::{self, cleaned};
 use super::rpk::{self, Summary};
 use super::topic::Fields;
 use crate::log::Timestamp;
+use crate::paste::is_jira_block;
 use crate::settings::is_settings;
 use crate::text::is_notice;
 
@@ -30,6 +31,7 @@ pub fn is_table(text: &str) -> bool {
         Header::parse(line).is_some()
             || Fields::parse(line).is_some_and(|fields| fields.is_table())
             || super::quorum::is_header(line)
+            || super::quorum::is_status(line)
             || remark(line).is_some()
             || failure(line).is_some()
             || may_be_summary && matches!(Summary::parse(line), Some(Summary::Coordinator(_)))
@@ -180,7 +182,6 @@ pub(super) fn is_noise(line: &str) -> bool {
         "OpenJDK ",
         "WARNING: ",
         "Caused by: ",
-        "~~~",
     ];
     let is_level = |word: &str| ["TRACE", "DEBUG", "INFO", "WARN", "ERROR"].contains(&word);
     starts.iter().any(|start| line.starts_with(start))

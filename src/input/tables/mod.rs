@@ -40,7 +40,7 @@ use orrery_model::protocol::api::offsets_topic::{
 };
 
 pub(crate) use self::files::{GROUPS, TOPICS};
-pub use self::files::{belongs_to_tables, is_part, is_table_name, may_hold_tables};
+pub use self::files::{belongs_to_tables, is_one_set, is_part, is_table_name, may_hold_tables};
 pub use self::group::{Group, Member, Offset};
 pub(crate) use self::interruption::is_only_interruption;
 pub(crate) use self::lines::is_prompt;
@@ -181,6 +181,11 @@ impl Tables {
         let cut_quorum = extras.quorum.take_if(|quorum| quorum.leader().is_none());
         (tables.unread)
             .extend(cut_quorum.map(|quorum| quorum.at.error(keys::TABLES_QUORUM_CUT.into())));
+        let status = extras
+            .quorum_status
+            .take()
+            .filter(|_| extras.quorum.is_none());
+        (tables.unread).extend(status.map(|at| at.error(keys::TABLES_QUORUM_STATUS.into())));
         if extras.has_all_topics {
             tables
                 .unread

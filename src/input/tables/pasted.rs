@@ -1,17 +1,17 @@
-//! Removes what a terminal, a chat, a ticket or a CI log has added to the lines of a table.
+//! Gives each line of a table as the tool printed it: unwrapped, without the prefix of a CI log, and with tabs
+//! between the cells of Markdown, Jira or CSV.
 
 use std::borrow::Cow;
 use std::sync::LazyLock;
 
 use aho_corasick::AhoCorasick;
-use regex::Regex;
 
 use super::columns::whole_number;
 use super::header::{Header, words};
 use super::kcat::Metadata;
 use super::topic::Fields;
-use super::{lines, rpk};
-use crate::list::cells;
+use super::{lines, quorum, rpk};
+use crate::paste::{self, cells};
 
 /// A line as the tool printed it.
 pub(super) struct Line<'a> {
@@ -22,6 +22,8 @@ pub(super) struct Line<'a> {
     pub prefix: &'a str,
     /// Whether a block of code starts or ends after it.
     pub has_fence: bool,
+    /// Whether a mail quotes it.
+    pub is_quoted: bool,
 }
 
 /// The lines of a text that is [`cleaned`].
@@ -79,6 +81,7 @@ impl<'a> Lines<'a> {
                 text: text.into(),
                 prefix: "",
                 has_fence: false,
+                is_quoted: false,
             },
             value,
         ))
@@ -104,41 +107,13 @@ impl<'a> Iterator for Lines<'a> {
     }
 }
 
-/// Removes the colours, window titles and NUL characters of a terminal recording.
-fn without_escapes(text: &str) -> Cow<'_, str> {
-    static ESCAPE: LazyLock<Option<Regex>> =
-        LazyLock::new(|| Regex::new(r"\x1b(\[[0-9;?]*[A-Za-z]|\][^\x07\n]*\x07)|\x00").ok());
-    match memchr::memchr2(0x1b, 0, text.as_bytes()).and_then(|_| ESCAPE.as_ref()) {
-        Some(escape) => escape.replace_all(text, ""),
-        None => text.into(),
-    }
-}
-
-/// Removes escape sequences, and undoes a replacement of spaces by a web page or a mail program.
-///
-/// An id may contain any space, so only one beside a fixed word of the tools shows such a replacement.
+/// Undoes what pasting does to single characters, and removes the NUL characters of a terminal recording.
 pub(super) fn cleaned(text: &str) -> Cow<'_, str> {
-    static REPLACED: LazyLock<Option<Regex>> = LazyLock::new(|| {
-        Regex::new(
-            &[
-                r"(?-u:\b)(PARTITION|STATE|HOST|Partition:|kafka-consumer-groups\S*)[ \t]*~",
-                r"~ *(PARTITION|STATE)(?-u:\b)",
-                r"Consumer~group~'",
-            ]
-            .join("|")
-            .replace('~', r"[\p{Zs}&&[^ ]]"),
-        )
-        .ok()
-    });
-    let text = without_escapes(text);
-    if text.is_ascii()
-        || !REPLACED
-            .as_ref()
-            .is_some_and(|replaced| replaced.is_match(&text))
-    {
-        return text;
+    if text.is_ascii() && memchr::memchr2(0x1b, 0, text.as_bytes()).is_none() {
+        return text.into();
     }
-    with_plain_spaces(&text).into_owned().into()
+    let plain = paste::without_escapes(text).replace('\0', "");
+    paste::with_typed_characters(&plain).into_owned().into()
 }
 
 pub(super) fn with_plain_spaces(text: &str) -> Cow<'_, str> {
@@ -162,7 +137,9 @@ struct Markup {
 impl Markup {
     fn remove<'a>(&mut self, number: u32, line: &'a str) -> Line<'a> {
         let end = line.get(line.trim_end().len()..).unwrap_or_default();
-        let (line, has_fence) = without_fence(trimmed(line));
+        let is_quoted = line.starts_with('>');
+        let paste::Line { text, has_fence } = paste::Line::of(trimmed(line));
+        let line = text.trim();
         if let Some(prefix) = prefix_of_table(line) {
             self.prefix = prefix.split_whitespace().map(punctuation).collect();
         }
@@ -176,6 +153,7 @@ impl Markup {
             text,
             prefix,
             has_fence,
+            is_quoted,
         }
     }
 
@@ -203,7 +181,7 @@ impl Markup {
         if line.chars().all(|ch| "-:|+= ─┼├┤└┘┴".contains(ch)) {
             return "-".into();
         }
-        let mut row = split(line, delimiter);
+        let mut row = cells(line, delimiter);
         if delimiter == '\t' && row.len() + end_tabs >= count && row.len() < count {
             row.resize(count, "-".to_owned());
         }
@@ -237,36 +215,12 @@ fn trimmed(line: &str) -> &str {
         .trim_end_matches(is_blank)
 }
 
-/// Chat programs and Jira put the marks of a code block on its first and last line too.
-fn without_fence(line: &str) -> (&str, bool) {
-    let after_fence = match line.strip_prefix("```") {
-        Some(code) if code.trim().contains([' ', '\t']) => Some(code),
-        Some(_) => Some(""),
-        None => line
-            .split_once('}')
-            .filter(|_| is_jira_block(line))
-            .map(|(_, code)| code),
-    };
-    let code = after_fence.map_or(line, str::trim_start);
-    let ends = ["```", "{code}", "{noformat}"];
-    match ends.iter().find_map(|end| code.strip_suffix(end)) {
-        Some(code) => (code.trim_end(), true),
-        None => (code, after_fence == Some("")),
-    }
-}
-
-pub(super) fn is_jira_block(text: &str) -> bool {
-    ["{code}", "{code:", "{noformat", "{quote}"]
-        .iter()
-        .any(|start| text.starts_with(start))
-}
-
 /// What precedes the start of a tool's output in the line: nothing, or a prefix with punctuation.
 fn prefix_of_table(line: &str) -> Option<&str> {
     static STARTS: LazyLock<Option<AhoCorasick>> = LazyLock::new(|| {
         let starts = "GROUP TOPIC Group Topic: CONSUMER-ID COORDINATOR BROKER Warning: Consumer \
                       Error: Metadata kafka-consumer-groups PARTITION CURRENT-OFFSET \
-                      LOG-END-OFFSET LAG HOST CLIENT-ID";
+                      LOG-END-OFFSET LAG HOST CLIENT-ID NodeId";
         AhoCorasick::new(starts.split(' ')).ok()
     });
     if line.starts_with("GROUP  ")
@@ -293,6 +247,7 @@ fn prefix_of_table(line: &str) -> Option<&str> {
 fn is_tool_output(line: &str) -> bool {
     Header::parse(line).is_some_and(|header| header.layout().is_some())
         || Fields::parse(line).is_some_and(|fields| fields.is_whole())
+        || quorum::is_header(line)
         || lines::remark(line).is_some()
         || lines::failure(line).is_some()
         || Metadata::parse(line) == Some(Metadata::Start)
@@ -326,8 +281,17 @@ fn delimited_header(line: &str) -> Option<(char, usize, String)> {
         .chars()
         .find(|ch| matches!(ch, '|' | '│' | ',' | ';'))
         .or(name.contains('\t').then_some('\t'))?;
-    let mut headings = split(&line.to_uppercase().replace("||", "|"), delimiter);
+    let mut headings = cells(&line.replace("||", "|"), delimiter);
     while headings.pop_if(|name| name == "-").is_some() {}
+    // The tool itself separates the quorum's columns with tabs.
+    if let header = headings.join("\t")
+        && quorum::is_header(&header)
+    {
+        return (delimiter != '\t').then_some((delimiter, headings.len(), header));
+    }
+    headings
+        .iter_mut()
+        .for_each(|name| *name = name.to_uppercase());
     if delimiter == '\t'
         && headings
             .iter()
@@ -339,32 +303,14 @@ fn delimited_header(line: &str) -> Option<(char, usize, String)> {
         *heading = heading.replace([' ', '_'], "-");
     }
     let header = headings.join("\t");
-    Header::parse(&header)?.layout()?;
-    Some((delimiter, headings.len(), header))
-}
-
-/// The cells without their formatting. An empty one is `-`.
-fn split(line: &str, delimiter: char) -> Vec<String> {
-    let line = line.replace('│', "|");
-    let cells = match u8::try_from(delimiter) {
-        Ok(delimiter @ (b',' | b';' | b'\t')) => cells(&line, Some(delimiter)),
-        _ => {
-            let inside = line.strip_prefix('|').unwrap_or(&line);
-            cells(inside.strip_suffix('|').unwrap_or(inside), Some(b'|'))
-        }
-    };
-    let plain = |cell: &String| match cell.trim_matches([' ', '\t', '`', '*']) {
-        "" => "-".to_owned(),
-        text => text
-            .replace('\t', " ")
-            .replace("\\_", "_")
-            .replace("\\-", "-"),
-    };
-    cells.iter().map(plain).collect()
+    // The reader names a table of Markdown or Jira that it cannot use. A narrow one is the ticket's own.
+    let is_table =
+        Header::parse(&header)?.layout().is_some() || delimiter == '|' && headings.len() > 3;
+    is_table.then_some((delimiter, headings.len(), header))
 }
 
 /// How a header can start. Every line is tested, so this comes before its cells are split.
-const FIRST_HEADINGS: [&str; 17] = [
+const FIRST_HEADINGS: [&str; 18] = [
     "GROUP",
     "TOPIC",
     "CONSUMER",
@@ -381,6 +327,7 @@ const FIRST_HEADINGS: [&str; 17] = [
     "MEMBER",
     "STATE",
     "ASSIGNMENT",
+    "NodeId",
     "#",
 ];
 /// Bounds the work for a long line.

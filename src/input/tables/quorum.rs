@@ -78,6 +78,13 @@ pub(super) fn is_header(line: &str) -> bool {
     line.starts_with("NodeId") && line.contains("LastCaughtUpTimestamp")
 }
 
+/// Whether the line is one that only `describe --status` prints. That output does not say which voter is behind.
+pub(super) fn is_status(line: &str) -> bool {
+    line.starts_with(STATUS)
+}
+
+pub(super) const STATUS: &str = "MaxFollowerLag:";
+
 /// Whether a line below the header begins with a node id.
 pub(super) fn is_row(line: &str) -> bool {
     let first = line.split_whitespace().next();

@@ -74,6 +74,7 @@ pub(super) fn read(
         topic: None,
         kcat_topic: None,
         table: None,
+        last_unquoted: 0,
         paragraph: Vec::new(),
     };
     reader.read_lines(&text)?;
@@ -130,6 +131,8 @@ struct Reader<'t, 'a> {
     /// The topic whose partitions kcat is listing.
     kcat_topic: Option<String>,
     table: Option<Table>,
+    /// The last line that has a row which no mail quotes.
+    last_unquoted: u32,
     /// Consecutive lines that are a plain list, prose or damaged rows.
     paragraph: Vec<(Location, Cow<'a, str>)>,
 }
@@ -176,6 +179,7 @@ impl<'a> Reader<'_, 'a> {
             let has_fence = line.has_fence;
             self.read_line(line)?;
             if has_fence {
+                self.is_in_quorum = false;
                 self.end_table();
             }
         }
@@ -190,7 +194,11 @@ impl<'a> Reader<'_, 'a> {
     fn read_line(&mut self, line: Line<'a>) -> Result<(), TableError> {
         let text = &*line.text;
         if text.is_empty() {
+            self.is_in_quorum = false;
             self.read_blank();
+        } else if quorum::is_status(text) {
+            self.extras.quorum_status = Some(self.at.clone());
+            self.keep(quorum::STATUS);
         } else if self.read_quorum(text) {
             self.keep(text);
         } else if self.has_output() && contains_transport_error(text) {

@@ -12,7 +12,7 @@ use crate::tables::columns::{Row, whole_number};
 use crate::tables::header::{Column, Header, Layout};
 use crate::tables::pasted::{Line, Lines, UNREAD_ROW};
 use crate::tables::rpk::{self, Summary};
-use crate::tables::{Location, UNNAMED_GROUP, lines};
+use crate::tables::{Location, Offset, UNNAMED_GROUP, lines};
 
 /// The last word of a label that a spreadsheet gives a row of totals.
 const TOTALS: [&str; 8] = [
@@ -33,6 +33,7 @@ pub(super) struct Table {
     /// Whether a blank line follows its last row, so that other text may be prose.
     may_have_ended: bool,
     is_damaged: bool,
+    is_quoted: bool,
     /// The lag of its rows so far.
     lag: i64,
 }
@@ -75,8 +76,10 @@ impl Reader<'_, '_> {
         };
         let time_ms = lines::time(line.prefix).or(self.time_ms);
         let time_ms = time_ms.filter(|_| layout == Layout::Offsets);
+        let quote = if line.is_quoted { "> " } else { "" };
         match time_ms.filter(|_| self.kept.text.is_some()) {
-            Some(ms) => self.keep(&format!("{} {}", Timestamp::dated(ms), line.text)),
+            Some(ms) => self.keep(&format!("{quote}{} {}", Timestamp::dated(ms), line.text)),
+            None if line.is_quoted => self.keep(&format!("{quote}{}", line.text)),
             None => self.keep(&line.text),
         }
         let has_all =
@@ -101,6 +104,7 @@ impl Reader<'_, '_> {
             row_start: String::new(),
             may_have_ended: false,
             is_damaged: false,
+            is_quoted: line.is_quoted,
             lag: 0,
         });
     }
@@ -164,7 +168,7 @@ impl Reader<'_, '_> {
         let Some(table) = &mut self.table else { return };
         let id = row.cell(Column::Group).unwrap_or(&table.only_group);
         let group = group(self.tables, id, &self.at);
-        let mut replaces_unnamed = false;
+        let mut doubt = None;
         if !table.groups.contains(id) {
             table.groups.insert(id.to_owned());
             if table.layout == Layout::Offsets
@@ -175,8 +179,18 @@ impl Reader<'_, '_> {
                     *earlier = last;
                 }
             }
+            // Only in one folder, and outside a mail's quotation, is the later table the newer one.
+            let may_be_older = |row: &Offset| match row.at.file == self.at.file {
+                true => table.is_quoted && row.at.line <= self.last_unquoted,
+                false => folder(&row.at.file) != folder(&self.at.file),
+            };
+            if table.layout == Layout::Offsets && group.offsets.last().is_some_and(may_be_older) {
+                doubt = Some(keys::TABLES_OTHER_ORIGIN);
+            }
             let is_repeated = group.clear(table.layout);
-            replaces_unnamed = is_repeated && id == UNNAMED_GROUP;
+            if is_repeated && id == UNNAMED_GROUP {
+                doubt = Some(keys::TABLES_UNNAMED_TWICE);
+            }
             if !self.remarked.remove(id) && is_repeated {
                 // The command was run again, and the earlier remark no longer holds.
                 group.state.take_if(|state| state != "Stable");
@@ -200,10 +214,10 @@ impl Reader<'_, '_> {
         }
         let start = last.split_whitespace().next().unwrap_or_default();
         start.clone_into(&mut table.row_start);
-        if replaces_unnamed {
-            let reason = Message::new(keys::TABLES_UNNAMED_TWICE);
-            self.tables.unread.push(table.at.error(reason));
+        if !table.is_quoted {
+            self.last_unquoted = self.at.line;
         }
+        (self.tables.unread).extend(doubt.map(|reason| table.at.error(Message::new(reason))));
     }
 
     /// Returns whether the line is a row of totals that the rows above it can add up to.
@@ -344,4 +358,9 @@ impl Reader<'_, '_> {
         let error = reason.map(|key| table.at.error(Message::new(key)));
         self.tables.unread.extend(error);
     }
+}
+
+fn folder(path: &str) -> &str {
+    path.rsplit_once(['/', '\\'])
+        .map_or("", |(folder, _)| folder)
 }
