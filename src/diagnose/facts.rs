@@ -247,6 +247,5 @@ fn has_given_up(finding: &Finding<'_>, group: &Group<'_>) -> bool {
     let last = lines
         .filter(|entry| entry.is_fatal)
         .max_by_key(|entry| entry.id);
-    let starts = [Signal::Started, Signal::Joining, Signal::Joined];
-    last.is_some_and(|last| group.index.next_of_consumer(&starts, last).is_none())
+    last.is_some_and(|last| group.has_ended_at(last))
 }

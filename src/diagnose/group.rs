@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use orrery_input::log::{DAY_MS, Setting, Settings, Signal};
+use orrery_input::log::{DAY_MS, Kind, Setting, Settings, Signal};
 
 use super::Role;
 use super::finding::Finding;
@@ -83,6 +83,14 @@ impl<'a> Group<'a> {
     /// Whether a rule has reported this cause.
     pub fn has(&self, cause: Cause) -> bool {
         self.findings.iter().any(|finding| finding.cause == cause)
+    }
+
+    /// Whether a consumer ended on this line, and did not start again.
+    pub fn has_ended_at(&self, entry: &Entry<'_>) -> bool {
+        let next = |signals| self.index.next_of_consumer(signals, entry);
+        entry.is_fatal
+            && next(&[Signal::Started, Signal::Joining, Signal::Joined]).is_none()
+            && next(&[Signal::Transient]).is_none_or(|line| line.kind() != Some(Kind::Restart))
     }
 
     /// The entries with these signals that have no role yet, in order.

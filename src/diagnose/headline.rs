@@ -7,7 +7,7 @@ use orrery_model::base::duration::seconds;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 
-use crate::{Confidence, Diagnosis, Investigation, keys};
+use crate::{Confidence, DiagnosedCause, Diagnosis, Investigation, keys};
 
 pub(crate) enum Headline {
     /// The most important of the causes that were found.
@@ -38,6 +38,7 @@ impl Investigation {
             Headline::Diagnosed(first) => self.diagnosed(first),
             Headline::Tables { verdict, .. } => verdict.clone(),
             Headline::Unrecognized => keys::HEADLINE_UNRECOGNIZED.into(),
+            Headline::Unexplained if self.has_ended_consumer() => keys::HEADLINE_ENDED.into(),
             Headline::Unexplained => keys::HEADLINE_UNEXPLAINED.into(),
             Headline::Incomplete => keys::HEADLINE_INCOMPLETE.into(),
             Headline::UnknownLines => keys::HEADLINE_UNKNOWN_LINES.into(),
@@ -64,7 +65,8 @@ impl Investigation {
                 .with("count", u64_of(count))
                 .with("groups", self.affected_groups()),
         };
-        headline.with("cause", vec![first.cause.title()])
+        let title = self.causes.first().map(DiagnosedCause::title);
+        headline.with("cause", Vec::from_iter(title))
     }
 }
 

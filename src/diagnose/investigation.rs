@@ -15,7 +15,7 @@ use crate::answer::VolumeAnswers;
 use crate::headline::Headline;
 use crate::incident::{Advice, Case, Cause, ClientLibrary, Reproduction};
 use crate::note::Note;
-use crate::remark_kind::RemarkKind;
+use crate::remark_kind::{RemarkKind, Unexplained};
 use crate::{Diagnosis, FileKind, FileSummary, Remark, Role, Status, TimelineEntry, keys};
 
 /// Each replay runs two simulations.
@@ -123,7 +123,26 @@ pub(crate) struct FailedRecord {
     pub offset: u64,
 }
 
+impl Investigation {
+    /// Whether a consumer has ended on an error without a known cause, and has not started again.
+    pub(crate) fn has_ended_consumer(&self) -> bool {
+        self.remarks
+            .iter()
+            .any(|(kind, _)| *kind == Unexplained::Ended.into())
+    }
+}
+
 impl DiagnosedCause {
+    /// Its title, and what its remedies achieve.
+    pub(crate) fn heading(&self) -> [Message; 2] {
+        Case::heading(self.case, self.diagnosis.cause)
+    }
+
+    pub(crate) fn title(&self) -> Message {
+        let [title, _] = self.heading();
+        title
+    }
+
     /// The remedies of its cause, or of its case.
     pub(crate) fn advice(&self) -> Vec<Advice> {
         let mut facts = self.diagnosis.facts.clone();

@@ -6,9 +6,9 @@ use std::sync::LazyLock;
 use regex::Regex;
 
 const HIDDEN: &str = "[hidden]";
-/// Noncharacters, which stand for the `@` of a JSON key and for a coordinator's `key` while the expressions are applied.
+/// Noncharacters, which stand for the `@` of a JSON key and for the `y` of a key that is no secret while the expressions are applied.
 const AT_OF_KEY: char = '\u{fdd0}';
-const COORDINATOR_KEY: char = '\u{fdd1}';
+const Y_OF_KEY: char = '\u{fdd1}';
 
 /// What follows the first group of each expression is hidden, up to the end of the match.
 const EXPRESSIONS: [&str; 17] = [
@@ -62,15 +62,18 @@ fn masked_part(line: &str) -> Option<String> {
     });
     static JSON_KEY: LazyLock<Option<Regex>> =
         LazyLock::new(|| Regex::new(r#""@(\w+\\*"\s*:)"#).ok());
+    static PUBLIC_KEY: LazyLock<Option<Regex>> = LazyLock::new(|| {
+        Regex::new(r#"(Coordinator\(ke)y(=)|(?i)(api_?ke)y("?[=:](?:(?-i:[A-Z_]{4,40})|\d{1,2}), ?"?(?:request)?api_?version)"#).ok()
+    });
     // Druid quotes Kafka's exception as "with message [...]", which is no payload.
     let mut text = line
         .replace(['\n', '\t'], " ")
         .replace("Exception with message [", "Exception: [");
-    // The key of a coordinator is the group's id, not that of a record.
-    text = text.replace(
-        "Coordinator(key=",
-        &format!("Coordinator({COORDINATOR_KEY}="),
-    );
+    // The key of a coordinator is the group's id, and that of a request header is the request's name or number.
+    text = PUBLIC_KEY
+        .as_ref()?
+        .replace_all(&text, format!("${{1}}${{3}}{Y_OF_KEY}${{2}}${{4}}"))
+        .into_owned();
     // A logger's own field for the client's message, as in .NET, is none either.
     if let Some(field) = CLIENT_MESSAGE.as_ref() {
         text = field.replace_all(&text, "$context").into_owned();
@@ -85,7 +88,7 @@ fn masked_part(line: &str) -> Option<String> {
             text = changed;
         }
     }
-    Some(text.replace(AT_OF_KEY, "@").replace(COORDINATOR_KEY, "key"))
+    Some(text.replace(AT_OF_KEY, "@").replace(Y_OF_KEY, "y"))
 }
 
 /// Also hides the email addresses and card numbers that an application's own line may have.

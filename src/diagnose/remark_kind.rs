@@ -23,6 +23,8 @@ pub(crate) enum Unexplained {
     BriefDisconnects,
     BrokerLost,
     Connection,
+    /// A consumer gave up, and no later line shows that it started again.
+    Ended,
     Error,
     Eviction,
     Flapping,
@@ -93,7 +95,7 @@ impl RemarkKind {
                 Unexplained::Error => keys::UNEXPLAINED_ERROR,
                 Unexplained::Eviction => keys::UNEXPLAINED_EVICTION,
                 Unexplained::Flapping => keys::UNEXPLAINED_FLAPPING,
-                Unexplained::GaveUp => keys::UNEXPLAINED_GAVE_UP,
+                Unexplained::Ended | Unexplained::GaveUp => keys::UNEXPLAINED_GAVE_UP,
                 Unexplained::Generation => keys::UNEXPLAINED_GENERATION,
                 Unexplained::KaasOffsets => keys::UNEXPLAINED_KAAS_OFFSETS,
                 Unexplained::NoRecovery => keys::UNEXPLAINED_NO_RECOVERY,

@@ -10,6 +10,7 @@ use orrery_model::base::messages::Message;
 pub use self::lanes::{Lane, Period, State};
 use crate::finding::Finding;
 use crate::group::Group;
+use crate::incident::Case;
 use crate::names::Names;
 use crate::timeline::Entry;
 use crate::timer::is_same_consumer;
@@ -80,11 +81,10 @@ impl Activity {
         let evidence = lines.into_iter().map(|line| {
             let title = Message::new(keys::EVIDENCE_TITLE).with("kind", meaning(line));
             let other = finding.map_or(keys::SECTION_UNEXPLAINED.into(), |one| {
+                let [title, _] = Case::heading(one.case, one.cause);
                 match one.confidence {
-                    Confidence::High => one.cause.title(),
-                    _ => {
-                        Message::new(keys::EVIDENCE_SUGGESTS).with("cause", vec![one.cause.title()])
-                    }
+                    Confidence::High => title,
+                    _ => Message::new(keys::EVIDENCE_SUGGESTS).with("cause", vec![title]),
                 }
             });
             let title = title.with("other", vec![other]);

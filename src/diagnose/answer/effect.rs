@@ -1,5 +1,6 @@
 //! What each cause does to the consumers of its group.
 
+use orrery_model::base::duration::approximate;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Key, Message};
 use orrery_scenario::Flavor;
@@ -38,7 +39,11 @@ pub(super) fn of(found: &DiagnosedCause) -> Message {
     let effect = Message::new(key)
         .with("group", vec![group])
         .with("cause", diagnosis.cause.id());
-    effect.with("who", vec![who]).with("topic", name(topic))
+    let time = Vec::from_iter(diagnosis.facts.duration_ms.map(approximate));
+    effect
+        .with("who", vec![who])
+        .with("topic", name(topic))
+        .with("time", time)
 }
 
 /// Backticks mark code in the answer, so one in a name is written as JSON's escape.

@@ -27,9 +27,9 @@ impl Investigation {
         let mut blocks = vec![self.answer().markdown(1, locale)];
         for (rank, found) in self.causes.iter().enumerate().take(ITEMS_MAX) {
             blocks.extend((rank > 0).then(|| found.answer().markdown(2, locale)));
+            blocks.push(heading(&found.title()));
             let found = &found.diagnosis;
             let lines = found.evidence.iter().chain(&found.consequences);
-            blocks.push(heading(&found.cause.title()));
             blocks.push(lines.map(quote).collect());
         }
         blocks.extend(omitted(self.causes.len()));

@@ -19,7 +19,7 @@ use orrery_scenario::Flavor;
 pub use self::sections::Section;
 pub(crate) use self::volume::VolumeAnswers;
 use crate::headline::Headline;
-use crate::incident::{Cause, Severity};
+use crate::incident::{Case, Cause, Severity};
 use crate::note::Note;
 use crate::{Confidence, DiagnosedCause, Investigation, Remark, Role, Status, keys};
 
@@ -36,9 +36,15 @@ impl Investigation {
                 if self.notes.iter().any(is_finding) {
                     steps.push(Step::new(keys::STEP_ANALYZE_TABLES));
                 }
+                let restart = (self.has_ended_consumer())
+                    .then(|| Step::new(keys::STEP_RESTART_ENDED).under(keys::HEADING_RESTART));
                 Answer {
                     marks_code: !steps.is_empty(),
-                    steps: under(&keys::HEADING_CANDIDATES.into(), steps),
+                    urgency: restart.as_ref().map(|_| Urgency::ActNow),
+                    steps: restart
+                        .into_iter()
+                        .chain(under(&keys::HEADING_CANDIDATES.into(), steps))
+                        .collect(),
                     ..Answer::new(Tone::Warning, self.headline())
                 }
             }
@@ -89,7 +95,10 @@ impl Investigation {
             .into_iter()
             .enumerate()
             .filter_map(|(rank, (id, all))| {
-                let cause = all.first()?.diagnosis.cause;
+                let first = all.first()?;
+                let is_one_kind = all.iter().all(|found| found.title() == first.title());
+                let heading =
+                    Case::heading(first.case.filter(|_| is_one_kind), first.diagnosis.cause);
                 let urgency = all.iter().map(|found| found.urgency()).min()?;
                 let is_sure = |found: &&DiagnosedCause| found.effect().0 == Tone::Error;
                 let tone = if all.iter().any(is_sure) {
@@ -99,7 +108,7 @@ impl Investigation {
                 };
                 let facts = all.iter().map(|found| sentence(found.effect().1));
                 Some(
-                    Harm::of_log(id, [cause.title(), cause.repair()], urgency, tone, facts)
+                    Harm::of_log(id, heading, urgency, tone, facts)
                         .described_if(rank == 0 && all.len() == 1),
                 )
             });
@@ -162,6 +171,7 @@ impl DiagnosedCause {
         let found = &self.diagnosis;
         match found.cause {
             _ if found.events.is_empty() || found.facts.has_given_up => return None,
+            _ if self.case.is_some_and(|case| !case.has_outcome) => return None,
             C::PollTimeout | C::SessionTimeout | C::RebalanceTimeout | C::SyncTimeout => {}
             C::CoordinatorMoved | C::CoordinatorLoading | C::CoordinatorUnavailable => {}
             _ => return None,

@@ -45,8 +45,9 @@ pub(super) fn of(found: &DiagnosedCause, values: Vec<Step>) -> (Vec<Step>, Vec<M
         );
         has_enough |= !action.is_precaution();
     }
+    let [_, repair] = found.heading();
     for step in &mut steps {
-        (step.heading).get_or_insert_with(|| found.diagnosis.cause.repair());
+        (step.heading).get_or_insert_with(|| repair.clone());
     }
     steps.extend(
         candidates::besides(found)
@@ -59,7 +60,7 @@ pub(super) fn of(found: &DiagnosedCause, values: Vec<Step>) -> (Vec<Step>, Vec<M
 /// `None` if the cause is certain.
 fn confirmation(found: &DiagnosedCause) -> Option<Step> {
     let text = Message::new(keys::STEP_CONFIRM)
-        .with("cause", vec![found.diagnosis.cause.title()])
+        .with("cause", vec![found.title()])
         .with("how", vec![found.diagnosis.fetch.clone()?]);
     Some(Step::new(text).under(keys::HEADING_CONFIRM))
 }

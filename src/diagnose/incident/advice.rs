@@ -173,9 +173,11 @@ fn is_rare(condition: &Condition) -> bool {
 }
 
 fn listed(cause: Cause) -> Vec<&'static Instruction> {
-    let cases = Case::ALL.iter().filter(|case| case.cause == cause);
+    let cases = Case::all().filter(|case| case.cause == cause);
     let of_cases = cases.filter_map(|case| case.remedies.first().copied());
     let mut all = Vec::from_iter(entry(cause).remedies.iter().chain(of_cases.flatten()));
+    // A case that has passed shares the remedies of the one before it.
+    all.dedup_by_key(|remedy| remedy.text);
     all.retain(|remedy| {
         !matches!(
             remedy.conditions,

@@ -29,7 +29,7 @@ mod script;
 pub use orrery_input::log::ClientLibrary;
 
 pub(crate) use self::advice::{Advice, about, with_reset};
-pub(crate) use self::catalogue::Case;
+pub(crate) use self::catalogue::{Case, Ending, STATEMENTS};
 pub(crate) use self::instruction::{Check, Purpose};
 pub use crate::released::replay::{FixedReplay, Replay, replay};
 #[doc(hidden)]

@@ -67,13 +67,13 @@ pub(super) fn advised(rank: usize, found: DiagnosedCause) -> AdvisedDiagnosis {
             .iter()
             .map(|advice| with_reset(found.worded(advice), found.reset(advice), &found.target)),
     );
-    let found = found.diagnosis;
+    let (title, found) = (found.title(), found.diagnosis);
     AdvisedDiagnosis {
         group_id: found.group_id,
         cause: found.cause,
         member: found.member,
         confidence: found.confidence,
-        title: found.cause.title(),
+        title,
         summary: found.summary,
         coordinator: found.coordinator,
         occurrences: found.occurrences,

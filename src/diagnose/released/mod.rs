@@ -100,7 +100,7 @@ fn recovered(diagnosis: Diagnosis) -> DiagnosedCause {
         _ => Vec::new(),
     };
     DiagnosedCause {
-        case: Case::ALL.iter().find(|case| case.summary == summary.key),
+        case: Case::all().find(|case| case.summary == summary.key),
         rivals: &[],
         volume: None,
         is_redacted: false,

@@ -47,6 +47,7 @@ mod silent_fencing;
 mod slow_first_join;
 mod stale_epoch;
 mod stated;
+mod stated_case;
 mod stopped_consumer;
 mod transient_failure;
 mod unassigned_topic;
@@ -129,6 +130,7 @@ const PRECEDENCE: &[Rule] = &[
     // A member that any fault above has removed gets these errors too.
     rule!(eviction, Always),
     rule!(member_error, Always),
+    rule!(stated_case, Always),
     rule!(stale_epoch, Always),
     // A leave that follows from a fault must not count towards the patterns of leaves and joins.
     rule!(leave_after_fault, Always),

@@ -27,12 +27,26 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     {
         group.remark(Harmless::Rebalance, &std::mem::take(&mut evictions));
     }
-    group.remark(Unexplained::Eviction, &evictions);
-    let signals = [Signal::OtherError, Signal::Warning, Signal::RecordFailed];
+    remark(group, Unexplained::Eviction, evictions);
+    let signals = [
+        Signal::OtherError,
+        Signal::Warning,
+        Signal::Stated,
+        Signal::RecordFailed,
+    ];
     let errors = group.attribute(&signals, STALL_MS, removes_member);
-    group.remark(Unexplained::Error, &errors);
+    remark(group, Unexplained::Error, errors);
     let ends = group.attribute(&[Signal::GaveUp], STALL_MS, removes_member);
-    group.remark(Unexplained::GaveUp, &ends);
+    remark(group, Unexplained::GaveUp, ends);
+}
+
+/// That a consumer has ended for good matters more than the error in its last line.
+fn remark<'a>(group: &mut Group<'a>, kind: Unexplained, entries: Vec<Entry<'a>>) {
+    let (ends, others): (Vec<_>, Vec<_>) = entries
+        .into_iter()
+        .partition(|entry| group.has_ended_at(entry));
+    group.remark(Unexplained::Ended, &ends);
+    group.remark(kind, &others);
 }
 
 /// A cooperative consumer processes records while it rejoins, and cannot commit them until it has.

@@ -1,4 +1,6 @@
 //! Reports the causes that a single line states, such as an expired poll timeout or a fenced instance id.
+//!
+//! Other rules read these signals too. A message that only has to be reported belongs in `stated_case`.
 
 use orrery_input::log::{ClientLibrary, Field, Kind, Signal};
 use orrery_model::base::messages::Key;

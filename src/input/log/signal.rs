@@ -165,6 +165,8 @@ pub enum Signal {
     /// Trouble whose cause the message does not state.
     #[strum(serialize = "symptom")]
     Warning,
+    /// The message states its cause, which its [`Kind`] names.
+    Stated,
     /// An error or an exception without a rule.
     OtherError,
     /// Any other line of a Kafka client or coordinator. It is counted, and no rule sees it.
@@ -315,4 +317,36 @@ pub enum Kind {
     Expiry,
     /// A request timed out that a coordinator answers at once.
     Unanswered,
+    /// The client starts again by itself after a crash.
+    Restart,
+    /// An internal topic of Kafka Streams has another number of partitions than the topology needs.
+    InternalPartitions,
+    /// Another process has locked the state directory of Kafka Streams.
+    LockedState,
+    /// The brokers lack a feature that the client is set to use.
+    OldBrokers,
+    /// No topic can have that name.
+    InvalidTopic,
+    /// The client cannot parse a broker's address.
+    InvalidAddress,
+    /// The client cannot read its certificate or private key.
+    UnreadableKey,
+    /// Two brokers report different cluster ids.
+    OtherCluster,
+    /// A batch of records exceeds a limit of the client.
+    LargeBatch,
+    /// A batch fails its checksum, or cannot be decompressed.
+    UndecodableBatch,
+    /// librdkafka refuses to store an offset of a partition that is not assigned.
+    RevokedPartition,
+    /// The same error, in a line that does not name the call.
+    ErroneousState,
+    /// The controller of kaas cannot write `assignment.json`.
+    UnwrittenAssignment,
+    /// The controller of kaas has lost its Lease, or given it up.
+    LostLease,
+    /// A request for that Lease has failed.
+    LeaseRequest,
+    /// A new controller of kaas has written its assignment.
+    Published,
 }

@@ -3,7 +3,9 @@
 //! They would be variants of [`Detail`], which is released and cannot grow. The simulation replays none of them.
 
 use orrery_analysis::answer::ResetTo;
+use orrery_model::base::messages::Message;
 
+use super::stated::Statement;
 use super::*;
 
 pub(crate) struct Case {
@@ -11,6 +13,10 @@ pub(crate) struct Case {
     pub summary: Key,
     pub effect: Key,
     pub severity: Severity,
+    /// Whether the answer says if its consumer has rejoined.
+    pub has_outcome: bool,
+    /// A title, and what its remedies achieve, if those of the cause do not fit.
+    pub heading: Option<[Key; 2]>,
     /// The id of the runbook entry that fits better than that of the cause.
     pub entry: Option<&'static str>,
     /// Replaces the confirmation of the cause.
@@ -33,8 +39,26 @@ const OTHER_RESETS: Remedies = &[
 ];
 
 impl Case {
-    pub const ALL: &[Self] = &[
+    pub fn all() -> impl Iterator<Item = &'static Self> {
+        let cases = |one: &Statement| [Some(one.case), one.passed.map(|(case, _)| case)];
+        let mut stated = Vec::from_iter(STATEMENTS.iter().flat_map(cases).flatten());
+        stated.dedup_by_key(|case| case.summary);
+        Self::INFERRED.iter().chain(stated)
+    }
+
+    /// The title of a diagnosis, and what its remedies achieve.
+    pub fn heading(case: Option<&Self>, cause: Cause) -> [Message; 2] {
+        let own = case.and_then(|case| case.heading);
+        own.map_or_else(
+            || [cause.title(), cause.repair()],
+            |keys| keys.map(Message::new),
+        )
+    }
+
+    /// The cases that a rule infers from several lines.
+    const INFERRED: &[Self] = &[
         Self::STILL_REFUSED,
+        Self::LONG_WITHOUT_COORDINATOR,
         Self::ASSIGNED_TO_DEAD_BROKER,
         Self::TOPIC_RECREATED,
         Self::COMMIT_FROM_OUTSIDE,
@@ -52,6 +76,8 @@ impl Case {
         summary: keys::STILL_REFUSED,
         effect: keys::EFFECT_COMMIT_FAILED,
         severity: Severity::NoCoordinator,
+        has_outcome: true,
+        heading: None,
         entry: None,
         confirmation: Some(keys::COORDINATOR_UNAVAILABLE_CONFIRMATION_STUCK),
         remedies: &[&[Action
@@ -59,11 +85,25 @@ impl Case {
             .then(&[keys::COORDINATOR_UNAVAILABLE_ADVICE_LISTENERS])]],
     };
 
+    pub const LONG_WITHOUT_COORDINATOR: Self = Self {
+        summary: keys::LONG_WITHOUT_COORDINATOR,
+        effect: keys::EFFECT_LONG_WITHOUT_COORDINATOR,
+        confirmation: None,
+        has_outcome: false,
+        remedies: &[
+            &[Action.of(keys::COORDINATOR_UNAVAILABLE_ADVICE_ABSENT, &[])],
+            brokers::COORDINATOR_UNAVAILABLE.remedies,
+        ],
+        ..Self::STILL_REFUSED
+    };
+
     pub const ASSIGNED_TO_DEAD_BROKER: Self = Self {
         cause: Cause::CoordinatorUnavailable,
         summary: keys::VOLUME_UNSERVED,
         effect: keys::EFFECT_UNSERVED,
         severity: Severity::NoCoordinator,
+        has_outcome: true,
+        heading: None,
         entry: None,
         confirmation: None,
         remedies: &[&[Action
@@ -76,6 +116,8 @@ impl Case {
         summary: keys::TOPIC_RECREATED,
         effect: keys::EFFECT_RECREATED,
         severity: Severity::LostPosition,
+        has_outcome: true,
+        heading: None,
         entry: None,
         confirmation: None,
         remedies: &[
@@ -94,6 +136,8 @@ impl Case {
         summary: keys::COMMIT_FROM_OUTSIDE,
         effect: keys::EFFECT_OUTSIDE,
         severity: Severity::Removal,
+        has_outcome: true,
+        heading: None,
         entry: None,
         confirmation: None,
         remedies: &[&[Action.of(keys::GROUP_ID_SHARED_ADVICE_OUTSIDE, &[])]],
@@ -104,6 +148,8 @@ impl Case {
         summary: keys::ADDED_PARTITION_SKIPPED,
         effect: keys::EFFECT_SKIPPED,
         severity: Severity::LostPosition,
+        has_outcome: true,
+        heading: None,
         entry: Some("added-partitions"),
         confirmation: Some(keys::METADATA_CHANGED_CONFIRMATION_SKIPPED),
         remedies: &[
@@ -123,6 +169,8 @@ impl Case {
         summary: keys::TOPIC_UNASSIGNED,
         effect: keys::EFFECT_UNASSIGNED,
         severity: Severity::Stopped,
+        has_outcome: true,
+        heading: None,
         entry: None,
         confirmation: None,
         remedies: &[],
@@ -133,6 +181,8 @@ impl Case {
         summary: keys::PENDING_MEMBER,
         effect: keys::EFFECT_SLOW_REBALANCE,
         severity: Severity::Rebalances,
+        has_outcome: true,
+        heading: None,
         entry: None,
         confirmation: None,
         remedies: &[&[Action.of(keys::REBALANCE_TIMEOUT_ADVICE_PENDING, &[])]],
@@ -143,6 +193,8 @@ impl Case {
         summary: keys::UNSERVED_REBALANCE,
         effect: keys::EFFECT_STALLED_REBALANCE,
         severity: Severity::Removal,
+        has_outcome: true,
+        heading: None,
         entry: None,
         confirmation: Some(keys::REBALANCE_TIMEOUT_CONFIRMATION_UNSERVED),
         remedies: &[&[Action.of(keys::REBALANCE_TIMEOUT_ADVICE_UNSERVED, &[])]],
@@ -153,6 +205,8 @@ impl Case {
         summary: keys::FENCED_AFTER_FAILOVER,
         effect: keys::EFFECT_CANNOT_CONSUME,
         severity: Severity::Stopped,
+        has_outcome: true,
+        heading: None,
         entry: None,
         confirmation: None,
         remedies: &[
@@ -166,6 +220,8 @@ impl Case {
         summary: keys::FOREIGN_TOPICS,
         effect: keys::EFFECT_SHARED,
         severity: Severity::Stopped,
+        has_outcome: true,
+        heading: None,
         entry: None,
         confirmation: None,
         remedies: &[
@@ -179,6 +235,8 @@ impl Case {
         summary: keys::CREDENTIALS_EXPIRED,
         effect: keys::EFFECT_NO_BROKER,
         severity: Severity::NoCoordinator,
+        has_outcome: true,
+        heading: None,
         entry: None,
         confirmation: None,
         remedies: &[

@@ -5,12 +5,14 @@ mod cases;
 mod members;
 mod records;
 mod settings;
+mod stated;
 
 use Condition::{NoVariant, Not, Variant};
 use orrery_model::base::messages::Key;
 use orrery_scenario::Flavor;
 
 pub(crate) use self::cases::Case;
+pub(crate) use self::stated::{Ending, STATEMENTS};
 use super::instruction::Purpose::{
     Action, Alternative, AlternativeReset, MovesGroups, Precaution, Remark, Reset, ResetMethod,
 };

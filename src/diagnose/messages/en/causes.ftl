@@ -14,7 +14,7 @@ poll-timeout-confirmation = The consumer logs { $library ->
 } A client that never joined (`assign()`, a reset tool) is not slow: a group with members rejects its commits.
 poll-timeout-advice-batch = Fit each batch into the poll interval. Lower { $batch }, or raise { $poll } above the time of the slowest batch. A hung consumer then keeps its partitions longer.
 poll-timeout-advice-librdkafka = Raise { $poll } above the longest processing time.
-poll-timeout-advice-pause = If that time has no limit, pause the partitions and keep polling while another thread does the work. In that case set `enable.auto.offset.store=false` and store each offset after processing, or a crash loses records.
+poll-timeout-advice-pause = If that time has no limit, pause the partitions and keep polling while another thread does the work. In that case set `enable.auto.offset.store=false` and store each offset after processing, or a crash loses records. { commit-during-rebalance-advice-store }
 poll-timeout-advice-kafkajs = Call `heartbeat()` during long work in `eachMessage` or `eachBatch`, and raise `rebalanceTimeout` above the longest processing time.
 poll-timeout-advice-sarama = Return from `ConsumeClaim` as soon as `session.Context()` is done, and keep { $poll } above the longest processing time.
 poll-timeout-advice-kafka-go = There is no poll interval. Functions passed to `Generation.Start` must return within { $poll } after their context ends.
@@ -124,6 +124,9 @@ coordinator-unavailable-advice-refuses-kaas = If the named coordinator keeps ans
 coordinator-unavailable-advice-kaas = The controller does not replace a frozen broker: if the coordinator does not respond, stop the consumers of its groups and of those placed by hash, and run `kaas-orrery guard --release "${"{RELEASE:?}"}"{ $scope } --ignore code=broker-not-back --expect-restart -- kubectl{ $scope } delete pod "${"{POD:?}"}"`. $POD is its pod. If that passes, start the consumers once the new pod is Ready.
 coordinator-unavailable-advice-lease = Check that `kubectl{ $scope } get lease kaas-controller` names a running broker.
 coordinator-unavailable-advice-analyze = Analyze the snapshot of the kaas volume if its assignment.json gives the group no live broker. The analysis has the steps that give the group a coordinator.
+coordinator-unavailable-advice-absent = If one client stayed without a coordinator while others of the cluster committed, take a dump of its threads the next time, and upgrade it. A restart makes it look for its coordinator, and repeats the records since its last commit.
+coordinator-unavailable-advice-volume = If the controller cannot write assignment.json, check the volume's free space, inodes, mount and permissions. Do not restart brokers until the groups have committed again, because their latest offsets may exist only in memory.
+coordinator-unavailable-advice-api = If the controller keeps losing its Lease, check that the brokers reach the Kubernetes API without delay and may update the Lease. Do not restart brokers meanwhile. Each new controller can move groups, and a move can lose committed offsets.
 
 rebalance-timeout-title = A consumer held up a rebalance
 rebalance-timeout-repair = Make the consumer rejoin in time
@@ -214,6 +217,7 @@ protocol-mismatch-advice-classic = For `UNSUPPORTED_VERSION`, set the consumer p
 protocol-mismatch-advice-version = Use the classic protocol unless the cluster runs Kafka 4.0 or later with the feature `group.version=1`.
 protocol-mismatch-advice-version-kaas = Use the classic protocol, because kaas does not have the consumer protocol.
 protocol-mismatch-advice-migration = If the broker refuses to convert the group, its log gives the reason: `group.consumer.migration.policy`, the group's size, or a custom assignor's data. Correct that, or stop all members and start them with the same protocol. An empty group converts and keeps its offsets.
+protocol-mismatch-advice-old = If the brokers are too old for a setting that the line names, upgrade them or remove that setting. Without `group.instance.id`, each restart causes a rebalance. Without `exactly_once_v2`, records can be processed and written twice.
 protocol-mismatch-advice-assign-call = In rebalance callbacks, call `incremental_assign` and `incremental_unassign` with `cooperative-sticky` or `group.protocol=consumer`, and `assign` and `unassign` with an eager assignor.
 protocol-mismatch-advice-malformed = If the client cannot parse a response, check the port, the TLS and SASL settings, and any proxy.
 protocol-mismatch-advice-try-java = If those are right, try the Java client against the same broker.
@@ -248,6 +252,7 @@ conflicting-settings-advice-heartbeat = Set { $heartbeat } to at most a third of
 conflicting-settings-advice-classic = With the consumer protocol, remove { $session } and { $heartbeat }. The broker controls them.
 conflicting-settings-advice-assignor = That protocol assigns partitions on the broker, so also remove { $assignor }.
 conflicting-settings-advice-poll = Set { $poll } to at least { $session }; librdkafka does not start otherwise.
+conflicting-settings-advice-state = If the state directory of Kafka Streams is locked, stop the older instance, or give each instance its own `state.dir`. An instance with a new directory restores its state before it processes records.
 conflicting-settings-advice-ignored = Move an ignored key to where the framework reads it: `spring.kafka.consumer.properties.` in Spring Boot, `consumer.override.` in a connector, `consumer.` in a Connect worker, and `kafka.` or the channel in Quarkus and Micronaut. Spring Cloud Stream takes the group id from the binding's `group`; a changed group id starts without offsets, so set them first.
 
 sync-timeout-title = A consumer joined but never sent SyncGroup
@@ -323,7 +328,9 @@ commit-during-rebalance-confirmation-stale = Run `{ $bin }kafka-consumer-groups{
 commit-during-rebalance-advice-repeat = An occasional failure is normal, so processing must tolerate repeated records. If it is frequent, find what starts the rebalances. Do not commit before processing: a crash then loses records.
 commit-during-rebalance-advice-java = Catch `RebalanceInProgressException` and call `poll()`, which can return more records. Process them before the next `commitSync()`. To commit sooner, pass explicit offsets of processed records for the partitions that are still assigned, and process the new records afterwards. `commitSync()` without arguments also covers the unprocessed records, and a crash then loses them.
 commit-during-rebalance-advice-revoked = Also commit the processed offsets in `onPartitionsRevoked`, catch commit failures there, and override `onPartitionsLost` so that it does not commit. By default it calls `onPartitionsRevoked`, where the commit then fails; uncaught, that makes `poll()` throw and can end the consumer.
-commit-during-rebalance-advice-librdkafka = Keep auto-commit on, set `enable.auto.offset.store=false`, and store each offset after processing. The client then commits when partitions are revoked.
+commit-during-rebalance-advice-librdkafka = Keep auto-commit on, set `enable.auto.offset.store=false`, and store each offset after processing. The client then commits when partitions are revoked. { commit-during-rebalance-advice-store }
+commit-during-rebalance-advice-store = Since librdkafka 1.9, storing an offset fails with `Local: Erroneous state` if its partition has been revoked. Catch that error around this call only, and go on; the new owner processes the record again.
+commit-during-rebalance-confirmation-store = The stack trace names `StoreOffset`, and the log shows a revocation just before it.
 commit-during-rebalance-advice-franz-go = Use `kgo.BlockRebalanceOnPoll` and commit before `AllowRebalance`. Each batch must then finish within { $poll }.
 commit-during-rebalance-advice-python = In the listener's `on_partitions_revoked`, commit explicit offsets of processed records and catch commit failures. Without offsets, `commit()` also covers unprocessed records, which can be lost. If the listener has `on_partitions_lost`, as in kafka-python 3, override it so that it does not commit: by default it calls `on_partitions_revoked`, and an uncaught failure can end the consumer.
 commit-during-rebalance-advice-stale = If commits keep failing with `STALE_MEMBER_EPOCH`, the member does not get its current epoch. Look for failed heartbeats in its log, and for its member id in the coordinator's. A restart gives it a new epoch, and the records since the last successful commit are processed again.
@@ -347,6 +354,8 @@ poison-record-explanation = The application fails on one record and does not com
 poison-record-confirmation = The consumer's log repeats one error for the same partition and offset. On Kafka, `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group }` shows that the partition's CURRENT-OFFSET does not advance.
 poison-record-advice-handler = Fix the handler, or limit its retries and send the record to a dead-letter topic.
 poison-record-advice-format = If the record cannot be deserialized, first check the deserializer and the schema registry: skipping would then drop every record.
+poison-record-advice-large = If a batch is too large for the client, raise the limit that the line names. The client then needs more memory.
+poison-record-advice-undecodable = If the client cannot decode a batch, read that offset with a current client on another host. If that works, upgrade this client and check its compression libraries. Otherwise the batch is damaged on the broker. librdkafka can skip such a batch, so check whether its records were processed.
 poison-record-advice-java = Catch `RecordDeserializationException`, save the record, and `seek()` to its offset plus one.
 poison-record-advice-spring = Use `DefaultErrorHandler` with a finite back-off and a `DeadLetterPublishingRecoverer`. Without a recoverer, the record is only logged.
 poison-record-advice-spring-format = Wrap the deserializer in `ErrorHandlingDeserializer`. Add a `DeadLetterPublishingRecoverer`, or the record is only logged. A batch listener receives the record with a null key or value instead. It must check the deserialization exception header and throw `BatchListenerFailedException` for that record, or the offset is committed and the record is lost.
@@ -376,6 +385,7 @@ topic-missing-repair = Correct the subscription, or create the topic
 topic-missing-explanation = The brokers report a subscribed topic as unknown. It has not been created, was deleted, is misspelled or is on another cluster. The consumer gets no partitions of it; some clients fail instead.
 topic-missing-confirmation = Run `kafka-topics.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --describe --topic { $topic }` with the consumer's bootstrap address and credentials. A few errors just after a topic is created are normal.
 topic-missing-advice-create = If the topic name and the bootstrap address are right, create the topic explicitly. Automatic creation uses the broker's default partition count.
+topic-missing-advice-invalid = If the name is invalid, correct it. A name has 1 to 249 ASCII letters, digits, dots, underscores or hyphens. Look for quotes, spaces, an unresolved variable, or a list that was passed as one name.
 topic-missing-advice-reset = If { $start } starts at the end, records produced before the first assignment are skipped.
 topic-missing-advice-streams = Create all source topics first, then restart the application.
 topic-missing-advice-kafka-go = Restart the readers afterwards; they can keep an empty assignment.
@@ -394,6 +404,9 @@ broker-unreachable-advice-loopback-kaas = If a broker advertises a loopback addr
 }
 broker-unreachable-advice-authentication = If authentication fails, compare the client's TLS setting, SASL mechanism and credentials with the listener's. The broker's certificate must be unexpired, trusted by the client and valid for the advertised host. Do not turn off verification: that exposes the credentials.
 broker-unreachable-advice-renew = If a token or certificate has expired or is about to, renew or replace it. Under SCRAM, only delegation tokens expire. The client must refresh temporary credentials before it re-authenticates, and not reuse cached ones that are about to expire.
+broker-unreachable-advice-address = If the client cannot parse an address, write each one in `bootstrap.servers` as `host:port`, and choose the protocol with `security.protocol`.
+broker-unreachable-advice-key = If the client cannot read its certificate or key, check that they are complete PEM text. An encrypted key needs `ssl.key.password`.
+broker-unreachable-advice-cluster = If brokers report different cluster ids, make all addresses lead to one cluster, and restart the client. Offsets of one cluster mean nothing in another, so check where the group resumes.
 broker-unreachable-advice-task = Sink tasks do not inherit the worker's security settings. Repeat them with the prefix `consumer.` in the worker's configuration.
 
 assignor-failed-title = The group leader's assignor failed
@@ -405,6 +418,7 @@ assignor-failed-advice-member = If it began when a member with another library, 
 assignor-failed-advice-replace = Otherwise upgrade the client, or set { $assignor } to another built-in assignor. Stop all members for that change; partitions will move.
 assignor-failed-advice-consumer = Check any custom class in the broker's `group.consumer.assignors`.
 assignor-failed-advice-streams = Joined topics need equal partition counts; use `repartition()` to match them. Adding partitions is irreversible, remaps keys and invalidates existing state.
+assignor-failed-advice-internal = If an internal topic of Kafka Streams has the wrong number of partitions, a restart alone cannot help. If the topology has changed, undo that. Otherwise, as after partitions were added to an input topic, stop all instances, run Kafka's application reset tool and delete their local state. The reset deletes all internal topics, so the state stores and unprocessed repartitioned records are lost. The input topics that you give it are processed again from the start, and their output is written again.
 
 group-id-shared-title = Different applications use the same group.id
 group-id-shared-repair = Give each application its own group.id

@@ -14,6 +14,7 @@ headline-harmless = Harmless so far: these lines are normal, but too few to show
 headline-streams-wait = A rebalance waited { $seconds } s, probably for a closed Kafka Streams instance, which by default stays a member until its session expires
 headline-settings = No conflict in these settings. Without logs, the running group was not checked
 headline-unexplained = Inconclusive: there are signs of trouble, but not of their cause
+headline-ended = Inconclusive: a consumer has stopped on an error, and the log shows no restart
 headline-incomplete = Inconclusive: no fault was found, but part of the input was not checked
 headline-unknown-lines = Inconclusive: some lines of a Kafka client or coordinator are not known to be normal
 headline-too-little = Inconclusive: the input does not show whether a group works
@@ -73,6 +74,13 @@ effect-behind = { $who } of { $group } fell behind, so lag grows
 effect-stalled-rebalance = { $who } of { $group } stalled in a rebalance
 effect-no-assignment = The consumers of { $group } get no new assignment
 effect-shared = The members of { $group } subscribe to different topics, so partitions can go unconsumed
+effect-long-without-coordinator = { $who } of { $group } had no coordinator for { $time }, and so committed nothing
+effect-two-clusters = { $who } of { $group } has reached two different clusters
+effect-unread-batch = { $who } of { $group } cannot read a batch of records
+effect-unwritten-assignment = The kaas controller cannot write assignment.json, so the groups of a failed broker get no new coordinator
+effect-lost-lease = The kaas controller keeps losing its Lease, and no group can move until the next one is elected
+effect-lost-lease-once = The kaas controller lost its Lease, and no group could move until the next one was elected
+effect-written-again = The kaas controller could not write assignment.json for a while
 seen-row = { $label }: { $value }
 seen-assignment-of = Last assignment of { $name }
 seen-assignment-at = Last assignment at { $name }
@@ -88,6 +96,8 @@ step-confirm = Confirm the suspected cause, "{ $cause }". { $how }
 heading-confirm = Confirm the cause
 heading-other-causes = Or check for another cause
 heading-candidates = Find the cause
+heading-restart = Restart the consumer
+step-restart-ended = Unless another instance has replaced it, restart the consumer. Its process may still run without consuming. It repeats the records since its last commit.
 step-candidate = Check for "{ $cause }" ({ $code }). { $how }
 step-other-candidate = Or, if step 1 rules that cause out, check for "{ $cause }" ({ $code }). { $how }
 step-if-failing-again = Only if the coordinator fails again: { $remedy }
@@ -265,6 +275,35 @@ volume-unserved = assignment.json gives the group no coordinator that is alive.
 volume-is-urgent = The volume has a problem that cannot wait: { $conclusion }.
 table-offline = The partition of __consumer_offsets has no leader.
 table-below-min-isr = The partition of __consumer_offsets has fewer in-sync replicas than min.insync.replicas.
+long-without-coordinator = It gave up its coordinator after an error. Either the client was stuck or did not poll, or no broker served the group.
+
+## What a line states
+
+stated-internal-partitions = An internal topic of Kafka Streams has a different number of partitions than the topology needs, so the leader's assignor fails at every start.
+stated-internal-partitions-title = An internal topic has the wrong number of partitions
+stated-internal-partitions-repair = Make the internal topic fit the topology
+stated-locked-state = Another process has locked the state directory of Kafka Streams.
+stated-old-brokers = The brokers do not support a feature that the client is set to use.
+stated-old-brokers-title = The brokers are too old for a setting of the client
+stated-old-brokers-repair = Upgrade the brokers, or remove the setting
+stated-invalid-topic = The client uses a name that no topic can have.
+stated-invalid-address = The client cannot use a broker's address as it is written.
+stated-unreadable-key = The client cannot read its certificate or its private key.
+stated-other-cluster = Its brokers report different cluster ids. Either its addresses lead to two clusters, or the cluster was created again.
+stated-large-batch = The batch is larger than a limit of the client.
+stated-undecodable-batch = The batch fails its checksum, or the client cannot decode it.
+stated-revoked-partition = librdkafka refuses to store an offset for a partition that is no longer assigned.
+stated-unwritten-assignment = { $count ->
+    [one] 1 write has
+   *[other] { $count } writes have
+} failed. The error in the line says why.
+stated-written-again = A controller has published an assignment since the last failed write.
+stated-unwritten-assignment-title = The controller cannot write assignment.json
+stated-unwritten-assignment-repair = Repair the volume
+stated-lost-lease = The Lease was lost { $count } times.
+stated-lost-lease-once = It was not lost twice within 30 minutes.
+stated-lost-lease-title = The controller lost its Lease
+stated-lost-lease-repair = Let the controller renew its Lease
 
 ## Settings
 

@@ -14,7 +14,7 @@ poll-timeout-confirmation = 消费者会记录 { $library ->
 }从未加入组的客户端（`assign()`、重置工具）并非处理过慢：有成员的组会拒绝它的提交。
 poll-timeout-advice-batch = 让每批处理在 poll 间隔内完成。调低 { $batch }，或把 { $poll } 调到高于最慢一批的处理时间。卡住的消费者也会因此更久地占用分区。
 poll-timeout-advice-librdkafka = 把 { $poll } 调到高于最长处理时间。
-poll-timeout-advice-pause = 如果处理时间没有上限，请暂停分区并继续 poll，由另一个线程处理记录。此时须设置 `enable.auto.offset.store=false` 并在处理完成后才保存 Offset，否则崩溃会丢失记录。
+poll-timeout-advice-pause = 如果处理时间没有上限，请暂停分区并继续 poll，由另一个线程处理记录。此时须设置 `enable.auto.offset.store=false` 并在处理完成后才保存 Offset，否则崩溃会丢失记录。{ commit-during-rebalance-advice-store }
 poll-timeout-advice-kafkajs = 在 `eachMessage` 或 `eachBatch` 的耗时处理中调用 `heartbeat()`，并把 `rebalanceTimeout` 调到高于最长处理时间。
 poll-timeout-advice-sarama = `session.Context()` 结束后应立即从 `ConsumeClaim` 返回，并让 { $poll } 高于最长处理时间。
 poll-timeout-advice-kafka-go = 该客户端没有 poll 间隔限制。传给 `Generation.Start` 的函数须在其 context 结束后的 { $poll } 之内返回。
@@ -124,6 +124,9 @@ coordinator-unavailable-advice-refuses-kaas = 如果给出的协调器持续返�
 coordinator-unavailable-advice-kaas = 控制器不会替换被冻结的 broker：如果协调器没有响应，请停止其各组以及按哈希放置的组的消费者，然后运行 `kaas-orrery guard --release "${"{RELEASE:?}"}"{ $scope } --ignore code=broker-not-back --expect-restart -- kubectl{ $scope } delete pod "${"{POD:?}"}"`。$POD 是它的 pod。如果通过，等新的 pod 就绪后再启动消费者。
 coordinator-unavailable-advice-lease = 确认 `kubectl{ $scope } get lease kaas-controller` 给出的是运行中的 broker。
 coordinator-unavailable-advice-analyze = 如果 assignment.json 没有为该消费者组指定存活的 broker，请分析 kaas 卷的快照。分析结果会给出让该组重新获得协调器的步骤。
+coordinator-unavailable-advice-absent = 如果只有一个客户端长时间没有协调器，而集群中的其他客户端都在提交，请在下次发生时转储其线程，并升级它。重启会让它重新查找协调器，并重复处理上次提交之后的记录。
+coordinator-unavailable-advice-volume = 如果控制器无法写入 assignment.json，请检查卷的剩余空间、inode、挂载和权限。在各组重新提交之前不要重启 broker，因为最新的 Offset 可能只存在于内存中。
+coordinator-unavailable-advice-api = 如果控制器反复失去 Lease，请检查 broker 能否及时访问 Kubernetes API，以及是否有权更新 Lease。在此期间不要重启 broker。每一任新控制器都可能迁移组，而迁移可能丢失已提交的 Offset。
 
 rebalance-timeout-title = 某个消费者拖延了重平衡
 rebalance-timeout-repair = 让消费者及时重新加入
@@ -214,6 +217,7 @@ protocol-mismatch-advice-classic = 遇到 `UNSUPPORTED_VERSION` 时，请设置�
 protocol-mismatch-advice-version = 除非集群运行 Kafka 4.0 或更高版本并启用了特性 `group.version=1`，否则请使用 classic 协议。
 protocol-mismatch-advice-version-kaas = 请使用 classic 协议，因为 kaas 不支持 consumer 协议。
 protocol-mismatch-advice-migration = 如果 broker 拒绝转换该组，其日志会给出原因：`group.consumer.migration.policy`、组的大小或自定义分配器的数据。请消除该原因，或停止所有成员后以同一种协议启动。空组可以转换，并保留其 Offset。
+protocol-mismatch-advice-old = 如果 broker 版本太旧，不支持该行提到的配置，请升级 broker 或删除该配置。没有 `group.instance.id`，每次重启都会引发重平衡。没有 `exactly_once_v2`，记录可能被重复处理和写出。
 protocol-mismatch-advice-assign-call = 在重平衡回调中，使用 `cooperative-sticky` 或 `group.protocol=consumer` 时请调用 `incremental_assign` 和 `incremental_unassign`；使用 eager 分配器时请调用 `assign` 和 `unassign`。
 protocol-mismatch-advice-malformed = 如果客户端无法解析响应，请检查端口、TLS 与 SASL 设置以及代理。
 protocol-mismatch-advice-try-java = 如果都正确，请用 Java 客户端连接同一个 broker 试试。
@@ -248,6 +252,7 @@ conflicting-settings-advice-heartbeat = 把 { $heartbeat } 设为不超过 { $se
 conflicting-settings-advice-classic = 使用 consumer 协议时，请去掉 { $session } 和 { $heartbeat }。它们由 broker 控制。
 conflicting-settings-advice-assignor = 该协议在 broker 上分配分区，因此还须去掉 { $assignor }。
 conflicting-settings-advice-poll = 把 { $poll } 设为不小于 { $session }；否则 librdkafka 无法启动。
+conflicting-settings-advice-state = 如果 Kafka Streams 的状态目录被锁定，请停止较早的实例，或为每个实例设置各自的 `state.dir`。使用新目录的实例要先恢复状态才会处理记录。
 conflicting-settings-advice-ignored = 请把被忽略的键移到框架会读取的位置：Spring Boot 中是 `spring.kafka.consumer.properties.`，connector 中是 `consumer.override.`，Connect worker 中是 `consumer.`，Quarkus 和 Micronaut 中是 `kafka.` 或对应的 channel。Spring Cloud Stream 从 binding 的 `group` 读取组 ID；更改后的组没有 Offset，请先设置好。
 
 sync-timeout-title = 消费者已加入但没有发送 SyncGroup
@@ -323,7 +328,9 @@ commit-during-rebalance-confirmation-stale = 在有新记录写入时，运行�
 commit-during-rebalance-advice-repeat = 偶尔失败是正常的，因此处理逻辑必须能容忍重复的记录。如果频繁发生，请查明触发重平衡的原因。不要在处理之前提交：否则崩溃会丢失记录。
 commit-during-rebalance-advice-java = 捕获 `RebalanceInProgressException` 并调用 `poll()`，这次调用可能返回新的记录。请先处理这些记录，再调用 `commitSync()`。如需更早提交，请为仍然持有的分区显式提交已处理记录的 Offset，之后仍须处理这些新记录。不带参数的 `commitSync()` 会连同未处理的记录一起提交，崩溃时这些记录会丢失。
 commit-during-rebalance-advice-revoked = 同时在 `onPartitionsRevoked` 中提交已处理的 Offset 并捕获提交失败的异常，还要重写 `onPartitionsLost`，使它不提交。它默认会调用 `onPartitionsRevoked`，而此时的提交会失败；异常若未被捕获，`poll()` 就会抛出异常，可能导致消费者退出。
-commit-during-rebalance-advice-librdkafka = 保持自动提交开启，设置 `enable.auto.offset.store=false`，并在处理完成后保存 Offset。客户端会在分区被撤销时提交。
+commit-during-rebalance-advice-librdkafka = 保持自动提交开启，设置 `enable.auto.offset.store=false`，并在处理完成后保存 Offset。客户端会在分区被撤销时提交。{ commit-during-rebalance-advice-store }
+commit-during-rebalance-advice-store = 从 librdkafka 1.9 起，如果分区已被撤销，保存其 Offset 会以 `Local: Erroneous state` 失败。请只在这个调用处捕获该错误并继续；新的消费者会再次处理该记录。
+commit-during-rebalance-confirmation-store = 堆栈中有 `StoreOffset`，且日志显示紧接在它之前发生了分区撤销。
 commit-during-rebalance-advice-franz-go = 使用 `kgo.BlockRebalanceOnPoll`，并在 `AllowRebalance` 之前提交。每批须在 { $poll } 之内处理完。
 commit-during-rebalance-advice-python = 在监听器的 `on_partitions_revoked` 中显式提交已处理记录的 Offset，并捕获提交失败的异常。不带 Offset 的 `commit()` 会连同未处理的记录一起提交，这些记录可能丢失。如果监听器有 `on_partitions_lost`（如 kafka-python 3），请重写它，使它不提交：它默认会调用 `on_partitions_revoked`，未捕获的异常可能导致消费者退出。
 commit-during-rebalance-advice-stale = 如果提交持续因 `STALE_MEMBER_EPOCH` 失败，说明该成员没有拿到当前的 epoch。请在它的日志中查找失败的心跳，并在协调器日志中查找它的成员 ID。重启会让它获得新的 epoch，上次成功提交之后的记录会被再次处理。
@@ -347,6 +354,8 @@ poison-record-explanation = 应用处理某条记录时失败，提交无法越�
 poison-record-confirmation = 消费者日志会针对同一分区和 Offset 反复出现同一个错误。在 Kafka 上，`{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group }` 会显示该分区的 CURRENT-OFFSET 不再增长。
 poison-record-advice-handler = 修复处理逻辑，或限制重试次数并把该记录发送到死信主题。
 poison-record-advice-format = 如果记录无法反序列化，请先检查反序列化器和 schema registry：若问题出在它们，跳过会丢弃所有记录。
+poison-record-advice-large = 如果一批记录对客户端来说太大，请调高该行提到的上限。客户端随后需要更多内存。
+poison-record-advice-undecodable = 如果客户端无法解码一批记录，请在另一台主机上用新版客户端读取该 Offset。若能读取，请升级此客户端并检查其压缩库；否则这批记录在 broker 上已损坏。librdkafka 可能跳过这样的批次，请检查其中的记录是否已处理。
 poison-record-advice-java = 捕获 `RecordDeserializationException`，保存该记录，再 `seek()` 到其 Offset 加一的位置。
 poison-record-advice-spring = 使用 `DefaultErrorHandler`，并配置有限的退避和 `DeadLetterPublishingRecoverer`。没有 recoverer 时，该记录只会写入日志。
 poison-record-advice-spring-format = 用 `ErrorHandlingDeserializer` 包装反序列化器。请添加 `DeadLetterPublishingRecoverer`，否则该记录只会写入日志。批量监听器则会收到键或值为 null 的记录，必须检查消息头中的反序列化异常，并针对该记录抛出 `BatchListenerFailedException`，否则 Offset 会被提交，该记录随之丢失。
@@ -376,6 +385,7 @@ topic-missing-repair = 修正订阅，或创建该主题
 topic-missing-explanation = broker 报告订阅的主题不存在。它可能尚未创建、已被删除、名称拼写有误，或位于另一个集群。消费者得不到它的任何分区；有些客户端会直接报错。
 topic-missing-confirmation = 请使用消费者的引导地址和凭据运行 `kafka-topics.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --describe --topic { $topic }`。主题刚创建时出现少量错误是正常的。
 topic-missing-advice-create = 如果主题名称和引导地址都无误，请显式创建该主题。自动创建会使用 broker 默认的分区数。
+topic-missing-advice-invalid = 如果主题名不合法，请改正。主题名由 1 到 249 个 ASCII 字母、数字、点、下划线或连字符组成。请检查是否有引号、空格、未解析的变量，或把列表当成了一个名称。
 topic-missing-advice-reset = 如果 { $start } 从末尾开始，首次分配之前写入的记录会被跳过。
 topic-missing-advice-streams = 先创建所有源主题，再重启应用。
 topic-missing-advice-kafka-go = 之后请重启 reader；它们可能一直保持空的分配方案。
@@ -394,6 +404,9 @@ broker-unreachable-advice-loopback-kaas = 如果 broker 公布的是回环地址
 }
 broker-unreachable-advice-authentication = 如果认证失败，请将客户端的 TLS 设置、SASL 机制和凭据与监听器比较。broker 的证书必须未过期、受客户端信任，且对公布的主机名有效。不要关闭证书校验：那会暴露凭据。
 broker-unreachable-advice-renew = 如果令牌或证书已过期或即将过期，请续期或更换。使用 SCRAM 时，只有委托令牌会过期。客户端必须在重新认证之前刷新临时凭据，不能复用即将过期的缓存凭据。
+broker-unreachable-advice-address = 如果客户端无法解析地址，请把 `bootstrap.servers` 中的每个地址写成 `host:port`，并用 `security.protocol` 选择协议。
+broker-unreachable-advice-key = 如果客户端无法读取证书或私钥，请检查它们是否为完整的 PEM 文本。加密的私钥需要 `ssl.key.password`。
+broker-unreachable-advice-cluster = 如果各 broker 报告的集群 ID 不同，请让所有地址指向同一个集群，并重启客户端。一个集群的 Offset 在另一个集群中没有意义，请检查该组从何处继续。
 broker-unreachable-advice-task = sink 任务不会继承 worker 的安全设置。请在 worker 配置中加上 `consumer.` 前缀再设置一遍。
 
 assignor-failed-title = 组 leader 的分配器执行失败
@@ -405,6 +418,7 @@ assignor-failed-advice-member = 如果问题始于某个使用其他客户端库
 assignor-failed-advice-replace = 否则请升级客户端，或把 { $assignor } 设为另一种内置分配器。更改时须停止所有成员；分区会发生迁移。
 assignor-failed-advice-consumer = 检查 broker 的 `group.consumer.assignors` 中的自定义类。
 assignor-failed-advice-streams = 参与 join 的主题须有相同的分区数；可用 `repartition()` 使其一致。增加分区不可撤销，会改变键的映射并使现有状态失效。
+assignor-failed-advice-internal = 如果 Kafka Streams 内部主题的分区数不对，仅靠重启无法解决。如果修改过拓扑，请撤销修改。否则（例如输入主题增加了分区），请停止所有实例，运行 Kafka 的应用重置工具并删除本地状态。重置会删除所有内部主题，因此状态存储和尚未处理的重分区记录都会丢失。传给该工具的输入主题会从头重新处理，其输出也会再次写出。
 
 group-id-shared-title = 不同的应用使用了同一个 group.id
 group-id-shared-repair = 让每个应用使用自己的 group.id

@@ -11,6 +11,7 @@ headline-harmless = 目前无害：这些日志行是正常的，但不足以表
 headline-streams-wait = 一次重平衡等待了 { $seconds } 秒，很可能是在等已关闭的 Kafka Streams 实例；它默认在会话过期前仍是成员
 headline-settings = 这些配置没有冲突。如需检查运行中的消费者组，请添加日志
 headline-unexplained = 无法判断：有异常迹象，但看不出原因
+headline-ended = 无法确定：有消费者因错误而停止，日志没有显示重启
 headline-incomplete = 无法判断：未发现故障，但部分输入未经检查
 headline-unknown-lines = 无法确定：Kafka 客户端或协调器的部分日志行无法确认为正常
 headline-too-little = 无法判断：输入未显示消费者组是否正常工作
@@ -76,6 +77,13 @@ effect-behind = { $group }的{ $who }处理滞后，积压因此增长
 effect-stalled-rebalance = { $group }的{ $who }在重平衡中停滞
 effect-no-assignment = { $group }的消费者得不到新的分配
 effect-shared = { $group }的成员订阅了不同的主题，部分分区可能无人消费
+effect-long-without-coordinator = { $group }的{ $who }有 { $time }没有协调器，因此没有提交
+effect-two-clusters = { $group }的{ $who }连到了两个不同的集群
+effect-unread-batch = { $group }的{ $who }无法读取一批记录
+effect-unwritten-assignment = kaas 控制器无法写入 assignment.json，因此故障 broker 上的组得不到新的协调器
+effect-lost-lease = kaas 控制器反复失去 Lease，下一任选出之前任何组都无法迁移
+effect-lost-lease-once = kaas 控制器失去了 Lease，下一任选出之前任何组都无法迁移
+effect-written-again = kaas 控制器曾一度无法写入 assignment.json
 seen-row = { $label }：{ $value }
 seen-assignment-of = { $name } 的最后一次分配
 seen-assignment-at = { $name } 处的最后一次分配
@@ -88,6 +96,8 @@ step-confirm = 请确认疑似原因“{ $cause }”。{ $how }
 heading-confirm = 确认原因
 heading-other-causes = 或者排查其他原因
 heading-candidates = 查找原因
+heading-restart = 重启消费者
+step-restart-ended = 除非已有其他实例接替，否则请重启该消费者。它的进程可能仍在运行但不再消费。它会重复处理上次提交之后的记录。
 step-candidate = 请排查“{ $cause }”（{ $code }）。{ $how }
 step-other-candidate = 或者，如果第 1 步排除了该原因，请排查“{ $cause }”（{ $code }）。{ $how }
 step-if-failing-again = 仅当协调器再次故障时：{ $remedy }
@@ -262,6 +272,32 @@ volume-unserved = assignment.json 没有为该消费者组指定存活的协调�
 volume-is-urgent = 卷上有一个需要立即处理的问题：{ $conclusion }。
 table-offline = __consumer_offsets 的对应分区没有 leader。
 table-below-min-isr = __consumer_offsets 对应分区的同步副本数少于 min.insync.replicas。
+long-without-coordinator = 它在一次错误后放弃了协调器。要么客户端卡住了或没有调用 poll，要么没有 broker 为该组提供服务。
+
+## What a line states
+
+stated-internal-partitions = Kafka Streams 的某个内部主题的分区数与拓扑所需的不同，因此 leader 的分配器每次启动都会失败。
+stated-internal-partitions-title = 内部主题的分区数不对
+stated-internal-partitions-repair = 让内部主题与拓扑一致
+stated-locked-state = 另一个进程锁定了 Kafka Streams 的状态目录。
+stated-old-brokers = broker 不支持客户端配置的某项功能。
+stated-old-brokers-title = broker 版本太旧，不支持客户端的某项配置
+stated-old-brokers-repair = 升级 broker，或删除该配置
+stated-invalid-topic = 客户端使用了不合法的主题名。
+stated-invalid-address = 客户端无法按现有写法使用某个 broker 地址。
+stated-unreadable-key = 客户端无法读取自己的证书或私钥。
+stated-other-cluster = 各 broker 报告的集群 ID 不同。要么这些地址指向两个集群，要么集群被重建过。
+stated-large-batch = 这批记录超过了客户端的某项上限。
+stated-undecodable-batch = 这批记录校验失败，或客户端无法解码。
+stated-revoked-partition = 分区已不再分配给该消费者，librdkafka 拒绝保存其 Offset。
+stated-unwritten-assignment = 已有 { $count } 次写入失败。该行中的错误说明了原因。
+stated-written-again = 最后一次写入失败之后，已有控制器发布了分配。
+stated-unwritten-assignment-title = 控制器无法写入 assignment.json
+stated-unwritten-assignment-repair = 修复卷
+stated-lost-lease = Lease 已失去 { $count } 次。
+stated-lost-lease-once = 没有在 30 分钟内失去两次。
+stated-lost-lease-title = 控制器失去了 Lease
+stated-lost-lease-repair = 让控制器能够续约 Lease
 
 ## Settings
 

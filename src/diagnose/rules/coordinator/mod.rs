@@ -96,6 +96,7 @@ fn cause<'a>(
         .or_else(|| episode.keeps_refusing())
         .or_else(|| episode.moved(group, cluster))
         .or_else(|| episode.unreachable(group))
+        .map(|finding| episode.long_absence(&finding, group).unwrap_or(finding))
 }
 
 /// Adds the episode's other lines, and the failed connections before it.

@@ -8,13 +8,15 @@ use super::episode::{BRIEF_MS, ELECTION_MS, Episode, MOVES, OUTAGE_MS, is_partit
 use crate::Confidence::{High, Low, Medium};
 use crate::finding::Finding;
 use crate::group::Group;
-use crate::incident::{Cause, Detail};
+use crate::incident::{Case, Cause, Detail};
 use crate::keys;
 use crate::rules::common::{MINUTE, WORKING};
 use crate::timeline::span;
 
 /// A move has ended well within this time.
 const REFUSING_MS: i64 = 2 * MINUTE;
+/// A consumer that polls looks for its coordinator many times within this time.
+const ABSENCE_MS: i64 = 5 * MINUTE;
 
 impl<'a> Episode<'_, 'a> {
     /// `COORDINATOR_NOT_AVAILABLE` or failed writes, unless a move or a quick recovery ends them.
@@ -94,6 +96,34 @@ impl<'a> Episode<'_, 'a> {
                 .detailed(Detail::SameBrokerRefuses)
                 .lasting(ms.unsigned_abs()),
         )
+    }
+
+    /// The consumer gave up its coordinator in this fault, and logged no failure until it found one much later.
+    pub(super) fn long_absence(
+        &self,
+        fault: &Finding<'a>,
+        group: &Group<'a>,
+    ) -> Option<Finding<'a>> {
+        let signs = [
+            CoordinatorFound,
+            Signal::Started,
+            Signal::Stopping,
+            Signal::Left,
+            Signal::Joined,
+            Signal::Stable,
+        ];
+        let found = group.index.next_of_consumer(&signs, &self.last)?;
+        let is_long = fault.cause == Cause::CoordinatorUnavailable
+            && found.signal() == CoordinatorFound
+            && found.at - self.last.at >= ABSENCE_MS
+            && !group
+                .index
+                .has_within(&[Signal::BrokerUnreachable], self.last.at..=found.at);
+        is_long.then(|| {
+            let evidence = [&fault.evidence[..], &[self.last, found]].concat();
+            Finding::of_case(&Case::LONG_WITHOUT_COORDINATOR, High, evidence)
+                .lasting(found.at.abs_diff(self.last.at))
+        })
     }
 
     /// `NOT_COORDINATOR` outlasts any move, and the log shows none.

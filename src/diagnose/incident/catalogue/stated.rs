@@ -1,0 +1,213 @@
+//! The cases that a log line states. In `vocabulary.tsv`, such a line has the class `stated` and its kind.
+//!
+//! To add one, give its rows a new kind, and add a row here with its messages. No rule has to change.
+
+use orrery_input::log::Kind;
+
+use super::*;
+use crate::Confidence::{self, High, Medium};
+
+/// What the lines of one kind show.
+pub(crate) struct Statement {
+    pub kind: Kind,
+    pub case: &'static Case,
+    pub confidence: Confidence,
+    /// The case instead, if the fault has passed, and what shows that.
+    pub passed: Option<(&'static Case, Ending)>,
+    /// The kind of lines that belong to the case, but do not show it by themselves.
+    pub along: Option<Kind>,
+}
+
+/// What shows that a fault has passed.
+#[derive(Clone, Copy)]
+pub(crate) enum Ending {
+    /// No two of its lines are close together.
+    NotRepeated,
+    /// A broker logs a line of this kind after the last one.
+    FollowedBy(Kind),
+}
+
+const fn states(kind: Kind, case: &'static Case) -> Statement {
+    Statement {
+        kind,
+        case,
+        confidence: High,
+        passed: None,
+        along: None,
+    }
+}
+
+pub(crate) const STATEMENTS: &[Statement] = &[
+    states(Kind::InternalPartitions, &INTERNAL_PARTITIONS),
+    states(Kind::LockedState, &LOCKED_STATE),
+    states(Kind::OldBrokers, &OLD_BROKERS),
+    states(Kind::InvalidTopic, &INVALID_TOPIC),
+    states(Kind::InvalidAddress, &INVALID_ADDRESS),
+    states(Kind::UnreadableKey, &UNREADABLE_KEY),
+    states(Kind::OtherCluster, &OTHER_CLUSTER),
+    states(Kind::LargeBatch, &LARGE_BATCH),
+    states(Kind::UndecodableBatch, &UNDECODABLE_BATCH),
+    states(Kind::RevokedPartition, &REVOKED_PARTITION),
+    // A seek before the first fetch gives this error too.
+    Statement {
+        confidence: Medium,
+        ..states(Kind::ErroneousState, &REVOKED_PARTITION)
+    },
+    Statement {
+        passed: Some((&WRITTEN_AGAIN, Ending::FollowedBy(Kind::Published))),
+        ..states(Kind::UnwrittenAssignment, &UNWRITTEN_ASSIGNMENT)
+    },
+    Statement {
+        passed: Some((&LOST_LEASE_ONCE, Ending::NotRepeated)),
+        along: Some(Kind::LeaseRequest),
+        ..states(Kind::LostLease, &LOST_LEASE)
+    },
+];
+
+/// A case with the title and the runbook entry of its cause.
+const fn case(cause: Cause, summary: Key, effect: Key, remedies: &'static [Remedies]) -> Case {
+    Case {
+        cause,
+        summary,
+        effect,
+        // Unlike `Stopped`, this is less urgent once the consumer has joined again.
+        severity: Severity::NoCoordinator,
+        has_outcome: false,
+        heading: None,
+        entry: None,
+        confirmation: None,
+        remedies,
+    }
+}
+
+const INTERNAL_PARTITIONS: Case = Case {
+    heading: Some([
+        keys::STATED_INTERNAL_PARTITIONS_TITLE,
+        keys::STATED_INTERNAL_PARTITIONS_REPAIR,
+    ]),
+    ..case(
+        Cause::AssignorFailed,
+        keys::STATED_INTERNAL_PARTITIONS,
+        keys::EFFECT_NO_ASSIGNMENT,
+        &[&[Action.of(keys::ASSIGNOR_FAILED_ADVICE_INTERNAL, &[])]],
+    )
+};
+
+const LOCKED_STATE: Case = case(
+    Cause::ConflictingSettings,
+    keys::STATED_LOCKED_STATE,
+    keys::EFFECT_CANNOT_CONSUME,
+    &[&[Action.of(keys::CONFLICTING_SETTINGS_ADVICE_STATE, &[])]],
+);
+
+const OLD_BROKERS: Case = Case {
+    heading: Some([
+        keys::STATED_OLD_BROKERS_TITLE,
+        keys::STATED_OLD_BROKERS_REPAIR,
+    ]),
+    ..case(
+        Cause::ProtocolMismatch,
+        keys::STATED_OLD_BROKERS,
+        keys::EFFECT_CANNOT_CONSUME,
+        &[&[Action.of(keys::PROTOCOL_MISMATCH_ADVICE_OLD, &[])]],
+    )
+};
+
+const INVALID_TOPIC: Case = case(
+    Cause::TopicMissing,
+    keys::STATED_INVALID_TOPIC,
+    keys::EFFECT_NO_TOPIC,
+    &[&[Action.of(keys::TOPIC_MISSING_ADVICE_INVALID, &[])]],
+);
+
+const INVALID_ADDRESS: Case = case(
+    Cause::BrokerUnreachable,
+    keys::STATED_INVALID_ADDRESS,
+    keys::EFFECT_NO_BROKER,
+    &[&[Action.of(keys::BROKER_UNREACHABLE_ADVICE_ADDRESS, &[])]],
+);
+
+const UNREADABLE_KEY: Case = case(
+    Cause::BrokerUnreachable,
+    keys::STATED_UNREADABLE_KEY,
+    keys::EFFECT_NO_BROKER,
+    &[&[Action.of(keys::BROKER_UNREACHABLE_ADVICE_KEY, &[])]],
+);
+
+const OTHER_CLUSTER: Case = case(
+    Cause::BrokerUnreachable,
+    keys::STATED_OTHER_CLUSTER,
+    keys::EFFECT_TWO_CLUSTERS,
+    &[&[Action.of(keys::BROKER_UNREACHABLE_ADVICE_CLUSTER, &[])]],
+);
+
+const LARGE_BATCH: Case = case(
+    Cause::PoisonRecord,
+    keys::STATED_LARGE_BATCH,
+    keys::EFFECT_UNREAD_BATCH,
+    &[&[Action.of(keys::POISON_RECORD_ADVICE_LARGE, &[])]],
+);
+
+const UNDECODABLE_BATCH: Case = case(
+    Cause::PoisonRecord,
+    keys::STATED_UNDECODABLE_BATCH,
+    keys::EFFECT_UNREAD_BATCH,
+    &[&[Action.of(keys::POISON_RECORD_ADVICE_UNDECODABLE, &[])]],
+);
+
+const REVOKED_PARTITION: Case = Case {
+    severity: Severity::Rebalances,
+    confirmation: Some(keys::COMMIT_DURING_REBALANCE_CONFIRMATION_STORE),
+    ..case(
+        Cause::CommitDuringRebalance,
+        keys::STATED_REVOKED_PARTITION,
+        keys::EFFECT_COMMIT_FAILED,
+        // The runbook has it in librdkafka's remedy.
+        &[
+            &[],
+            &[Action.of(keys::COMMIT_DURING_REBALANCE_ADVICE_STORE, &[])],
+        ],
+    )
+};
+
+const UNWRITTEN_ASSIGNMENT: Case = Case {
+    heading: Some([
+        keys::STATED_UNWRITTEN_ASSIGNMENT_TITLE,
+        keys::STATED_UNWRITTEN_ASSIGNMENT_REPAIR,
+    ]),
+    entry: Some("kaas-assignment-file-write-failing"),
+    ..case(
+        Cause::CoordinatorUnavailable,
+        keys::STATED_UNWRITTEN_ASSIGNMENT,
+        keys::EFFECT_UNWRITTEN_ASSIGNMENT,
+        &[&[Action.of(keys::COORDINATOR_UNAVAILABLE_ADVICE_VOLUME, &[KAAS])]],
+    )
+};
+
+const LOST_LEASE: Case = Case {
+    heading: Some([
+        keys::STATED_LOST_LEASE_TITLE,
+        keys::STATED_LOST_LEASE_REPAIR,
+    ]),
+    entry: Some("kaas-no-current-controller"),
+    ..case(
+        Cause::CoordinatorUnavailable,
+        keys::STATED_LOST_LEASE,
+        keys::EFFECT_LOST_LEASE,
+        &[&[Action.of(keys::COORDINATOR_UNAVAILABLE_ADVICE_API, &[KAAS])]],
+    )
+};
+
+const WRITTEN_AGAIN: Case = Case {
+    summary: keys::STATED_WRITTEN_AGAIN,
+    effect: keys::EFFECT_WRITTEN_AGAIN,
+    severity: Severity::Passing,
+    ..UNWRITTEN_ASSIGNMENT
+};
+
+const LOST_LEASE_ONCE: Case = Case {
+    summary: keys::STATED_LOST_LEASE_ONCE,
+    effect: keys::EFFECT_LOST_LEASE_ONCE,
+    severity: Severity::Passing,
+    ..LOST_LEASE
+};
