@@ -25,8 +25,8 @@ fn the_findings_reference_is_up_to_date() {
         Locale::English,
         "Findings\n\n\
         This page lists the findings that `kaas-orrery analyze` can report for a volume. To print one section, run\n\
-        `kaas-orrery analyze --explain CODE`. In JSON, these names are a finding's `kind`. They are also its `code`, except that\n\
-        `assignment-ignored` has the code `fence-newer-than-assignment`, and `broker-not-ready` has `broker-stopped-committing`.\n\
+        `kaas-orrery analyze --explain CODE`. In JSON, these names are a finding's `kind`. They are also its `code`, except for these\n\
+        kinds, whose code is in parentheses: SHARED.\n\
         Names and codes are stable across releases. Words in braces are placeholders for values from\n\
         the volume. The last column refers to the findings of the sample volume, which the repository has in `tests/snapshots/messy.findings.md`.\n\n\
         LEGEND\nA copy can be out of date, so check each step before you run its command. The commands need bash or zsh, and use the current kubectl namespace.\n\
@@ -46,8 +46,8 @@ fn the_findings_reference_is_up_to_date() {
         Locale::Chinese,
         "检查结果\n\n\
         本页列出 `kaas-orrery analyze` 分析卷时可能报告的问题。运行 `kaas-orrery analyze --explain CODE --lang zh` 可查看其中一节。\n\
-        在 JSON 中，这些名称是检查结果的 `kind`。它们也是其 `code`，但 `assignment-ignored` 的代码是 `fence-newer-than-assignment`，\n\
-        `broker-not-ready` 的代码是 `broker-stopped-committing`。名称和代码在各版本间保持不变。花括号中的词是占位符，实际值来自卷。最后一列对应示例卷的检查结果，见仓库中的 `tests/snapshots/messy.findings.md`。\n\n\
+        在 JSON 中，这些名称是检查结果的 `kind`。它们也是其 `code`，但以下名称除外，括号中是其代码：\n\
+        SHARED。名称和代码在各版本间保持不变。花括号中的词是占位符，实际值来自卷。最后一列对应示例卷的检查结果，见仓库中的 `tests/snapshots/messy.findings.md`。\n\n\
         LEGEND\n快照可能已过时，请先核对每个步骤再运行其命令。这些命令需要 bash 或 zsh，并使用 kubectl 当前的命名空间。\n\
         对于 `kaas-orrery copy` 生成的归档，`analyze` 输出的命令带有真实名称。\n\
         设置了 `fullnameOverride` 时，用该名称代替 `${RELEASE:?}-kaas`。创建或删除主题可能迁移少量分区的 leader。\n\n\
@@ -72,6 +72,12 @@ fn reference(
     let template = |key: Key| key.format(locale, &[]).replace("{$", "{");
     let introduction =
         introduction.replace("LEGEND", &command_legend().text_in(locale).replace('$', ""));
+    let shared = named_kinds()
+        .into_iter()
+        .filter(|kind| kind.name() != kind.code());
+    let shared =
+        Vec::from_iter(shared.map(|kind| format!("`{}` (`{}`)", kind.name(), kind.code())));
+    let introduction = introduction.replace("SHARED", &shared.join(", "));
     let mut table = format!("# {introduction}\n|---|---|---|\n");
     let mut sections = String::new();
     for kind in named_kinds() {
