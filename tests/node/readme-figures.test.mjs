@@ -99,6 +99,7 @@ function logSpeed() {
   return [size, Math.min(...seconds), Math.max(...seconds)];
 }
 
+const later = stated(evidence, /later sample had \d+ .*? \d+ wrong/);
 const [vector, gate, drawn] = [vectors(), gates(), drawnSteps()];
 const [development, heldOut, equal] = ["varying-development", "varying-held-out", "with-records"].map(deployments);
 const within = heldOut.filter(({ low, high, mean }) => low <= mean && mean <= high).length;
@@ -116,7 +117,7 @@ test("each figure of the README is that of its source", () => {
     ["EVIDENCE.md#simulated-consumers", schedules()],
     ["EVIDENCE.md#rolling-deployments", [within, heldOut.length, excess]],
     ["EVIDENCE.md#gates", [...gate, ...drawn]],
-    ["EVIDENCE.md#bug-reports", reports()],
+    ["EVIDENCE.md#bug-reports", [...reports(), ...later]],
     ["EVIDENCE.md#runbook", stated(evidence, /Of \d+ unseen titles of public questions, \d+ had/).reverse()],
     ["BENCHMARKS.md#logs", logSpeed()],
   ]);
@@ -134,6 +135,10 @@ test("each figure in the summary of the evidence is that of its source", () => {
     drawn[0],
     drawn[0],
     rehearsals.length,
+    ...reports().slice(0, 2).reverse(),
+    later[1],
+    later[0],
+    later[3],
   ]);
   assert.equal(vector.passed, vector.all);
 });
@@ -150,5 +155,5 @@ test("the tables of rolling deployments have the model's ranges and the recorded
 
 test("the README gives the measured time of the tests", () => {
   const shown = stated(read("README.md"), /tests that the product works; \d+ minutes/);
-  assert.deepEqual(shown, stated(benchmarks, /`cargo xtask test` takes \d+ minutes/));
+  assert.deepEqual(shown, stated(benchmarks, /`cargo xtask test` after a cold `serve` \| \d+/));
 });
