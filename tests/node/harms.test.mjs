@@ -230,7 +230,9 @@ test("a step that acts on many groups has all of them", () => {
     ],
   );
   for (const format of ["text", "md"]) {
-    const [, list] = /these 25 groups\.\n(.*?)\n+ *2\. /s.exec(run(...args, "--all", `--format=${format}`).stdout);
+    const [, list] = /these 25 groups\.[^\n]*\n(.*?)\n+ *2\. /s.exec(
+      run(...args, "--all", `--format=${format}`).stdout,
+    );
     assert.deepEqual(list.trim().split(/,\s+/), groups);
   }
   const lost = inRows(

@@ -24,7 +24,7 @@ test("--markdown writes a document with a figure per step, in either language", 
 test("a missing group, time or walkthrough is an error before anything is written", () => {
   for (const [walkthrough, formats, message] of [
     [[{ title: "a", group: "nowhere" }], ["--html", "--markdown"], /Step 1, field “group”.*no group nowhere/],
-    [[{ title: "a", at: 9e6 }], ["--html", "--markdown"], /\$\.walkthrough\[0\]\.at/],
+    [[{ title: "a", at: 9e6 }], ["--html", "--markdown"], /Step 1, field “at”/],
     [undefined, ["--markdown"], /has no "walkthrough"/],
   ]) {
     const directory = folder();
