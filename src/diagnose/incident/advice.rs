@@ -174,10 +174,14 @@ fn is_rare(condition: &Condition) -> bool {
 
 fn listed(cause: Cause) -> Vec<&'static Instruction> {
     let cases = Case::all().filter(|case| case.cause == cause);
-    let of_cases = cases.filter_map(|case| case.remedies.first().copied());
-    let mut all = Vec::from_iter(entry(cause).remedies.iter().chain(of_cases.flatten()));
+    let mut of_cases = Vec::from_iter(
+        cases
+            .filter_map(|case| case.remedies.first().copied())
+            .flatten(),
+    );
     // A case that has passed shares the remedies of the one before it.
-    all.dedup_by_key(|remedy| remedy.text);
+    of_cases.dedup_by_key(|remedy| remedy.text);
+    let mut all = Vec::from_iter(entry(cause).remedies.iter().chain(of_cases));
     all.retain(|remedy| {
         !matches!(
             remedy.conditions,
