@@ -17,7 +17,7 @@ const COMPARISON = new URL("../../docs/protocols.svg", import.meta.url);
 const DEPLOYMENT = ["deploy", "--partitions=12", "--assign-ms=500", "--format=svg"];
 const VIEWPORT = { width: 1440, height: 900 };
 const FRAME_MS = 80;
-const MAX_FRAMES = 200;
+const PLAYING_MS_MAX = 60_000;
 const COLOURS = 256;
 
 await writeFile(COMPARISON, execFileSync(process.execPath, ["npm/dist/cli.js", ...DEPLOYMENT]));
@@ -53,9 +53,14 @@ async function record(page) {
 async function play(control) {
   const page = control.page();
   const frames = [await press(control)];
+  let playedMs = 0;
   do {
-    if (frames.length > MAX_FRAMES) throw new Error(`the action is still playing after ${MAX_FRAMES} frames`);
-    frames.push(await capture(page, FRAME_MS));
+    playedMs += FRAME_MS;
+    if (playedMs > PLAYING_MS_MAX) throw new Error(`the action is still playing after ${PLAYING_MS_MAX} ms`);
+    const [last, frame] = [frames[frames.length - 1], await capture(page, FRAME_MS)];
+    // While a caption is read, the picture stands still.
+    if (Buffer.compare(last.png, frame.png) === 0) last.ms += frame.ms;
+    else frames.push(frame);
   } while (await page.getByRole("button", { name: "Pause" }).isVisible());
   return [...frames, await capture(page, 3500)];
 }
