@@ -17,8 +17,8 @@ pub(crate) fn document(text: &str, was_wrapped: bool) -> Option<String> {
     let lines = text.lines().take(CHAT_LINES_MAX).position(starts_object)?;
     let start = text.split_inclusive('\n').take(lines).map(str::len).sum();
     let (above, rest) = text.split_at_checked(start)?;
-    // Other JSON may be one line of a log, whose other lines must stay.
     let is_pasted = |other: &str| was_wrapped || has_sentence(other) || has_sentence(above);
+    // Other JSON may be one line of a log, whose other lines must stay.
     let is_around = |other: &str| {
         has_prompt(other) || is_pasted(other) && is_chat(other) && Format::by_keys(rest).is_some()
     };
