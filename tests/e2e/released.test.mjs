@@ -119,6 +119,7 @@ const RELEASES_OF_FORMAT_2 = [
   "b3cfa9e7",
   "2d641cc0",
   "d6d55a7e",
+  "d5295ecc",
 ];
 const linksOfFormat2 = RELEASES_OF_FORMAT_2.flatMap((release) =>
   read(`stored-${release}/links.json`).map((link) => ({ ...link, release })),
@@ -137,7 +138,7 @@ for (const { release, description, fragment, visible } of linksOfFormat2) {
   });
 }
 
-for (const release of ["76c84844", "3f80fc2e", "bc3443c8", "b3cfa9e7", "2d641cc0", "d6d55a7e"]) {
+for (const release of ["76c84844", "3f80fc2e", "bc3443c8", "b3cfa9e7", "2d641cc0", "d6d55a7e", "d5295ecc"]) {
   test(`a stored session of format 2 comes back with its volume and its view: ${release}`, async (t) => {
     const { localStorage, mustComeBack } = read(`stored-${release}/storage.json`);
     const page = await startWithStorage(t, localStorage);

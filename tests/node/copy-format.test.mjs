@@ -151,3 +151,24 @@ test("a copy of kaas by release d6d55a7e opens whole, with its StatefulSet", () 
   assert.deepEqual([brokers.length, assignmentVersion], [3, 22]);
   assert.match(plan, /guard --release blue -n staging --expect-restart -- kubectl -n staging delete pod brokers-2/);
 });
+
+test("a snapshot of Kafka by release d5295ecc opens whole", () => {
+  const name = "../stored-d5295ecc/kafka-copy.tar.gz";
+  const { groups, brokers } = JSON.parse(cli(["analyze", name, "--format", "json"], { cwd }).stdout);
+  assert.equal(brokers.length, 3);
+  assert.deepEqual(
+    groups.map(({ lag }) => lag),
+    [6, 44, 719, 5640, 15, 0, 0, 108, 3, 36, 12, 725],
+  );
+  assert.match(cli(["plan", name, "--restart", "all"], { cwd }).stdout, /The controllers keep their quorum/);
+});
+
+test("a snapshot of kaas by release d5295ecc opens whole", () => {
+  const { groups, brokers, assignmentVersion, plan } = open("../stored-d5295ecc/kaas-copy.tar.gz");
+  assert.deepEqual([groups.length, brokers.length, assignmentVersion], [11, 3, 38]);
+  assert.deepEqual(
+    groups.find(({ groupId }) => groupId === "billing").offsets.map(({ offset }) => offset),
+    ["6069", "6068", "5839"],
+  );
+  assert.match(plan, /guard --release prod -n kafka --expect-restart -- kubectl -n kafka delete pod prod-kaas-2/);
+});

@@ -6,6 +6,7 @@ mod api_0a1ad0a9;
 mod api_2d641cc0;
 mod api_3f80fc2e;
 mod api_ac7d05ee;
+mod api_d5295ecc;
 mod api_d6d55a7e;
 mod examples;
 mod patterns;

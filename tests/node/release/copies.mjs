@@ -58,10 +58,11 @@ export function* cases(context) {
     const { status, stdout, cwd } = launch(line);
     const archive = / (-o|--output) [^-]/.test(line) ? readFileSync(resolve(cwd, String(stdout).trim())) : stdout;
     writeFileSync(join(directory, "copied.tar.gz"), archive);
-    const { parts, ...head } = JSON.parse(
+    const { parts, quorumCall, ...head } = JSON.parse(
       execFileSync("tar", ["-xzOf", "copied.tar.gz", "kaas-orrery.json"], { cwd: directory }),
     );
     const { groups } = run(context, "analyze copied.tar.gz --format json", (text) => JSON.parse(text));
+    if (quorumCall) head.quorumCall = typesOf(quorumCall);
     return { status, ...head, part: typesOf(parts[0]), groups: groups.map(({ groupId }) => groupId) };
   }
 

@@ -17,6 +17,7 @@ const SIXTH = [...FIFTH, "rollouts", "failovers", "questions"];
 const SEVENTH = [...SIXTH, "answers", "restores", "copies"];
 const EIGHTH = [...SEVENTH, "replicas", "exit-codes"];
 const NINTH = [...EIGHTH, "harms"];
+const TENTH = [...NINTH, "designs"];
 
 /**
  * The releases, oldest first, each with a directory in tests/fixtures/release. A suite is a module in this directory
@@ -37,6 +38,7 @@ export const RELEASES = {
     imported: ["scenario"],
   },
   d6d55a7e: { suites: NINTH, declarations: { types: "kaas-orrery", lab: "kaas-orrery/lab" }, imported: ["scenario"] },
+  d5295ecc: { suites: TENTH, declarations: { types: "kaas-orrery", lab: "kaas-orrery/lab" }, imported: ["scenario"] },
 };
 
 export const SUITES = [...new Set(Object.values(RELEASES).flatMap(({ suites }) => suites))];
