@@ -1,7 +1,9 @@
 // Change the design: from the first screen to a link that a maintainer of kaas can send.
 import assert from "node:assert/strict";
+import { join } from "node:path";
 import { test } from "node:test";
 
+import { tests } from "../node/support/project.mjs";
 import { openDesign } from "./support/design.mjs";
 import { assertNoHorizontalScroll, PHONE } from "./support/drawer.mjs";
 import {
@@ -10,8 +12,10 @@ import {
   button,
   clipboard,
   copyLink,
+  idle,
   openFile,
   openPage,
+  showView,
   snapshot,
 } from "./support/page.mjs";
 import { region } from "./support/panels.mjs";
@@ -85,4 +89,33 @@ test("a snapshot is compared with its own groups", async (t) => {
   await headline(page, /^Moves no longer lose stored offsets/).waitFor();
   await page.getByText(/^A snapshot does not show the brokers' memory/).waitFor();
   assert.equal(await page.getByText("generated groups").count(), 0);
+});
+
+test("a proposal changes no plan for a real cluster, also after an edit and in a link", async (t) => {
+  const page = await openPage(t);
+  await openFile(page, join(tests, "fixtures/stored-d5295ecc/kaas-copy.tar.gz"));
+  const planned = async (shown) => {
+    await showView(shown, "Plan");
+    await headline(shown, /can lose offsets if consumers keep running/).waitFor();
+    await button(shown, "Copy as Markdown").click();
+    return clipboard(shown);
+  };
+  const choose = async (name) => {
+    await showView(page, "Cluster");
+    await openDesign(page);
+    await page.getByRole("radio", { name }).click();
+    await idle(page);
+  };
+  const released = await planned(page);
+  assert.match(released, /Stop the consumers of/);
+  await choose(/^Before every request/);
+  assert.equal(await planned(page), released);
+  assert.equal(await planned(await openPage(t, { url: await copyLink(page) })), released);
+
+  await showView(page, "Cluster");
+  await button(page, "Back to the cluster").click();
+  await button(page, "+ Broker").click();
+  const edited = await planned(page);
+  await choose(/^By the highest score/);
+  assert.equal(await planned(page), edited);
 });

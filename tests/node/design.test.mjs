@@ -1,10 +1,11 @@
 // Proposed rules in the command and the library.
 import assert from "node:assert/strict";
+import { join } from "node:path";
 import { test } from "node:test";
 
 import { compareDesign, explain, explore, plan, readVolume, runScenario } from "kaas-orrery";
 
-import { cli, golden, json } from "./support/project.mjs";
+import { cli, golden, json, tests } from "./support/project.mjs";
 import { sampleArchive } from "./support/samples.mjs";
 
 const VOLUME = sampleArchive("healthy");
@@ -72,6 +73,32 @@ test("a plan names groups that can lose offsets only if its design loses them", 
   assert.deepEqual(["on-join", "if-uncached", "after-move", "always"].map(stops), [true, true, false, false]);
   const { limits } = plan(files, [{ rule: "offsetsLoad", variant: "after-move" }, { restart: "all" }]).answer;
   assert.match(limits.join("\n"), /Other orders of events can still lose/);
+});
+
+const SNAPSHOT = join(tests, "fixtures/stored-d5295ecc/kaas-copy.tar.gz");
+
+for (const flags of [
+  "--rule offsetsLoad=always --restart all",
+  "--rule offsetsLoad=after-move --restart all --fail-on no-go",
+  "--rule placement=rendezvous --restart all",
+  "--rule failoverPin=fallback --scale 2",
+  "--restart all --rule sweep=none",
+  "--rule offsetsLoad=always --restart all --batch 3",
+]) {
+  test(`plan ${flags} is a question about a proposal, without a decision or a command`, () => {
+    const printed = (format) => cli(["plan", SNAPSHOT, ...flags.split(" "), "--all", "--format", format]).stdout;
+    assert.match(printed("text"), /^A proposal, not kaas as released \(\w+=[\w-]+\)\. /);
+    for (const format of ["text", "md", "json"]) assert.doesNotMatch(printed(format), /\bGo\b|No-go|kubectl|guard /);
+    const { steps, tone } = JSON.parse(printed("json")).answer;
+    assert.deepEqual([steps, tone === "ok"], [[], false]);
+  });
+}
+
+test("a plan whose rules are those of kaas keeps its steps", async () => {
+  const snapshot = await readVolume(SNAPSHOT);
+  const steps = (offsetsLoad) => plan(snapshot, { restart: "all" }, { rules: { offsetsLoad } }).answer.steps;
+  assert.match(steps("on-join")[0].text, /^Stop the consumers/);
+  assert.deepEqual(steps("always"), []);
 });
 
 test("explain places a group without a pin by the design's rule", () => {

@@ -68,8 +68,8 @@ pub struct Answer {
     pub can_erase_offsets: bool,
 }
 
-/// How a conclusion bears on consumers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+/// How a conclusion bears on consumers, worst first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Tone {
     /// Consumers are or will be harmed.

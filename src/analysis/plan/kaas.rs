@@ -8,7 +8,7 @@ use orrery_model::sim::Progress;
 use super::classes::{GroupClasses, Groups};
 use super::decision::{Objections, Outage, Uncertainty, Veto, has_restart};
 use super::exposure::{Exposure, if_pods_are_replaced};
-use super::facts::{Assumption, Effect, Facts, System, Warning};
+use super::facts::{Assumption, Effect, Facts, Proposal, System, Warning};
 use super::failover::Failover;
 use super::gate::{Check, Condition};
 use super::play::{play, simulate};
@@ -86,6 +86,7 @@ pub(super) async fn predict<P: Progress>(
     let has_restart = has_restart(changes);
     let facts = Facts {
         system: System::Kaas,
+        proposal: Proposal::of(design, changes),
         has_restart,
         hides_brokers: false,
         has_controller: false,

@@ -82,12 +82,21 @@ impl Facts {
     }
 
     fn decision_text(&self, plan: &Plan) -> Message {
-        if let Some(veto) = self.objections.veto {
-            return veto_text(veto, plan);
+        let objection = (self.objections.veto.map(|veto| veto_text(veto, plan))).or_else(|| {
+            self.objections
+                .uncertainties
+                .first()
+                .map(|one| one.message())
+        });
+        match (&self.proposal, objection) {
+            (Some(proposal), Some(objection)) => proposal.before(objection),
+            (Some(proposal), None) => proposal.before(sentence(self.headline.message(plan))),
+            (None, Some(objection)) => objection,
+            (None, None) => self.go_text(plan),
         }
-        if let Some(uncertainty) = self.objections.uncertainties.first() {
-            return uncertainty.message();
-        }
+    }
+
+    fn go_text(&self, plan: &Plan) -> Message {
         match brokers_out_of_service(plan) {
             down if !self.exposed.is_empty() => {
                 Message::new(keys::PLAN_GO_WITH_MOVES).with("count", down)

@@ -326,7 +326,7 @@ help-plan-drain = mark brokers as draining and leave them up
 help-plan-add = add brokers
 help-plan-remove = remove brokers permanently
 help-plan-scale = scale to n brokers by ordinal, as a StatefulSet does
-help-plan-rule = switch to a changed rule of kaas, such as placement=rendezvous
+help-plan-rule = ask what a changed rule of kaas would do, such as placement=rendezvous; such a plan has no commands
 help-plan-how = how restarted brokers stop: crash (default; SIGTERM, as in Kubernetes), replace (the pod also leaves the broker list), kill (SIGKILL) or drain (hypothetical)
 help-plan-batch = brokers to restart at a time (default: 1)
 help-plan-active = groups with consumers: all, entries (pinned in assignment.json) or a file that lists them (default: pinned or recently committed)

@@ -332,7 +332,7 @@ help-plan-drain = 将 broker 标记为排空并保持运行
 help-plan-add = 添加 broker
 help-plan-remove = 永久移除 broker
 help-plan-scale = 像 StatefulSet 一样按序号扩缩至 n 个 broker
-help-plan-rule = 切换到 kaas 的一条改动后的规则，例如 placement=rendezvous
+help-plan-rule = 查看 kaas 的一条改动后的规则会带来什么，例如 placement=rendezvous；这样的计划不含命令
 help-plan-how = 重启时 broker 的停止方式：crash（默认；SIGTERM，与 Kubernetes 相同）、replace（Pod 同时离开 broker 列表）、kill（SIGKILL）或 drain（假设）
 help-plan-batch = 每批重启的 broker 数（默认：1）
 help-plan-active = 有消费者的组：all、entries（在 assignment.json 中固定）或列出这些组的文件（默认：已固定或最近提交过）

@@ -1062,6 +1062,8 @@ plan-order-best = No restart order needs fewer moves ({ $which ->
 # The answer of a plan.
 
 plan-answer-go = Go: { $rest }
+plan-answer-proposal = A proposal, not kaas as released ({ $rules }). { $rest }
+plan-proposal-limit = For the steps on a running cluster, make the plan without the changed rules.
 plan-answer-exposed = { verdict-groups } can lose offsets if consumers keep running: { $items }
 plan-answer-all-exposed = All { $count } groups can lose offsets if consumers keep running
 plan-answer-unstored = { verdict-groups } can lose unstored commits, even with the consumers stopped: { $items }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
-use orrery_model::protocol::design::{Design, Proposals};
+use orrery_model::protocol::design::Proposals;
 use orrery_model::sim::Progress;
 
 use super::risk::Damage;
@@ -14,7 +14,7 @@ use crate::answer::{Answer, Election, Harm, HarmKind, OffsetsRepair, Remedy, Ton
 use crate::keys;
 use crate::plan::classes::Groups;
 use crate::plan::decision::{Outage, has_only_restarts};
-use crate::plan::facts::{Effect, Facts, Warning};
+use crate::plan::facts::{Effect, Facts, Proposal, Warning};
 use crate::plan::kaas::predict;
 use crate::plan::{Change, Forecast, Plan, PlanOptions, PlanStart, Repairs, ShutdownMode};
 use crate::verdict::{NAMES_MAX, listing};
@@ -85,23 +85,10 @@ impl<'a> PlanInputs<'a> {
             };
             list.push(keys::PLAN_RECOVERY_OMITS.into());
         }
-        if plan.moves > 0 && self.changes_offsets() {
+        if plan.moves > 0 && (facts.proposal.as_ref()).is_some_and(Proposal::changes_offsets) {
             answer.limits.push(keys::ONLY_EARLY_COMMIT_TRIED.into());
         }
         answer
-    }
-
-    /// Whether a rule about offsets differs from kaas', at the start or after a step.
-    fn changes_offsets(&self) -> bool {
-        let first = Design {
-            proposals: self.proposals,
-            ..Design::default()
-        };
-        let later = self.changes.iter().filter_map(|change| match change {
-            Change::Rule { rule, variant } => Design::only(rule, variant),
-            _ => None,
-        });
-        later.chain([first]).any(Design::changes_offsets)
     }
 
     /// The harms that are certain come before those that depend on timing.

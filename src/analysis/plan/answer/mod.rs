@@ -46,6 +46,17 @@ pub(super) struct Assessment<'a> {
 
 impl Assessment<'_> {
     pub fn answer(&self) -> Answer {
+        let mut answer = self.judged();
+        if let Some(proposal) = &self.facts.proposal {
+            answer.conclusion = proposal.before(answer.conclusion);
+            answer.tone = answer.tone.min(Tone::Neutral);
+            answer.steps.clear();
+            answer.limits.insert(0, keys::PLAN_PROPOSAL_LIMIT.into());
+        }
+        answer
+    }
+
+    fn judged(&self) -> Answer {
         let tone = match self.stated_decision() {
             Decision::NoGo => Tone::Error,
             Decision::Unknown => Tone::Warning,
@@ -109,6 +120,7 @@ impl Assessment<'_> {
     /// Whether the answer advises making the changes.
     pub fn can_proceed(&self) -> bool {
         !self.procedure.is_empty()
+            && self.facts.proposal.is_none()
             && self.harm.is_none()
             && !self.needs_new_plan()
             && self.facts.is_within_limits()
@@ -195,6 +207,7 @@ impl Assessment<'_> {
     /// Puts "Go" or its opposite in front of the conclusion about a restart.
     fn with_decision(&self, conclusion: Message) -> Message {
         if !self.facts.has_restart
+            || self.facts.proposal.is_some()
             || self.stated_condition().is_some()
             || self.restarts_only_broker()
         {

@@ -2,12 +2,14 @@
 
 mod assumption;
 mod effect;
+mod proposal;
 mod warning;
 
 use orrery_model::base::messages::{Key, Message};
 
 pub use self::assumption::{Assumption, consumers_assumption};
 pub use self::effect::Effect;
+pub use self::proposal::Proposal;
 pub use self::warning::Warning;
 use super::action::StepKind;
 use super::decision::{Objections, Uncertainty, Veto};
@@ -18,6 +20,8 @@ pub use crate::answer::System;
 /// The facts about one [`Plan`], which has the numbers that they refer to.
 pub struct Facts {
     pub system: System,
+    /// The changed rules of kaas, if the plan has any.
+    pub proposal: Option<Proposal>,
     pub has_restart: bool,
     /// Whether the ids of brokers are pseudonyms, which must not appear in a command.
     pub hides_brokers: bool,

@@ -48,6 +48,7 @@ impl KafkaPlanner<'_> {
         let mut effects = self.effects(prediction);
         let facts = Facts {
             system: System::Kafka,
+            proposal: None,
             has_restart: self.has_restart,
             hides_brokers: false,
             has_controller: self.steps.iter().any(|step| step.has_controller),

@@ -4,17 +4,17 @@ mod deployment;
 mod parts;
 mod rollout;
 
-use orrery::session::Edit;
+use orrery::session::{Edit, TimedDesign};
 use yew::prelude::*;
 
 use self::deployment::DeploymentView;
 use self::rollout::RolloutView;
 pub use self::rollout::edits::applied;
-use crate::app::Open;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{Key, keys, t};
 use crate::app::progress::{Task, TaskResult};
 use crate::app::route::{Navigation, Options, View};
+use crate::app::{Open, open};
 use crate::widgets::tabs::Segmented;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -51,6 +51,19 @@ fn selected_mode(options: &Options) -> usize {
 pub enum Report {
     Markdown,
     Csv,
+}
+
+/// The document at the same position under kaas' own rules and timers. A changed design never changes a plan.
+pub async fn as_released(document: &Document, task: &Task) -> TaskResult<Document> {
+    if document.timed_design().is_kaas() {
+        return Ok(document.clone());
+    }
+    let released = document.apply(DocumentAction::Redesign(TimedDesign::default()))?;
+    let released = open::computed(released, task).await?;
+    Ok(match document.is_at_end() {
+        true => released,
+        false => released.apply(DocumentAction::SeekStep(document.step_here().into()))?,
+    })
 }
 
 /// The plan or deployment that the view shows with these options.

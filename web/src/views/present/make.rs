@@ -71,15 +71,15 @@ pub fn start(
             return Ok(());
         }
         let document = open::computed(document, task).await?;
-        let edits = match route.view {
-            View::Plan => plan::edits(&document, route.options(View::Plan), task).await?,
-            _ => Vec::new(),
-        };
-        if !edits.is_empty() {
+        if route.view == View::Plan
+            && let released = plan::as_released(&document, task).await?
+            && let edits = plan::edits(&released, route.options(View::Plan), task).await?
+            && !edits.is_empty()
+        {
             if !document.is_at_end() {
                 return Err(t(keys::PRESENT_PLAN_PAST).into());
             }
-            let planned = plan::applied(document, edits, task).await?;
+            let planned = plan::applied(released, edits, task).await?;
             let steps = completed(&planned, &Route::default(), task).await?;
             let document = planned.apply(DocumentAction::SetWalkthrough(steps))?;
             let route = Route::default().after(Navigation::Present(None));

@@ -2,6 +2,7 @@
 
 use orrery::base::messages::grouped;
 use orrery::plan::{self, Cost, Order, Plan, PlanStart, WrittenStep};
+use orrery::protocol::design::Proposals;
 use yew::prelude::*;
 
 use super::request::{Request, steps};
@@ -61,14 +62,8 @@ async fn evaluate(
 ) -> TaskResult<Results> {
     let counter = StepCounter::new(task);
     let (changes, options) = (request.changes(start)?, request.plan_options()?);
-    let rollout = plan::rollout_under(
-        start,
-        &changes,
-        &options,
-        request.design.proposals,
-        &counter,
-    )
-    .await?;
+    let rollout =
+        plan::rollout_under(start, &changes, &options, Proposals::default(), &counter).await?;
     let usual = request.with_steps(&[]).forecast(&counter).await;
     let mut candidates = usual
         .map(|(usual, _)| standard_restarts(&usual.plan))

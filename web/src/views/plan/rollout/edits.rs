@@ -29,7 +29,6 @@ pub async fn of(document: &Document, options: Options, task: &Task) -> TaskResul
     let request = Request {
         target: Target::default(),
         start,
-        design: document.design(),
         options,
     };
     let (forecast, _) = request.forecast(&StepCounter::new(task)).await?;

@@ -13,7 +13,7 @@ use crate::app::route::Options;
 use crate::app::share::markdown::{code, escape, table_head, table_row};
 use crate::views::background::StepCounter;
 use crate::views::diagnose::pair;
-use crate::views::plan::Report;
+use crate::views::plan::{Report, as_released};
 
 pub async fn write(
     report: Report,
@@ -24,6 +24,7 @@ pub async fn write(
     if let (Report::Markdown, Some(hold)) = (report, pair::hold(document, task).await?) {
         return Ok(hold.markdown(2, locale()));
     }
+    let document = &as_released(document, task).await?;
     let start = start_of(document).ok_or_else(|| match document.run(Flavor::Kaas) {
         Some(_) => t(keys::PLAN_NO_ASSIGNMENT),
         None => t(keys::PLAN_KAAS_ONLY),
@@ -31,7 +32,6 @@ pub async fn write(
     let request = Request {
         target: super::target(document).unwrap_or_default(),
         start,
-        design: document.design(),
         options,
     };
     let (forecast, answer) = request.forecast(&StepCounter::new(task)).await?;

@@ -17,8 +17,7 @@ use yew::prelude::*;
 use self::alternatives::Alternatives;
 use self::moves::Moves;
 use self::request::{Request, Start};
-use super::PlanProps;
-use super::parts;
+use super::{PlanProps, as_released, parts};
 use crate::app::document::Document;
 use crate::app::messages::{Say, keys, say, t};
 use crate::app::progress::Task;
@@ -42,7 +41,9 @@ pub fn RolloutView(props: &PlanProps) -> Html {
     let (start, is_pending) = use_background(
         document.clone(),
         async |document: &Document, task: &Task| {
-            Ok((pair::hold(document, task).await?, start_of(document)))
+            let released = as_released(document, task).await?;
+            let start = start_of(&released).map(|start| (start, released));
+            Ok((pair::hold(document, task).await?, start))
         },
     );
     let verdict = html! { <Verdict document={document.clone()} is_heading=false /> };
@@ -58,10 +59,9 @@ pub fn RolloutView(props: &PlanProps) -> Html {
                 next,
             )
         }
-        Some(Ok((_, Some(start)))) => {
+        Some(Ok((_, Some((start, document))))) => {
             let request = Request {
                 start: Start::clone(start),
-                design: document.design(),
                 options: props.options.clone(),
                 target: target(document).unwrap_or_default(),
             };
@@ -87,9 +87,7 @@ pub fn RolloutView(props: &PlanProps) -> Html {
 
 fn unchanged_volume(document: &Document) -> Option<&Same<OpenedVolume>> {
     let is_edited = document.actions().iter().any(|action| action.is_edit);
-    document
-        .volume()
-        .filter(|_| !is_edited && document.design().is_kaas())
+    document.volume().filter(|_| !is_edited)
 }
 
 /// Stands for a path that the page does not know, as in the command's usage line.

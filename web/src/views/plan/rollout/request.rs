@@ -9,7 +9,7 @@ use orrery::plan::{
     self, Change, Forecast, KafkaPlanner, PlanInputs, PlanOptions, PlanStart, Repairs, WrittenStep,
     number_or_text, step_flags,
 };
-use orrery::protocol::design::Design;
+use orrery::protocol::design::Proposals;
 use serde_json::{Value, json};
 
 use crate::app::messages::{Key, keys, say, tell};
@@ -127,7 +127,6 @@ impl Start {
 #[derive(Clone, PartialEq)]
 pub struct Request {
     pub start: Start,
-    pub design: Design,
     pub options: Options,
     pub target: Target,
 }
@@ -149,7 +148,7 @@ impl Request {
                     repairs,
                     changes,
                     options,
-                    proposals: self.design.proposals,
+                    proposals: Proposals::default(),
                 };
                 inputs.answered(progress).await
             }
@@ -194,8 +193,7 @@ impl Request {
         Ok(PlanOptions {
             active,
             consumers: plan::consumers_from_json(&consumers).map_err(describe)?,
-            rules: self.design.rules,
-            limits: Vec::new(),
+            ..PlanOptions::default()
         })
     }
 
