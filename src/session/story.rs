@@ -38,7 +38,7 @@ pub struct StoryLine {
     pub is_phase: bool,
     /// Whether selecting it lists what belongs to it.
     pub opens: bool,
-    /// What happens in it, and why.
+    /// What happens in it, and why. A phase has none while an edit plays.
     pub caption: Option<Message>,
 }
 
@@ -154,7 +154,7 @@ impl Session {
             depth,
             is_phase: true,
             opens: false,
-            caption: self.phase_text(phase),
+            caption: self.phase_text(phase).filter(|_| !self.is_playing_edit()),
         })
     }
 

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 use std::ops::Range;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::time::Millis;
@@ -16,7 +16,9 @@ use super::{Phase, Run, phase};
 #[derive(Debug, Default)]
 pub(super) struct Timeline {
     pub(super) stops: Vec<Stop>,
-    pub(super) pacing: Pacing,
+    /// Each pace is computed when it first plays.
+    pub(super) brief: OnceLock<Pacing>,
+    pub(super) reading: OnceLock<Pacing>,
     pub(super) phases: Arc<[Phase]>,
     baselines: Vec<usize>,
 }
@@ -86,7 +88,6 @@ impl Timeline {
         };
         timeline.baselines = baselines(script, runs, &timeline);
         timeline.phases = phase::all(script, runs, &timeline).into();
-        timeline.pacing = Pacing::new(&timeline.stops, &timeline.phases, runs, script);
         timeline
     }
 
@@ -111,6 +112,11 @@ impl Timeline {
     pub(super) fn last_stop(&self, actions: usize, at: Millis) -> usize {
         let is_before = |stop: &Stop| stop.actions <= actions && stop.at <= at;
         self.stops.partition_point(is_before).saturating_sub(1)
+    }
+
+    /// The first stop at which the run with the index `system` has played this many frames.
+    pub(super) fn stop_after(&self, system: usize, frames: u32) -> usize {
+        (self.stops).partition_point(|stop| stop.frames.get(system) < Some(&frames))
     }
 
     /// The position in each run just before an action starts, or at the end.

@@ -6,18 +6,29 @@ use orrery_model::base::time::Millis;
 use orrery_scenario::{Flavor, Stride};
 
 use super::job::Destination;
+use super::pacing::Pacing;
 use super::timeline::Position;
 use super::{Session, Systems, phase};
 
+/// A slide reaches the frame that its caption describes within this time.
+const SLIDE_MAX_MICROS: u64 = 1_500_000;
+
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Playing {
-    /// The playing time; see [`super::pacing`].
-    micros: u64,
+    purpose: Purpose,
+    from: Position,
     until: Position,
-    /// Whether an edit started it.
-    is_automatic: bool,
-    /// Whether each phase is held until its caption has been read. A slide has one caption for all.
-    has_captions: bool,
+    /// The viewer's time since it began.
+    micros: u64,
+}
+
+/// Why a session plays, which decides its [pace](super::pacing).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Purpose {
+    Edit,
+    /// The user has pressed Play.
+    Explanation,
+    Slide,
 }
 
 impl Session {
@@ -31,6 +42,21 @@ impl Session {
     #[must_use]
     pub const fn is_playing(&self) -> bool {
         self.playing.is_some()
+    }
+
+    /// Whether an edit is playing by itself, which leaves no time for captions. Another edit completes it first.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_playing_edit(&self) -> bool {
+        (self.playing).is_some_and(|playing| playing.purpose == Purpose::Edit)
+    }
+
+    /// While playing, the ms within which a figure must complete the present or else the next move or sweep.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn motion_ms(&self) -> Option<u64> {
+        let pacing = self.pacing(self.playing?.purpose);
+        Some(pacing.motion_micros(self.position)? / 1_000)
     }
 
     /// Whether the position is at the end.
@@ -53,19 +79,14 @@ impl Session {
                 Position::default()
             });
         }
-        self.play_until(self.settled_after(usize::MAX), false);
+        self.play_until(self.settled_after(usize::MAX), Purpose::Explanation);
     }
 
-    /// Plays from another session's earlier position to the present one.
+    /// Plays from another session's earlier position to the present one, within 2 s.
     pub fn replay_from(&mut self, earlier: &Self) {
         let until = self.position;
         self.move_to(earlier.position.min(until));
-        self.play_until(until, true);
-        // The earlier position has been shown already, so playback does not hold it again.
-        if let Some(playing) = &mut self.playing {
-            playing.micros = self.timeline.pacing.micros_at(self.position, false);
-            playing.has_captions = false;
-        }
+        self.play_until(until, Purpose::Slide);
     }
 
     /// Pauses at a time, after this many of the actions at exactly that time.
@@ -88,13 +109,16 @@ impl Session {
             return;
         };
         playing.micros = playing.micros.saturating_add(u64::from(ms) * 1_000);
-        if !playing.has_captions {
-            playing.micros = self.timeline.pacing.without_reading(playing.micros);
+        let playing = *playing;
+        let pacing = self.pacing(playing.purpose);
+        // Only an edit's first position has not been shown yet, so only that is held.
+        let start = pacing.micros_at(playing.from, playing.purpose == Purpose::Edit);
+        let mut played = playing.micros;
+        if playing.purpose == Purpose::Slide {
+            let whole = pacing.micros_at(playing.until, true).saturating_sub(start);
+            played = played.max(played.saturating_mul(whole) / SLIDE_MAX_MICROS);
         }
-        let next = self
-            .timeline
-            .pacing
-            .position_at(playing.micros, &self.timeline.stops);
+        let next = pacing.position_at(start.saturating_add(played), &self.timeline.stops);
         match next.filter(|next| *next < playing.until) {
             Some(next) => self.move_to(next.max(self.position)),
             None => self.finish_playing(),
@@ -131,8 +155,7 @@ impl Session {
     /// Pauses after this many frames of one system.
     pub fn seek_frame(&mut self, flavor: Flavor, frames: u32) {
         let run = usize::from(self.systems() == Systems::Both && flavor == Flavor::Kafka);
-        let stops = &self.timeline.stops;
-        let stop = stops.partition_point(|stop| stop.frames.get(run) < Some(&frames));
+        let stop = self.timeline.stop_after(run, frames);
         self.seek(self.timeline.position(stop));
     }
 
@@ -184,11 +207,17 @@ impl Session {
         }
     }
 
-    /// Skips the rest of an edit that is still playing by itself.
+    /// Skips the rest of an edit or a slide that is still playing by itself.
     pub(super) fn finish_edit(&mut self) {
-        if self.playing.is_some_and(|playing| playing.is_automatic) {
-            self.finish_playing();
+        if let Some(until) = self.automatic_end() {
+            self.seek(until);
         }
+    }
+
+    /// Where playing will stop, unless the viewer has started it.
+    fn automatic_end(&self) -> Option<Position> {
+        let playing = self.playing?;
+        (playing.purpose != Purpose::Explanation).then_some(playing.until)
     }
 
     /// The position in terms that stay valid when the frames change.
@@ -205,8 +234,7 @@ impl Session {
 
     /// The position, or where it will be once an edit has played.
     pub(super) fn resting_position(&self) -> Position {
-        let automatic = self.playing.filter(|playing| playing.is_automatic);
-        automatic.map_or(self.position, |playing| playing.until)
+        self.automatic_end().unwrap_or(self.position)
     }
 
     pub(super) fn go_to(&mut self, destination: Destination) {
@@ -229,7 +257,7 @@ impl Session {
                 let end = self
                     .rolling_restart_of(action)
                     .map_or(action + 1, |actions| actions.end);
-                self.play_until(self.settled_after(end), true);
+                self.play_until(self.settled_after(end), Purpose::Edit);
             }
         }
     }
@@ -255,13 +283,22 @@ impl Session {
         stride == Stride::Frame || frames.any(|(run, frame)| run.playback.shows(frame, stride))
     }
 
-    fn play_until(&mut self, until: Position, is_automatic: bool) {
-        self.playing = (self.position < until).then(|| Playing {
-            micros: self.timeline.pacing.micros_at(self.position, is_automatic),
+    fn play_until(&mut self, until: Position, purpose: Purpose) {
+        self.playing = (self.position < until).then_some(Playing {
+            purpose,
+            from: self.position,
             until,
-            is_automatic,
-            has_captions: true,
+            micros: 0,
         });
+    }
+
+    fn pacing(&self, purpose: Purpose) -> &Pacing {
+        match purpose {
+            Purpose::Edit | Purpose::Slide => {
+                (self.timeline.brief).get_or_init(|| Pacing::brief(self))
+            }
+            Purpose::Explanation => (self.timeline.reading).get_or_init(|| Pacing::reading(self)),
+        }
     }
 
     pub(super) fn seek(&mut self, position: Position) {

@@ -224,9 +224,7 @@ impl Placer<'_> {
 
     /// The first stop at which the run has played this many frames.
     fn stop_after(&self, frames: u32) -> usize {
-        self.timeline
-            .stops
-            .partition_point(|stop| stop.frames.get(self.system) < Some(&frames))
+        self.timeline.stop_after(self.system, frames)
     }
 }
 

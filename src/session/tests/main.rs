@@ -36,6 +36,7 @@ mod exposure;
 mod incidents;
 mod inspect;
 mod journeys;
+mod pace;
 mod phases;
 mod playing;
 mod ranking;

@@ -64,22 +64,6 @@ fn phases_are_in_causal_order_and_can_be_walked_in_both_directions() {
 }
 
 #[test]
-fn playing_holds_every_phase_for_a_second() {
-    const RULE: &str = "each of several phases is held";
-    let tally = Tally::new(&[RULE]);
-    each_case(|name, _, mut session| {
-        let mut held = vec![0; session.phases().len()];
-        while session.is_playing() {
-            held[session.phase_index().unwrap()] += 20;
-            session.tick(20);
-        }
-        if tally.count_if(RULE, held.len() != 1) {
-            assert!(held.iter().all(|ms| *ms >= 1_000), "{name}: {held:?}");
-        }
-    });
-}
-
-#[test]
 fn the_usual_actions_have_their_chains() {
     use PhaseKind::*;
     let chain = |systems, edit| kinds(&begin(&shown(&example(), systems), edit));

@@ -11,29 +11,22 @@ use crate::support::*;
 const FRAME_MS: u32 = 16;
 
 #[test]
-fn a_replay_without_captions_takes_a_few_seconds_and_few_scenes() {
+fn a_replay_takes_few_scenes() {
     let stall = consumer("search-1", Command::Pause(Pause::Poll));
     for (edit, expected_scenes) in [(kill("kaas-1"), 2), (stall, 1)] {
         let start = begin(&example(), edit);
         let mut session = after(&start, []);
         session.replay_from(&start);
-        // The first phase has been shown already.
-        let held = 1_100 * u32::try_from(session.phases().len() - 1).unwrap();
         let mut scenes = Vec::new();
-        let mut played = 0;
         while session.is_playing() {
             let before = session.now();
             scenes.push(session.primary().scene().clone());
             session.tick(FRAME_MS);
-            played += FRAME_MS;
             assert!(session.now() >= before);
         }
         scenes.dedup_by(|one, other| Arc::ptr_eq(one, other));
         assert_eq!(scenes.len(), expected_scenes);
-        assert!(
-            session.is_at_end() && (held..=held + 2_500 + 8 * FRAME_MS).contains(&played),
-            "{played}"
-        );
+        assert!(session.is_at_end());
     }
 }
 
@@ -48,17 +41,20 @@ fn each_phase_lasts_as_long_as_its_caption_takes_at_240_words_per_minute() {
     ];
     for systems in [Systems::Kaas, Systems::Kafka] {
         for edit in edits.clone() {
-            let mut session = begin(&shown(&example(), systems), edit);
+            let mut session = after(&shown(&example(), systems), [edit]);
+            session.play();
             // The time for which each caption stands.
             let mut shown_ms = BTreeMap::<_, usize>::new();
             while session.is_playing() {
                 let story = session.story();
-                let line = &story.lines[story.current.unwrap()];
-                if let Some(caption) = &line.caption {
+                if let Some(line) = story.current.map(|index| &story.lines[index])
+                    && let Some(caption) = &line.caption
+                {
                     *shown_ms.entry((line.start, caption.text())).or_default() += 50;
                 }
                 session.tick(50);
             }
+            assert!(shown_ms.len() + 2 >= session.phases().len());
             // The last caption stays.
             shown_ms.pop_last();
             for ((_, caption), ms) in shown_ms {

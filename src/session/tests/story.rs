@@ -61,7 +61,8 @@ fn a_long_run_lists_the_actions_around_the_current_one() {
 fn in_every_phase_the_answer_is_the_same_and_each_phase_leads_to_its_own_line() {
     let mut phases = 0;
     every_seed(6, |seed, _| {
-        for (name, session) in sessions(seed) {
+        for (name, mut session) in sessions(seed) {
+            session.pause();
             let answers = frames(&session)
                 .map(|(_, frame)| (frame.actions_answered(), frame.answered().headline(None)));
             let answers = Vec::from_iter(answers);
