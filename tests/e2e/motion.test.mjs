@@ -25,7 +25,6 @@ async function positions([group, broker]) {
 test("on a slow machine, a group is never drawn at its destination before it has travelled there", async (t) => {
   const page = await openPage(t, MOVING);
   await button(page, "Kill kaas-1").click();
-  await button(page, "Pause").click();
   await page.getByRole("button", { name: /^Controller writes/ }).click();
   const browser = await page.context().newCDPSession(page);
   await browser.send("Emulation.setCPUThrottlingRate", { rate: 8 });
@@ -40,9 +39,32 @@ test("on a slow machine, a group is never drawn at its destination before it has
   }
 });
 
+test("an edit plays without captions; Play has them, and marks the conclusion as the result", async (t) => {
+  const page = await openPage(t, MOVING);
+  const seen = page.evaluate(async () => {
+    const has = (selector) => document.querySelector(selector) !== null;
+    const frames = [];
+    while (frames.length === 0 || has(".playing")) {
+      await new Promise(requestAnimationFrame);
+      if (has(".playing")) frames.push([".story-caption", ".story-moment"].some(has));
+    }
+    return frames;
+  });
+  await button(page, "Kill kaas-1").click();
+  assert.ok(!(await seen).includes(true));
+  await settled(page);
+  const marks = () => page.locator(".story-ahead, .story-moment span").allInnerTexts();
+  assert.deepEqual(await marks(), []);
+  await button(page, "Play").click();
+  await page.locator(".story-caption").waitFor();
+  assert.deepEqual(await marks(), ["Result at the end", "An edit now applies at this moment, not after the result."]);
+});
+
 test("the user can skip to the result, and then play the order of requests that loses offsets", async (t) => {
   const page = await openPage(t, MOVING);
   await button(page, "Kill kaas-1").click();
+  await settled(page);
+  await button(page, "Play").click();
   await button(page, "Skip to the result").click();
   await button(page, "Play").and(page.locator(":focus")).waitFor();
   assert.equal(await page.getByRole("timer").innerText(), "00:16.0");

@@ -32,7 +32,7 @@ test("the phases of a scale-out stay, and each shows its own change", async (t) 
   const settledAnswer = await answer();
   await selectLine(page, "Controller writes v2");
   await assertInViewport(page.locator(".story-caption", { hasText: "assignment.json v2 lists the brokers" }));
-  assert.equal(await answer(), settledAnswer);
+  assert.equal(await answer(), `Result at the end\n\n${settledAnswer}`);
   await groupChip(brokerCard(page, "kaas-0"), "analytics").waitFor();
   await button(page, "Next phase").click();
   await groupChip(brokerCard(page, "kaas-3"), "analytics").waitFor();

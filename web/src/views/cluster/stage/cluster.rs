@@ -124,6 +124,7 @@ pub fn ClusterFigures(
     let has_route = options.comparison.is_none()
         || !selected.groups.is_empty()
         || !(1..ROUTED_HEIGHT_MIN).contains(&height);
+    let motion_ms = document.motion_ms().unwrap_or(travel::MOTION_MS);
     let is_shown = |index: usize| !has_switch || index == current;
     let sections = runs.iter().enumerate().filter(|(index, _)| is_shown(*index)).map(|(_, shown)| {
         let is_simulated_kafka = shown.run.flavor() == Flavor::Kafka && !shown.run.has_real_clients();
@@ -131,7 +132,7 @@ pub fn ClusterFigures(
         let has_kaas_ids = shown.run.scene().has_kaas_ids();
         let note = note.or_else(|| (is_simulated_kafka && has_kaas_ids).then(|| t(keys::CLUSTER_KAFKA_NOTE)));
         html! {
-            <System named={stage.result.named.clone()} key={shown.title.clone()} shown={shown.clone()} options={*options} {frame} scenes={scenes.clone()} traced={traced.clone()} selected={selected.clone()} filter={stage.filter.clone()} {note} {has_route} {suggests_kill} forecast={&forecast}
+            <System named={stage.result.named.clone()} key={shown.title.clone()} shown={shown.clone()} options={*options} {frame} scenes={scenes.clone()} traced={traced.clone()} selected={selected.clone()} filter={stage.filter.clone()} {note} {has_route} {suggests_kill} {motion_ms} forecast={&forecast}
                 {on_point} on_action={&stage.on_action} on_select={&stage.on_select} on_setting={&stage.on_setting} />
         }
     });
@@ -161,6 +162,7 @@ struct SystemProps {
     note: Option<String>,
     has_route: bool,
     suggests_kill: bool,
+    motion_ms: u64,
     forecast: Forecaster,
     on_point: Callback<Option<Arc<str>>>,
     on_action: Callback<DocumentAction>,
@@ -334,6 +336,7 @@ impl Parts<'_> {
                     in_card: area,
                     in_figure: part.area,
                     turn,
+                    motion_ms: props.motion_ms,
                 };
                 let copy = Some(part.description.clone()).filter(|text| !text.is_empty());
                 let key = format!("group {} {}", copy.is_some(), scene.groups[*index].id);

@@ -19,11 +19,14 @@ use crate::platform::{browser, dom};
 use crate::widgets::figure::place;
 use crate::widgets::same::{Same, SameArc};
 
-const TRAVEL_MS: usize = 700;
-const SHIFT_MS: usize = 250;
-/// Groups that change cards leave one after the other, once the others have made room.
-const STAGGER_MS: usize = 220;
-const STAGGERED_MAX: usize = 8;
+/// The time in which all groups arrive, unless playing leaves them less.
+pub const MOTION_MS: u64 = 1_000;
+/// The shares of that time, in percent, in which the groups that stay make room, and in which one group travels.
+/// The others leave one after the other in between.
+const SHIFT_PERCENT: u64 = 15;
+const TRAVEL_PERCENT: u64 = 55;
+const STAGGER_PERCENT: u64 = 5;
+const STAGGERED_MAX: usize = 6;
 
 /// The element of each group that has been drawn, and its place in the figure.
 pub type Places = Same<RefCell<BTreeMap<Arc<str>, (HtmlElement, Area)>>>;
@@ -45,6 +48,8 @@ pub struct Spot {
     pub in_figure: Area,
     /// Its rank among the rows of its card, in which the sweep reaches it.
     pub turn: usize,
+    /// The time for the present move or sweep.
+    pub motion_ms: u64,
 }
 
 /// Returns the reference for a group's row. A stale group has no `places`, because it does not travel.
@@ -57,6 +62,7 @@ pub fn use_travel(spot: Spot, scene: &Arc<Scene>, index: usize, places: Option<P
         };
         place(&element, spot.in_card);
         let _ = (element.style()).set_property("--turn", &spot.turn.to_string());
+        let _ = (element.style()).set_property("--motion", &format!("{}ms", spot.motion_ms));
         let (id, to) = (scene.groups[index].id.clone(), spot.in_figure);
         let before = (places.as_ref())
             .and_then(|places| places.borrow_mut().insert(id, (element.clone(), to)));
@@ -65,13 +71,15 @@ pub fn use_travel(spot: Spot, scene: &Arc<Scene>, index: usize, places: Option<P
             return;
         };
         // A group gets a new element when it changes cards. The others only make room.
-        let (duration_ms, delay_ms) = if former == element {
-            (SHIFT_MS, 0)
+        let percents = if former == element {
+            [SHIFT_PERCENT, 0]
         } else {
             let earlier = scene.groups[..index].iter().filter(|group| group.moved);
-            let turn = earlier.take(STAGGERED_MAX).count();
-            (TRAVEL_MS, SHIFT_MS + turn * STAGGER_MS)
+            let turn = earlier.take(STAGGERED_MAX).count() as u64;
+            [TRAVEL_PERCENT, SHIFT_PERCENT + turn * STAGGER_PERCENT]
         };
+        let [duration_ms, delay_ms] =
+            percents.map(|share| spot.motion_ms.min(MOTION_MS) * share / 100);
         if !browser::prefers("(prefers-reduced-motion: reduce)") {
             let _ = animate(
                 &element,
@@ -113,8 +121,8 @@ pub fn use_focus_on_group(scene: SameArc<Scene>) -> NodeRef {
 fn animate(
     element: &HtmlElement,
     (x, y): (i32, i32),
-    duration_ms: usize,
-    delay_ms: usize,
+    duration_ms: u64,
+    delay_ms: u64,
 ) -> Result<JsValue, JsValue> {
     let frames = json!({ "translate": [format!("{x}px {y}px"), "0 0"] });
     let options = json!({ "duration": duration_ms, "delay": delay_ms, "fill": "backwards", "composite": "add", "easing": "ease-in-out" });

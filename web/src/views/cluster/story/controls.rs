@@ -71,8 +71,11 @@ pub fn Controls(props: &ControlsProps) -> Html {
         && document.actions().iter().all(|action| action.is_setup());
     html! {
         <div class={classes!("story-controls", is_untouched.then_some("untouched"))} role="group" aria-label={t(keys::DRAWER_PLAYBACK)}>
-            if document.is_playing() && !document.is_live() {
-                <button type="button" class="link story-skip" onclick={skip}>{ t(keys::STORY_SKIP) }</button>
+            if is_in_past(document) {
+                <p class="story-moment">
+                    <span>{ t(keys::STORY_EDIT_APPLIES_HERE) }</span>
+                    if document.is_playing() { { " " }<button type="button" class="link" onclick={skip}>{ t(keys::STORY_SKIP) }</button> }
+                </p>
             }
             <div class="story-time">{ slider(document, &props.on_action) }<span role="timer">{ Clock::Tenths.format(document.now()) }</span></div>
             { arrow("backward", keys::CLUSTER_PREVIOUS_PHASE, document.phase_index().is_some(), DocumentAction::PreviousPhase) }
@@ -83,6 +86,11 @@ pub fn Controls(props: &ControlsProps) -> Html {
                 onclick={props.on_drawer.reform(|_| ())}>{ t(keys::STORY_EVENTS) }</button>
         </div>
     }
+}
+
+/// Whether an edit would apply before the end of the run. An edit that is still playing is completed first.
+fn is_in_past(document: &Document) -> bool {
+    !(document.is_at_end() || document.is_playing_edit() || document.is_live())
 }
 
 /// Arrow keys move by event, because many share a millisecond.

@@ -41,6 +41,7 @@ impl HeadlineProps {
 }
 
 /// The conclusion, its reason and the warning about offsets are a live region. It is busy during playback, so that screen readers announce the result once.
+/// Until the figure has reached that result, it is marked as such.
 #[component]
 pub fn Headline(props: &HeadlineProps) -> Html {
     let has_notes = use_state_eq(|| false);
@@ -73,9 +74,13 @@ pub fn Headline(props: &HeadlineProps) -> Html {
         }
         (.., None) => Default::default(),
     };
+    let is_ahead = told.is_some() && props.document.position() < props.result.session.position();
     html! {
-        <div class="story-answer" tabindex="0">
-            <div class="cluster-headline" aria-live="polite" aria-atomic="true" aria-busy={props.document.is_playing().to_string()}>{ top }</div>
+        <div class={classes!("story-answer", is_ahead.then_some("ahead"))} tabindex="0">
+            <div class="cluster-headline" aria-live="polite" aria-atomic="true" aria-busy={props.document.is_playing().to_string()}>
+                if is_ahead { <p class="story-ahead" aria-hidden="true">{ t(keys::STORY_RESULT_AHEAD) }</p> }
+                { top }
+            </div>
             <div class="story-details">{ details }</div>
         </div>
     }

@@ -39,12 +39,13 @@ pub fn Steps(props: &StepsProps) -> Html {
         document.actions_started(),
         document.phase_index(),
         paused,
+        document.is_playing_edit(),
         props.group.clone(),
     );
     let memo = use_memo(place, |(.., group)| {
         // An action has no caption of its own, so it tells the state in which it leaves the cluster.
         let is_at_action = document.phase_index() == Some(0) && document.phases().len() > 1;
-        let state = is_at_action
+        let state = (is_at_action && !document.is_playing_edit())
             .then(|| document.headline(group.as_deref()))
             .flatten();
         (
