@@ -29,6 +29,7 @@ pub mod offsets;
 mod options;
 #[doc(hidden)]
 pub mod overview;
+mod phase_name;
 #[doc(hidden)]
 pub mod placement;
 pub mod plan;

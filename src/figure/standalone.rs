@@ -232,6 +232,7 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
         events,
         recent: events,
         run: None,
+        phase_name: None,
         parts: Parts::ALL,
     };
     let frame = options.frame(0);

@@ -111,6 +111,8 @@ pub use job::{Job, Progress};
 pub use open::interpret_volume;
 pub use origin::Files;
 pub use outcome::{ConsumerCounts, Outcome, Reason};
+#[doc(hidden)]
+pub use phase::PhaseName;
 pub use phase::{Phase, PhaseKind, Trigger};
 #[doc(hidden)]
 pub use placement::{

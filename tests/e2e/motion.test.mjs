@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { assertHeadline } from "./support/cluster.mjs";
-import { button, openPage } from "./support/page.mjs";
+import { PHONE } from "./support/drawer.mjs";
+import { assertInViewport, button, openPage } from "./support/page.mjs";
 import { groupChip, settled } from "./support/panels.mjs";
 
 const MOVING = { context: { reducedMotion: "no-preference" } };
@@ -87,4 +88,44 @@ test("the route follows a group that has moved, and the link below the cards sta
   await groupChip(page, "billing").hover();
   assert.equal(await page.locator(".route-group").textContent(), "billing");
   assert.match(await page.locator(".cluster-open").textContent(), new RegExp(followed));
+});
+
+test("on a slow machine, groups also travel while an edit plays, and each phase is named on a phone", async (t) => {
+  const page = await openPage(t, MOVING);
+  const browser = await page.context().newCDPSession(page);
+  await browser.send("Emulation.setCPUThrottlingRate", { rate: 6 });
+  const frames = page.evaluate(positions, ["billing", "kaas-2"]);
+  await button(page, "Kill kaas-1").click();
+  const seen = await frames;
+  assert.ok(new Set(seen).size > 2, `${seen}`);
+  assert.deepEqual(
+    seen,
+    seen.toSorted((one, other) => one - other),
+  );
+
+  const phone = await openPage(t, { context: { ...PHONE, ...MOVING.context } });
+  const names = phone.evaluate(async () => {
+    const inView = new Set();
+    while (inView.size === 0 || document.querySelector(".playing")) {
+      await new Promise(requestAnimationFrame);
+      const name = document.querySelector(".figure-part[style] > svg > .phase-name");
+      const [above, below] = [".cluster-headline", ".story-controls"].map((bar) =>
+        document.querySelector(bar).getBoundingClientRect(),
+      );
+      const box = name?.getBoundingClientRect();
+      if (box?.top >= above.bottom && box.bottom <= below.top) inView.add(name.textContent);
+    }
+    return [...inView];
+  });
+  await button(phone, "Kill kaas-1").click();
+  assert.deepEqual(await names, [
+    "Kill kaas-1",
+    "Controller notices",
+    "Controller writes v2",
+    "Brokers load v2",
+    "Consumers rejoin",
+    "Consumers resume",
+  ]);
+  await button(phone, "Previous phase").click();
+  await assertInViewport(phone.locator(".story-caption"));
 });

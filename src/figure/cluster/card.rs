@@ -73,7 +73,12 @@ impl<'a> Card<'a> {
     /// The height that the card needs to show everything.
     pub(super) fn height(&self, context: &Context<'_>, form: Form) -> i32 {
         let width = form.width - 2 * INSET;
-        let names = sections::height(&self.sections, Spacing::roomy(form.size), width, 0);
+        let names = sections::height(
+            &self.sections,
+            Spacing::roomy(context, form.size, width),
+            width,
+            0,
+        );
         let body = if context.has_names() {
             names
         } else {
@@ -140,7 +145,7 @@ impl<'a> Card<'a> {
                 notes.push(Text::new(context.frame.say(note)).dim());
             }
             notes.extend(self.memory_notes(context, broker));
-            if has_prose && !form.has_lane {
+            if has_prose && !form.has_lane && !context.state.is_brief() {
                 notes.extend(exchange::of(context, broker).map(|exchange| exchange.text(context)));
             }
         }

@@ -58,6 +58,7 @@ pub(super) fn of(context: &Context<'_>, broker: &SceneBroker) -> Option<Exchange
         return None;
     }
     offsets(context, broker)
+        .filter(|exchange| !context.state.is_brief() || exchange.colour == Colour::ERROR)
         .or_else(|| heartbeat(context, broker))
         .or_else(|| assignment(context, broker))
 }
@@ -214,7 +215,10 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
                     .shapes
                     .extend(directed((x, card.y - 2), (x, top), is_write));
                 let text = Text::new(context.frame.say(key)).colour(colour);
-                figure.add(text.at(x + FILE_LABEL_GAP, card.y - FILE_LABEL_RISE));
+                // The name of the phase says the same in that place.
+                if context.state.phase_name.is_none() {
+                    figure.add(text.at(x + FILE_LABEL_GAP, card.y - FILE_LABEL_RISE));
+                }
             }
             Kind::Offsets { is_write } => {
                 let tag = Area::new(within(x) - half, y + TAG_DROP, 2 * half, TAG_HEIGHT);
@@ -266,7 +270,7 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
 
 /// The new coordinator of the traced group, in the phase in which its consumers find it.
 fn found_coordinator<'a>(context: &Context<'a>) -> Option<&'a str> {
-    let phase = context.state.phase()?;
+    let phase = (context.state.phase()).filter(|_| !context.state.is_brief())?;
     let group = context.scene.group(context.group?)?;
     let broker = group.coordinator.as_ref()?;
     let finds = |event: &Event| {

@@ -8,7 +8,7 @@ use orrery_session::broker_order;
 
 use super::card::Card;
 use super::header::Header;
-use super::{Context, inputs};
+use super::{Context, DETAILED_BROKERS_MAX, inputs};
 use crate::Frame;
 use crate::draw::{Area, LEADING, LINK_WIDTH, PADDING, TARGET_SIZE, TEXT_SIZE, Text, px, slots};
 use crate::legend::ROW_HEIGHT;
@@ -206,7 +206,8 @@ impl Layout {
         let height = context.frame.height - MARGIN - footer - lane - top;
         let room = Area::new(inner.x + labels, top, inner.width - labels, height);
         let bottom = self.place_cards(context, cards, room, cards.len());
-        let link = label(bottom + lane - TARGET_SIZE, 0);
+        // The lane is left to the exchanges.
+        let link = label(bottom - TARGET_SIZE, 0);
         self.link = Some(Area {
             height: TARGET_SIZE,
             ..link
@@ -214,7 +215,7 @@ impl Layout {
         if footer == 0 {
             let y = top + TITLE_HEIGHT;
             self.legend = Area {
-                height: bottom.min(link.y) - y,
+                height: link.y - y,
                 ..label(y, 0)
             };
         }
@@ -350,8 +351,9 @@ impl Layout {
         }
         order.sort_by_cached_key(|(_, card)| {
             let place = card.broker.map(|broker| broker_order(&broker.id));
-            // Compared runs keep one order.
+            // Compared runs keep one order, and so do cards that are in view together.
             let comes_later = context.is_phone()
+                && context.scene.brokers.len() > DETAILED_BROKERS_MAX
                 && context.state.compared_rows == 0
                 && !card.has_changed(context);
             (comes_later, place.is_none(), place)
@@ -378,6 +380,18 @@ impl Layout {
             y += height + between;
         }
         (y - between).max(room.y)
+    }
+
+    /// The place of what happens in `assignment.json`: within its frame, or else at the first card.
+    pub(super) fn file_place(&self) -> Area {
+        let card = self.cards.first().map_or(self.heading, |(_, area)| *area);
+        match self.rows {
+            Some([_, brokers, _]) => Area {
+                y: brokers.y,
+                ..card
+            },
+            None => self.boxes.unwrap_or(card),
+        }
     }
 
     /// The card of the groups that are on no broker.

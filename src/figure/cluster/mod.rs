@@ -37,7 +37,7 @@ use self::symbol::Symbol;
 use super::draw::{Area, Colour, GAP_AFTER_TITLE, LINE_HEIGHT, RUN_TITLE_SIZE, Shape, Text, px};
 use super::legend::legend_in;
 use super::{Figure, Frame, Mark, Subject};
-use crate::keys;
+use crate::{keys, phase_name};
 
 /// With more brokers than this, a card has one count and no sentences.
 const DETAILED_BROKERS_MAX: usize = 6;
@@ -94,7 +94,8 @@ struct Context<'a> {
     group: Option<&'a str>,
     removed: Vec<SceneBroker>,
     unswept: BTreeSet<&'a str>,
-
+    /// The width of the longest group id. Among cells, a name has the whole width.
+    longest_name: i32,
     is_crowded: bool,
 }
 
@@ -243,6 +244,12 @@ impl<'a> Context<'a> {
             group,
             removed: state.removed_brokers(),
             unswept: state.unswept(),
+            longest_name: match options.density {
+                Density::Chips => (scene.groups.iter())
+                    .map(|group| Text::name(&group.id).width())
+                    .fold(0, i32::max),
+                Density::Dots | Density::Field => options.frame.width,
+            },
             is_crowded: scene.brokers.len() > DETAILED_BROKERS_MAX
                 || scene.groups.len() > Density::NAMED_GROUPS_MAX,
         }
@@ -364,6 +371,11 @@ impl<'a> Context<'a> {
         {
             let link = Figure::new(Subject::OpenGroup(id.into()), area);
             figure.parts.push(link);
+        }
+        if let Some(name) = self.state.phase_name {
+            let card = (name.broker.as_ref()).and_then(|id| layout.card(self, id));
+            let place = card.unwrap_or_else(|| layout.file_place());
+            figure.parts.push(phase_name::draw(self.frame, name, place));
         }
         (figure, missing)
     }

@@ -22,6 +22,7 @@ const ARRIVALS_MAX: usize = 60;
 /// The level at which only the groups that a broker accepts have rows.
 const FOLDED: u8 = 2;
 const SYMBOLS_WIDTH: i32 = 50;
+const PHONE_COLUMNS_MAX: usize = 2;
 const PITCH_MIN: i32 = 22;
 const COLUMN_GAP: i32 = 4;
 /// The room for three headings.
@@ -93,12 +94,15 @@ impl Spacing {
         }
     }
 
-    pub(super) const fn roomy(size: i32) -> Self {
+    /// For cards that are as tall as they need. On a phone, names stand side by side, so that more cards are in view.
+    pub(super) fn roomy(context: &Context<'_>, size: i32, width: i32) -> Self {
+        let longest = context.longest_name;
+        let columns = slots(width, longest + SYMBOLS_WIDTH).clamp(1, PHONE_COLUMNS_MAX);
         Self {
             size: size + 1,
             pitch: 2 * size + 2,
-            columns: 1,
-            longest: 0,
+            columns: if context.is_phone() { columns } else { 1 },
+            longest,
         }
     }
 
@@ -113,7 +117,7 @@ impl Spacing {
         if context.frame.height <= 0 {
             return Self {
                 longest,
-                ..Self::roomy(size)
+                ..Self::roomy(context, size, room.width)
             };
         }
         let columns = slots(room.width, longest + SYMBOLS_WIDTH);

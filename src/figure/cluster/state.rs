@@ -11,7 +11,7 @@ use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::sim::{Simulation, System};
 use orrery_scenario::Flavor;
 use orrery_scenario::walkthrough::Part;
-use orrery_session::{ConsumerStatus, PhaseKind, Run, Scene, SceneBroker, SceneGroup};
+use orrery_session::{ConsumerStatus, PhaseKind, PhaseName, Run, Scene, SceneBroker, SceneGroup};
 
 use crate::Parts;
 use crate::route::Route;
@@ -29,6 +29,8 @@ pub struct ClusterState<'a> {
     pub(crate) recent: &'a [Event],
     /// The run whose phase it shows.
     pub(crate) run: Option<&'a Run>,
+    /// The phase that the figure names.
+    pub(crate) phase_name: Option<&'a PhaseName>,
     pub(crate) parts: Parts<'a>,
     /// The most groups of one broker in the runs that it is compared with.
     pub(crate) fullest: usize,
@@ -61,6 +63,7 @@ impl<'a> ClusterState<'a> {
             events: run.events(),
             recent: run.recent_events(),
             run: Some(run),
+            phase_name: None,
             parts: Parts::ALL,
             fullest: 0,
             compared_rows: 0,
@@ -84,6 +87,18 @@ impl<'a> ClusterState<'a> {
     #[must_use]
     pub const fn marking(self, named: Option<&'a NamedGroup>) -> Self {
         Self { named, ..self }
+    }
+
+    /// Names the present phase where it happens.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn naming(self, phase_name: Option<&'a PhaseName>) -> Self {
+        Self { phase_name, ..self }
+    }
+
+    /// Whether the phase passes too quickly for a sentence to be read.
+    pub(super) fn is_brief(&self) -> bool {
+        self.phase_name.is_some_and(|name| name.is_brief)
     }
 
     /// Marks the groups that can lose offsets.
@@ -173,6 +188,7 @@ impl<'a> ClusterState<'a> {
             events: &[],
             recent: &[],
             run: None,
+            phase_name: None,
             parts: Parts::ALL,
             fullest: 0,
             compared_rows: 0,

@@ -8,7 +8,7 @@ use orrery_model::protocol::group::GroupState as State;
 use orrery_scenario::Action;
 use orrery_scenario::walkthrough::Part;
 use orrery_session::view::inspect::Activity;
-use orrery_session::{Phase, PhaseKind, Run, Trigger};
+use orrery_session::{Phase, PhaseKind, PhaseName, Run, Trigger};
 
 use super::GroupState;
 use super::state::{Source, shares_a_member_id};
@@ -16,6 +16,7 @@ use crate::Parts;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Focus {
+    pub(super) phase_name: Option<PhaseName>,
     parts: Option<Vec<Part>>,
     /// The present phase, if it is about this group's members.
     pub(super) phase: Option<Phase>,
@@ -106,6 +107,14 @@ impl GroupState {
         if let Source::Simulated(_, group) = &self.source {
             self.shows_member_ids |= shares_a_member_id(other.playback().last_state(), group);
         }
+        self
+    }
+
+    /// Names the present phase where it happens.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn naming(mut self, phase_name: Option<PhaseName>) -> Self {
+        self.focus.phase_name = phase_name;
         self
     }
 

@@ -27,6 +27,7 @@ pub use self::state::GroupState;
 use super::draw::{Area, HEADING_SIZE, LABEL_GAP, Point, Shape};
 use super::legend::legend;
 use super::{Figure, Frame, Mark, Subject};
+use crate::phase_name;
 
 const COORDINATOR_WIDTH: i32 = 400;
 const LEGEND_GAP: i32 = 4;
@@ -78,6 +79,15 @@ pub fn draw(state: &GroupState, options: GroupOptions<'_>) -> Figure {
     }
     let requests = lane.map(|coordinator| requests::draw(&canvas, &cards, coordinator));
     figure.parts.extend(requests);
+    if let Some(name) = &state.focus.phase_name {
+        let actor = name.consumer.clone().map(Subject::Consumer);
+        let card = (figure.parts.iter()).find(|part| Some(&part.subject) == actor.as_ref());
+        // The coordinator's name stands above its panel, so the label goes inside.
+        let panel = layout.coordinator.map(phase_name::inside);
+        let place = card.map(|card| card.area).or(panel);
+        let label = phase_name::draw(options.frame, name, place.unwrap_or(layout.members));
+        figure.parts.push(label);
+    }
     figure.description = options.frame.say(state.waiting_for(options.now));
     figure
 }

@@ -32,6 +32,7 @@ mod judge;
 mod lettering;
 mod over_time;
 mod overview;
+mod phase_names;
 mod phases;
 mod phrases;
 mod placement;

@@ -1,6 +1,7 @@
 //! Phases: the chain of causes that an action starts, as positions to stop at.
 
 mod derive;
+mod name;
 mod place;
 mod text;
 mod trigger;
@@ -12,6 +13,7 @@ use orrery_model::protocol::event::Event;
 use orrery_scenario::Flavor;
 pub use orrery_scenario::walkthrough::PhaseKind;
 
+pub use self::name::PhaseName;
 pub(super) use self::place::all;
 pub use self::trigger::Trigger;
 use super::timeline::Position;

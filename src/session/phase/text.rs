@@ -47,6 +47,9 @@ impl Session {
             {
                 left_behind()
             }
+            (PhaseKind::Load, _) if self.moves_of(phase) == Some(0) => {
+                Some(keys::PHASE_LOAD_STILL.into())
+            }
             _ => None,
         }
         .or_else(|| phase.explanation())
@@ -68,15 +71,26 @@ impl Session {
         title: Message,
         [of_pins, of_moves]: [Key; 2],
     ) -> Option<Message> {
+        let counted = |key, count| {
+            let message = Message::new(key).with("title", vec![title.clone()]);
+            message.with("count", u64_of(count))
+        };
+        Some(match (phase.kind, &phase.event.as_ref()?.what) {
+            (PhaseKind::Write, EventKind::Recomputed { version }) => counted(
+                of_pins,
+                new_pins(self.run(phase.flavor?)?, *version, phase.at),
+            ),
+            _ if let Some(moves) = self.moves_of(phase) => counted(of_moves, moves),
+            _ => title,
+        })
+    }
+
+    /// The number of groups that a phase moves. `None` if it is of another kind, or leaves a move incomplete.
+    fn moves_of(&self, phase: &Phase) -> Option<usize> {
         let version = match (phase.kind, &phase.event.as_ref()?.what) {
             (PhaseKind::Load, EventKind::AssignmentApplied { version, .. }) => Some(*version),
             (PhaseKind::Leaders, _) => None,
-            (PhaseKind::Write, EventKind::Recomputed { version }) => {
-                let pins = new_pins(self.run(phase.flavor?)?, *version, phase.at);
-                let title = Message::new(of_pins).with("title", vec![title]);
-                return Some(title.with("count", u64_of(pins)));
-            }
-            _ => return Some(title),
+            _ => return None,
         };
         let states = self.run(phase.flavor?)?.placement().states.iter();
         // Apache Kafka has no version that tells the actions of one instant apart.
@@ -94,15 +108,7 @@ impl Session {
             let mut lanes = state.changes.iter().filter_map(|change| change.to);
             lanes.any(|lane| state.health.get(lane) == Some(&Some(Health::Dead)))
         };
-        if of_phase.clone().any(strands_groups) {
-            return Some(title);
-        }
-        let moves = of_phase.map(|state| state.moves).sum();
-        Some(
-            Message::new(of_moves)
-                .with("title", vec![title])
-                .with("count", u64_of(moves)),
-        )
+        (!of_phase.clone().any(strands_groups)).then(|| of_phase.map(|state| state.moves).sum())
     }
 }
 

@@ -194,6 +194,7 @@ phase-left-pinned = { $count ->
    *[other] The { $count } moved groups are pinned, so they stay while their
 } broker is alive.
 phase-left-some-pinned = Pins hold { $pinned } of the { $count } moved groups. The hash places the others again when the brokers change.
+phase-load-still = Each broker polls the file and now routes by the new version. Every group keeps its coordinator.
 
 ## A group's offsets file
 

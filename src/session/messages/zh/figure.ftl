@@ -179,6 +179,7 @@ phase-text = { $kind ->
 phase-left-unpinned = 已迁移的 { $count } 个组没有固定项，broker 再有变化时仍由哈希放置。
 phase-left-pinned = 已迁移的 { $count } 个组已被固定，只要其 broker 存活就不再迁移。
 phase-left-some-pinned = 已迁移的 { $count } 个组中有 { $pinned } 个被固定。broker 再有变化时，其余的仍由哈希放置。
+phase-load-still = 每个 broker 轮询该文件，现在按新版本路由。所有消费者组的协调器都不变。
 
 ## A group's offsets file
 

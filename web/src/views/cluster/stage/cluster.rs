@@ -194,6 +194,7 @@ fn System(props: &SystemProps) -> Html {
         is_own,
         baseline,
         at_risk,
+        phase_name,
         ..
     } = &props.shown;
     let has_caption = props.scenes.len() > 1;
@@ -255,7 +256,8 @@ fn System(props: &SystemProps) -> Html {
     let state = state
         .showing((!props.has_route).then_some(&[]))
         .marking(props.named.as_ref())
-        .marking_risk(Some(at_risk));
+        .marking_risk(Some(at_risk))
+        .naming(phase_name.as_ref());
     let drawn = Same::new(cluster::draw(&state, options));
     let parts = Parts {
         props,

@@ -56,13 +56,15 @@ pub fn GroupStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
         .first()
         .filter(|_| runs.len() == 1)
         .map(|shown| shown.run.clone());
+    let phase_name = runs.first().and_then(|shown| shown.phase_name.clone());
     let state = Same(use_memo(
-        (only.clone(), group.clone(), observed),
-        |(only, group, observed)| {
+        (only.clone(), group.clone(), observed, phase_name),
+        |(only, group, observed, phase_name)| {
             let observed = observed.as_ref().map(|observed| &*observed.0);
             only.as_ref().map(|run| {
                 GroupState::observed(run.simulation().clone(), run.events(), group, observed)
                     .in_phase_of(run)
+                    .naming(phase_name.clone())
             })
         },
     ));

@@ -8,7 +8,8 @@ use orrery::analysis::answer::value;
 use orrery::figure::cluster::run_summary;
 use orrery::scenario::Flavor;
 use orrery::session::{
-    Headline, Job, Placement, Progress, Scene, Session, SessionError, TimedDesign, Variation,
+    Headline, Job, PhaseName, Placement, Progress, Scene, Session, SessionError, TimedDesign,
+    Variation,
 };
 use yew::prelude::*;
 
@@ -40,6 +41,7 @@ pub struct ShownRun {
     /// The run against which its moves are judged.
     pub baseline: Option<RunState>,
     pub at_risk: GroupsAtRisk,
+    pub phase_name: Option<PhaseName>,
 }
 
 /// The groups that the answer for a run names as able to lose offsets.
@@ -88,6 +90,7 @@ pub fn of_document(stage: &StageProps) -> Vec<ShownRun> {
         other: None,
         baseline: None,
         at_risk: groups_at_risk(stage.result.headline.as_ref(), run.flavor()),
+        phase_name: stage.document.phase_name(run),
     });
     shown.collect()
 }
@@ -236,6 +239,7 @@ fn shown(title: String, session: &Session, is_own: bool) -> ShownRun {
         other: (!is_own).then(|| Same::new(session.clone())),
         is_own,
         baseline: None,
+        phase_name: None,
         at_risk: GroupsAtRisk::default(),
     }
 }
