@@ -37,7 +37,7 @@ test("the switch drains a broker and starts it again, and the cross removes it",
   const page = await openPage(t);
   const entries = () => page.locator("text.entry").allTextContents();
   await pressOn(page, "Drain kaas-1: it leaves the alive set, but keeps running", "Space");
-  assert.deepEqual((await entries()).slice(3), ["alive no. 0", "draining", "alive no. 1"]);
+  assert.deepEqual((await entries()).slice(3), ["alive", "draining", "alive"]);
   await page.keyboard.press("Space");
   await settled(page);
   assert.deepEqual((await entries()).slice(3), ["alive", "alive", "alive"]);

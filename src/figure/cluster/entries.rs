@@ -1,7 +1,7 @@
 //! The entries of the three rows, one above each card. In the page, each entry of `assignment.json` is a control.
 
 use orrery_analysis::answer::value;
-use orrery_model::base::cast::{u64_of, usize_of};
+use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kafka::cluster::Cluster;
@@ -291,22 +291,17 @@ fn in_alive_set(context: &Context<'_>, broker: &SceneBroker) -> Entry {
         .state
         .view()
         .and_then(|view| view.health(&broker.id));
-    // A fallback is selected by its place in the alive set.
-    let has_fallback = context.state.view().is_some_and(|view| {
-        let (slots, alive) = (view.brokers().slots(), view.brokers().alive());
-        view.has_slots() && alive.len() < usize_of(slots)
-    });
-    match (listed, context.state.alive_index(broker)) {
-        (None, _) => Entry::new(keys::FIGURE_UNLISTED, false),
-        (_, Some(index)) if has_fallback => Entry {
-            labels: [keys::FIGURE_ALIVE_NUMBER, keys::FIGURE_NUMBER]
-                .map(|key| Message::new(key).with("number", index)),
-            is_member: true,
-        },
-        (Some(health), number) => Entry::new(
-            Message::new(keys::FIGURE_HEALTH).with("health", health.as_str()),
-            number.is_some(),
-        ),
+    let Some(health) = listed else {
+        return Entry::new(keys::FIGURE_UNLISTED, false);
+    };
+    let labels = match health == broker.health {
+        true => [keys::FIGURE_HEALTH; 2],
+        // The switch beside the label has the real state.
+        false => [keys::FIGURE_LISTED, keys::FIGURE_LISTED_SHORT],
+    };
+    Entry {
+        labels: labels.map(|key| Message::new(key).with("health", health.as_str())),
+        is_member: context.state.alive_index(broker).is_some(),
     }
 }
 

@@ -107,7 +107,7 @@ fn draw_heading(
     let mut x = heading.x + name.width() + LABEL_GAP;
     figure.add(name.at(heading.x, heading.centre_y()));
 
-    let (forms, colour) = description(context);
+    let (forms, colour) = description(context, !is_left_out(context, route, 0));
     let mut forms = forms
         .into_iter()
         .map(|words| Text::new(frame.say(words)).size(size).colour(colour));
@@ -131,8 +131,8 @@ pub(super) fn name(context: &Context<'_>, size: i32) -> Text {
 }
 
 /// The rows show the version that routes clients, so the description says if the volume has another. It also says
-/// where new pins have come from, unless the user has added them. The longest form comes first.
-fn description(context: &Context<'_>) -> (Vec<Message>, Colour) {
+/// how many of the pins are from the controller, if their row is drawn. The longest form comes first.
+fn description(context: &Context<'_>, has_pins: bool) -> (Vec<Message>, Colour) {
     let state = context.state;
     let status = match state.system() {
         Some(System::Kafka(cluster)) => {
@@ -157,18 +157,30 @@ fn description(context: &Context<'_>) -> (Vec<Message>, Colour) {
             (vec![about(keys::FIGURE_FILE_IGNORED)], Colour::ERROR)
         }
         _ if on_volume != in_force => (vec![about(keys::FIGURE_FILE_PENDING)], Colour::PIN),
-        _ if pins > 0 => {
+        _ if pins > 0 && has_pins => {
             let forms = [
                 keys::FIGURE_FILE_WITH_PINS,
                 keys::FIGURE_FILE_WITH_PINS_SHORT,
                 keys::FIGURE_FILE,
             ];
-            let pins = Message::new(keys::FIGURE_CONTROLLER_PINS).with("count", pins);
+            let all =
+                (state.view()).map_or(0, |view| u64_of(view.assignment().consumer_groups.len()));
+            let key = match all == pins {
+                true => keys::FIGURE_CONTROLLER_PINS,
+                false => keys::FIGURE_SOME_CONTROLLER_PINS,
+            };
+            let pins = Message::new(key).with("count", pins).with("all", all);
             let forms = forms.map(|key| about(key).with("pins", vec![pins.clone()]));
             (forms.into(), Colour::DIM)
         }
         _ => (vec![about(keys::FIGURE_FILE)], Colour::DIM),
     }
+}
+
+/// A slide that is about the route alone introduces a row when it first matters. The rows keep their places.
+fn is_left_out(context: &Context<'_>, route: Option<&Route>, row: usize) -> bool {
+    let is_route_alone = !context.state.parts.has(Part::Storage) && !context.state.is_kafka();
+    is_route_alone && route.is_some_and(|route| route.passes(row))
 }
 
 fn titles(context: &Context<'_>) -> [Key; 3] {
@@ -201,12 +213,9 @@ fn draw_rows(
         Subject::EditAssignment(FileControl::Text),
         edit,
     )];
-    // A slide that is about the route alone introduces a row when it first matters. The rows keep their places.
-    let is_route_alone = !context.state.parts.has(Part::Storage) && !context.state.is_kafka();
-    let is_left_out = |index| is_route_alone && route.is_some_and(|route| route.passes(index));
     let named = Input::ALL.into_iter().zip(titles(context));
     for (index, ((input, title), row)) in named.zip(rows).enumerate() {
-        if is_left_out(index) {
+        if is_left_out(context, route, index) {
             route::draw_label(frame, None, (index, title), row, size, figure);
             continue;
         }
@@ -223,7 +232,8 @@ fn draw_rows(
         controls.extend(entries::draw(context, layout, route, input, row, figure));
     }
     if let Some(route) = route {
-        route_line::draw(context, layout, route, rows, !is_left_out(2), figure);
+        let has_alive_set = !is_left_out(context, Some(route), 2);
+        route_line::draw(context, layout, route, rows, has_alive_set, figure);
     }
     controls
 }

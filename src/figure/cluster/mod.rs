@@ -96,6 +96,8 @@ struct Context<'a> {
     unswept: BTreeSet<&'a str>,
     /// The width of the longest group id. Among cells, a name has the whole width.
     longest_name: i32,
+    /// Whether the last action has changed the broker set of kaas.
+    has_scaled: bool,
     is_crowded: bool,
 }
 
@@ -244,6 +246,7 @@ impl<'a> Context<'a> {
             group,
             removed: state.removed_brokers(),
             unswept: state.unswept(),
+            has_scaled: state.has_scaled(),
             longest_name: match options.density {
                 Density::Chips => (scene.groups.iter())
                     .map(|group| Text::name(&group.id).width())

@@ -1,5 +1,7 @@
 //! The line on which the followed group passes down through the entries to its coordinator's card.
 
+use orrery_model::base::messages::Message;
+
 use super::entries::{self, PASSAGE};
 use super::{Context, Layout};
 use crate::draw::{Area, Colour, LINE_HEIGHT, Line, Point, Shape, Text};
@@ -36,6 +38,10 @@ pub(super) fn draw(
             "route-pin",
             figure,
         );
+        let y = pin.bottom().midpoint(slots.y - TURN_RADIUS);
+        let label = decision(context, keys::FIGURE_PIN_LABEL);
+        let x = (pin.centre_x() + PASSAGE).min(context.frame.width - label.width());
+        figure.add(label.at(x, y));
         return Some(());
     }
     let preferred = layout.card(context, route.preferred.as_deref()?)?;
@@ -52,8 +58,7 @@ pub(super) fn draw(
         .then(|| keys::FIGURE_SCORE_LABEL.into());
     let (x, y) = (slot.centre_x(), slot.y - HASH_ARROW_LENGTH);
     if let Some(label) = route.arithmetic(1).or(score) {
-        let label = Text::new(context.frame.say(label)).bold().centred();
-        let label = label.fit(preferred.width).colour(Colour::ACCENT);
+        let label = decision(context, label).centred().fit(preferred.width);
         figure.add(label.at(x, y - LINE_HEIGHT / 2));
     }
     arrow((x, y), slot.y, top(slot), "route-hash", figure);
@@ -74,16 +79,19 @@ pub(super) fn draw(
         if is_fallback { "route-fallback" } else { "" },
         figure,
     );
-    if let Some(arithmetic) = route.arithmetic(2).filter(|_| is_fallback) {
-        let label = Text::new(context.frame.say(arithmetic)).bold().centred();
+    if is_fallback {
         let x = slot.centre_x().midpoint(chosen.centre_x());
-        figure.add(
-            label
-                .colour(Colour::ACCENT)
-                .at(x, lane - LINE_HEIGHT / 2 - 2),
-        );
+        let label = decision(context, keys::FIGURE_FALLBACK_LABEL).centred();
+        figure.add(label.at(x, lane - LINE_HEIGHT / 2 - 2));
     }
     Some(())
+}
+
+/// The words on the line that say why it goes on as it does.
+fn decision(context: &Context<'_>, words: impl Into<Message>) -> Text {
+    Text::new(context.frame.say(words))
+        .bold()
+        .colour(Colour::ACCENT)
 }
 
 /// The slot that the hash selected before a scaling.

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_model::base::cast::u64_of;
-use orrery_model::base::messages::Message;
+use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::natural_key;
 use orrery_model::kaas::assignment::Health;
 use orrery_session::{PhaseKind, SceneBroker, SceneGroup};
@@ -53,8 +53,8 @@ enum Kind<'a> {
     Own,
     /// A pin has kept the group here while the hash has moved others.
     Kept,
-    /// The group has moved here. The fields are its origin, its mark, and whether its pin was removed.
-    Arrived(Option<&'a str>, Mark, bool),
+    /// The group has moved here. The fields are its origin, its mark, and what has decided.
+    Arrived(Option<&'a str>, Mark, Option<Decider>),
     /// Two brokers accept the group's requests.
     Shared,
     Stale,
@@ -62,6 +62,33 @@ enum Kind<'a> {
     Swept(bool),
     /// The group has left for this broker. Its name is on that broker's card, so only the heading is drawn.
     Left(Option<&'a str>),
+}
+
+/// What has sent a group to its broker, where both a pin and the hash could have.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Decider {
+    Hash,
+    Pin,
+    RemovedPin,
+}
+
+impl Decider {
+    fn of(context: &Context<'_>, group: &SceneGroup) -> Option<Self> {
+        match (context.state.was_pinned(&group.id), group.pinned) {
+            (true, false) => Some(Self::RemovedPin),
+            // The controller pins a group only after a scaling has moved it.
+            (false, _) if context.has_scaled => Some(Self::Hash),
+            _ => (Mark::of_placement(group) == Mark::OffHash).then_some(Self::Pin),
+        }
+    }
+
+    const fn heading(self) -> Key {
+        match self {
+            Self::Hash => keys::FIGURE_HASHED_FROM,
+            Self::Pin => keys::FIGURE_PINNED_FROM,
+            Self::RemovedPin => keys::FIGURE_UNPINNED_FROM,
+        }
+    }
 }
 
 pub(super) struct Section<'a> {
@@ -181,10 +208,11 @@ pub(super) fn of<'a>(
     add(arrived.unwrap_or(card.groups), &|group| {
         Some(match context.move_mark(group) {
             _ if !state.rivals(group).is_empty() => Kind::Shared,
-            Some(mark) => {
-                let is_unpinned = !group.pinned && state.was_pinned(&group.id);
-                Kind::Arrived(group.moved_from.as_deref(), mark, is_unpinned)
-            }
+            Some(mark) => Kind::Arrived(
+                group.moved_from.as_deref(),
+                mark,
+                Decider::of(context, group),
+            ),
             None if !is_down && state.is_held(group) => Kind::Kept,
             None => Kind::Own,
         })
@@ -263,10 +291,10 @@ fn heading(
         Kind::Arrived(Some(from), Mark::Needless, _) => {
             (naming(keys::FIGURE_NEEDLESS_FROM, from), Colour::MOVE)
         }
-        Kind::Arrived(Some(from), _, true) => {
-            (naming(keys::FIGURE_UNPINNED_FROM, from), Colour::MOVE)
-        }
-        Kind::Arrived(Some(from), ..) => (naming(keys::FIGURE_FROM, from), Colour::MOVE),
+        Kind::Arrived(Some(from), _, decider) => (
+            naming(decider.map_or(keys::FIGURE_FROM, Decider::heading), from),
+            Colour::MOVE,
+        ),
         Kind::Shared => (Mark::TwoOwners.label(), Colour::ERROR),
         Kind::Stale => (counted(keys::FIGURE_STALE_COUNT.into()), Colour::WARNING),
         Kind::Swept(_) if context.state.phase() == Some(PhaseKind::Sweep) => {

@@ -8,7 +8,6 @@ use orrery_model::base::names::shown;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::{Ownership, Tier, View};
 use orrery_model::kaas::routing;
-use orrery_model::protocol::design::Fallback;
 use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::protocol::rules::Divisor;
 use orrery_session::{Scene, broker_order};
@@ -223,22 +222,7 @@ impl<'v> Lookup<'v> {
                 keys::FIGURE_LISTED_FALLBACK
             };
             let words = naming(key, preferred).with("health", listed.as_str());
-            let arithmetic = self
-                .route
-                .slot
-                .zip(self.route.alternate)
-                .map(
-                    |(slot, index)| match self.view.design().proposals.fallback {
-                        Fallback::BySlot => {
-                            modulo(keys::FIGURE_FALLBACK_MODULO, alive, index).with("slot", slot)
-                        }
-                        Fallback::ById => modulo(keys::FIGURE_FALLBACK_MODULO_BY_ID, alive, index),
-                    },
-                );
-            return Stage {
-                arithmetic,
-                ..stage(words.with("fallback", shown(broker)), Colour::ACCENT)
-            };
+            return stage(words.with("fallback", shown(broker)), Colour::ACCENT);
         }
         let has_returned = old.falls_back() && old.preferred() == Some(broker);
         match real(broker) {

@@ -173,8 +173,7 @@ fn a_crash_draws_the_fallback_and_a_trail_to_the_new_coordinator() {
         &[
             "hash mod 3 = 1",
             "kaas-1 is dead, so the fallback is kaas-2",
-            "slot 1 mod 2 alive = 1",
-            "alive no. 1",
+            "fallback",
         ],
     );
     assert_eq!(
@@ -252,7 +251,7 @@ fn pins_are_called_a_record_of_the_hash_only_if_they_agree_with_it() {
         let texts = crate::drawing::Drawing::of(&draw(&session, "analytics")).texts;
         texts
             .iter()
-            .any(|text| text.contains("after the hash had chosen"))
+            .any(|text| text.contains("until the hash had placed it"))
     };
     assert!(says(example([Edit::AddBroker(None)])));
     assert!(!says(example([

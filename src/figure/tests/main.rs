@@ -23,6 +23,7 @@ mod support;
 mod chart_gaps;
 mod charts;
 mod copies;
+mod decisions;
 mod drawing;
 mod figures;
 mod frames;

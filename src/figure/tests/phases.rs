@@ -14,7 +14,6 @@ use crate::phrases::{Phrase, Reader, number};
 use crate::support::*;
 
 const HASH: Phrase = "{text}hash{text} mod {n} = {n}";
-const FALLBACK: Phrase = "slot {n} mod {n} alive = {n}";
 const DEPARTURES: [Phrase; 3] = [
     "{n} swept from {text}",
     "{n} moved to {text}",
@@ -52,7 +51,7 @@ fn a_scale_out_writes_before_it_moves_and_names_the_divisor() {
     assert_says(
         &loaded,
         &[
-            "The controller pinned it after the hash had chosen",
+            "It had no pin until the hash had placed it",
             "Its hash selects slot 3. With 3 brokers it selected kaas-0",
             "hash mod 4 = 3",
             "was mod 3 = 0",
@@ -107,10 +106,7 @@ fn remainder(values: [&str; 3]) -> usize {
 
 #[test]
 fn the_arithmetic_of_a_route_leads_to_its_arrow_in_every_phase() {
-    let (tally, reader) = (
-        Tally::new(RouteRule::VARIANTS),
-        Reader::new(&[HASH, FALLBACK]),
-    );
+    let (tally, reader) = (Tally::new(RouteRule::VARIANTS), Reader::new(&[HASH]));
     each_case(|name, _, mut session| {
         for index in 0..session.phases().len() {
             session.seek_phase(index);
@@ -157,12 +153,12 @@ fn check_route(
         hashed.slot == Some(slot) || hashed.offsets_partitions.contains(&slot),
         "{place}"
     );
-    let fallbacks = reader.all(FALLBACK, &drawing.texts).into_iter();
-    let mut indexes = Vec::from_iter(fallbacks.map(remainder));
+    let is_named = drawing.texts.iter().any(|text| text == "fallback");
+    assert_eq!(is_named, fallback.is_some(), "{place}");
     if tally.count_if(RouteRule::FallbackArrowEndsAtTheIndex, fallback.is_some()) {
         let brokers = scene.brokers.iter();
         let mut alive = brokers.filter(|broker| broker.listed == Some(Health::Alive));
-        let computed = indexes.pop().and_then(|index| alive.nth(index));
+        let computed = alive.nth(slot as usize % alive.clone().count());
         assert_eq!(
             computed.map(|broker| &broker.id),
             fallback.as_ref(),

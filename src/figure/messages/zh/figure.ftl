@@ -60,13 +60,14 @@ figure-pinned-earlier = 控制器已将其固定到 { $broker }
 figure-pin-moved = 新的固定项把它移到 { $broker }
 figure-pin-removed = 原先固定到 { $broker }，该固定项已被移除
 figure-pin-replaced = 原先固定到 { $broker }，控制器重新按哈希选择
-figure-pin-records = 哈希选定之后，控制器才将其固定
+figure-pin-records = 哈希放置它之前，它没有固定项
+figure-pin-label = 固定项决定
 figure-no-assignment = 未加载分配
 figure-broker-set = broker 集合
 figure-alive-set = 存活集合
 figure-slot-selected = 哈希选中槽位 { $slot }
 figure-slot-sorted = 槽位 { $slot } 是 { $broker }：ID 按文本排序
-figure-slot-changed = 哈希选中槽位 { $slot }。{ $count } 个 broker 时落在 { $before }
+figure-slot-changed = 由哈希决定：槽位 { $slot }。{ $count } 个 broker 时选中的是 { $before }
 figure-slot-of-alive = 只计存活的 broker，哈希选中槽位 { $slot }
 figure-slot-unused = 已跳过。哈希本会选中 { $broker }
 figure-fallback-unused = 已跳过。后备本会是 { $broker }
@@ -95,8 +96,7 @@ figure-listed-fallback = { $broker } 被标记为{ $health ->
     [dead] 已宕机
    *[alive] 存活
 }，因此改由后备 { $fallback } 协调
-figure-fallback-modulo = 槽位 { $slot } mod { $divisor } 个存活 = { $result }
-figure-fallback-modulo-by-id = 哈希 mod { $divisor } 个存活 = { $result }
+figure-fallback-label = 后备
 figure-score-selected = { $broker } 对其 ID 得分最高
 figure-score-next = { $broker } { $health ->
     [draining] 正在排空
@@ -123,14 +123,13 @@ figure-file = 版本 { $version }，位于共享卷。
 figure-file-with-pins = { figure-file }{ $pins }
 figure-file-with-pins-short = 版本 { $version }。{ $pins }
 figure-controller-pins = 控制器已固定 { $count } 个组。
+figure-some-controller-pins = { $all } 个固定项中有 { $count } 个由控制器设置。
 figure-file-pending = broker 尚未加载版本 { $version }。
 figure-file-ignored = 版本 { $version } 不比 broker 已有的新，因此被忽略。
 figure-file-unreadable = 缺失或无效。
 figure-offsets-topic = 有 { $count } 个分区，其 leader 就是协调器。
 figure-slot = 槽位 { $number }
 figure-slot-named = 槽位 { $number }：{ $broker }
-figure-alive-number = 存活 { $number } 号
-figure-number = { $number } 号
 figure-no-slot = 无槽位
 figure-not-alive = 未存活
 figure-unlisted = 未列出
@@ -161,6 +160,7 @@ figure-listed = 被标记为{ $health ->
     [dead] 已宕机
    *[alive] 存活
 }
+figure-listed-short = 文件：{ figure-health }
 figure-isolated = 已隔离
 figure-controller = 控制器
 figure-new = 新增
@@ -220,6 +220,8 @@ figure-kept = 因固定而未迁移
 figure-from = 来自 { $broker }
 figure-needless-from = 来自 { $broker }，不必要
 figure-unpinned-from = 来自 { $broker }，固定项已移除
+figure-pinned-from = 来自 { $broker }，由固定项决定
+figure-hashed-from = 来自 { $broker }，由哈希决定
 figure-left = 迁出 { $count } 个
 figure-left-to = { $count } 个组迁往 { $broker }
 figure-stale-count = 内存中有 { $count } 个残留组

@@ -37,7 +37,7 @@ pub enum Rule {
     OnlyTheAssignmentSaysAlive,
     EveryRowHasATitle,
     ScaleOutChangesNoPin,
-    FallbackIndexIsInTheAliveSet,
+    FallbackIsInTheAliveSet,
     // Phases
     OffsetsAreLoadedInOnePhase,
     ConsumersResumeAfterTheLoad,

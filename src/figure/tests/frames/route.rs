@@ -14,7 +14,6 @@ const DEAD: Phrase = "{id} is dead, {text}";
 const ALIVE: Phrase = "{id} is alive";
 const PIN_CHANGED: Phrase = "A new pin moved it to {id}";
 const FALLBACK: Phrase = "{text}, so the fallback is {id}";
-pub const INDEX: Phrase = "slot {n} mod {n} alive = {n}";
 const DECISIONS: [Phrase; 5] = [
     ALIVE,
     PIN_CHANGED,
@@ -100,17 +99,15 @@ pub fn check(
     }
 
     let fallback = reader.all(FALLBACK, texts).pop().map(|[_, broker]| broker);
-    if let Some(([_, _, index], broker)) = reader.all(INDEX, texts).pop().zip(fallback) {
+    if let Some((arrow, broker)) = drawing.of_class("route-fallback").next().zip(fallback) {
         let brokers = &run.scene().brokers;
         let mut alive_set = drawing.of_class("entry").skip(brokers.len()).zip(brokers);
         let is_listed = alive_set.any(|(entry, above)| {
-            entry
-                .text
-                .trim_start_matches(|ch: char| !ch.is_ascii_digit())
-                == index
+            entry.text.ends_with("alive")
                 && shown(&above.id) == broker
+                && broker_at(figure, run.scene(), arrow) == Some(above)
         });
-        judge.check(Rule::FallbackIndexIsInTheAliveSet, is_listed, texts);
+        judge.check(Rule::FallbackIsInTheAliveSet, is_listed, texts);
     }
 
     let name = drawing.of_class("route-group").next();

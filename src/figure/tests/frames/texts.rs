@@ -14,8 +14,6 @@ pub const PHRASES: &[Phrase] = &[
     "The group id hashes to {n}",
     "组 ID 的哈希为 {n}",
     "hash mod {n} = {n}",
-    super::route::INDEX,
-    "槽位 {n} mod {n} 个存活 = {n}",
 ];
 
 pub fn check_figure(judge: &Judge, drawing: &Drawing) {
