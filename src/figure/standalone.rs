@@ -224,7 +224,7 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
         fullest: 0,
         compared_rows: 0,
         compares_sweeps: false,
-        named: None,
+        diagnosed: None,
         at_risk: headline.as_ref().map(|headline| &*headline.exposed),
         scene: &scene,
         source: Source::Simulation(&simulation, &start),

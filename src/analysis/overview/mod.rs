@@ -36,12 +36,15 @@ pub struct Overview {
     named: Option<(usize, String)>,
 }
 
-/// The group that the answer for a real cluster is about.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct NamedGroup {
-    pub id: String,
-    /// What is wrong with it, in a few words.
-    pub harm: Option<(Tone, Message)>,
+/// What the answer for a real cluster finds, for a figure of its simulation.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Diagnosed {
+    /// The group that the answer is about.
+    pub named: Option<String>,
+    /// What is wrong with each affected group, in a few words.
+    pub groups: BTreeMap<String, (Tone, Message)>,
+    /// The same for brokers.
+    pub brokers: BTreeMap<String, (Tone, Message)>,
 }
 
 /// A broker, or the groups that have none.
@@ -160,18 +163,24 @@ impl Overview {
         named.or(affected.min().map(|(_, index, _)| *index))
     }
 
-    /// The group that the answer names.
+    /// The groups that its cards mark, each with its worst line.
     #[must_use]
-    pub fn named_group(&self) -> Option<NamedGroup> {
-        let (index, id) = self.named.as_ref()?;
-        let mut affected = self.cards.iter().flat_map(|card| &card.affected);
-        let line = affected
-            .find(|(_, own, _)| own == index)
-            .and_then(|(line, ..)| self.lines.get(*line));
-        Some(NamedGroup {
-            id: id.clone(),
-            harm: line.map(|line| (line.tone, line.effect.label())),
-        })
+    pub fn diagnosed(&self) -> Diagnosed {
+        let harm = |line: usize| {
+            self.lines
+                .get(line)
+                .map(|line| (line.tone, line.effect.label()))
+        };
+        let affected = self.cards.iter().flat_map(|card| &card.affected);
+        let blamed = self.cards.iter().filter(|card| card.is_blamed);
+        // The first finding blames the broker. Only a stalled group's line can stand before its line.
+        let blame = (self.lines.iter().position(|line| !line.findings.is_empty())).and_then(harm);
+        Diagnosed {
+            named: self.named.as_ref().map(|(_, id)| id.clone()),
+            groups: (affected.filter_map(|(line, _, id)| Some((id.clone(), harm(*line)?))))
+                .collect(),
+            brokers: (blamed.filter_map(|card| card.broker.clone().zip(blame.clone()))).collect(),
+        }
     }
 
     fn new<'a>(

@@ -9,6 +9,7 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::kaas::assignment::Health;
 use orrery_session::{SceneBroker, SceneGroup};
 
+use super::harm::Harm;
 use super::symbol::Symbol;
 use super::{Context, risk};
 use crate::draw::{Area, Colour, Pattern, Point, Shape, TARGET_SIZE, px, slots};
@@ -127,10 +128,17 @@ pub(super) fn draw(
     // larger cell, the corner stays clear of a round glyph.
     let shares_cell = side > SMALL;
     let corner_size = (side / 3).max(SMALL - 1);
+    let harms = Vec::from_iter(marked.iter().map(|(_, index)| {
+        let group = scene.groups.get(*index).filter(|_| !is_stale)?;
+        Some(context.state.harm(&group.id)?.is_error)
+    }));
+    let harm_of = |cell: usize| harms.get(cell).copied().flatten();
     let mut first = 0;
     for run in marked.chunk_by(|one, other| one.0 == other.0) {
         let (mark, _) = *run.first()?;
-        let has_glyph = |cell| shares_cell || mark == Mark::TwoOwners || !is_at_risk(cell);
+        let has_glyph = |cell| {
+            harm_of(cell).is_none() && (shares_cell || mark == Mark::TwoOwners || !is_at_risk(cell))
+        };
         let data = outline_of_run(&cells, mark, first..first + run.len(), &has_glyph);
         if !data.is_empty() {
             symbols.insert(Symbol::Cell(mark));
@@ -142,6 +150,18 @@ pub(super) fn draw(
         let (x, y) = cells.corner(cell);
         Area::new(room.x + x, room.y + y, side, side)
     };
+    for is_error in [false, true] {
+        let harmed = (0..marked.len()).filter(|cell| harm_of(*cell) == Some(is_error));
+        let data = String::from_iter(harmed.map(|cell| harmed_outline(area_of(cell))));
+        if !data.is_empty() {
+            symbols.insert(Symbol::Harmed(is_error));
+            part.add(
+                Shape::path(data)
+                    .fill(Harm::colours(is_error).1)
+                    .class("harmed"),
+            );
+        }
+    }
     let at_risk = (0..marked.len()).filter(|cell| is_at_risk(*cell));
     part.shapes
         .extend(risk::corners(at_risk.map(area_of), corner_size));
@@ -192,6 +212,23 @@ pub(super) fn symbol(mark: Mark, (x, y): Point) -> Shape {
     let corner = (x - MEDIUM / 2, y - MEDIUM / 2);
     let shape = Shape::icon(corner, format!("M0 0{}", glyph(mark, MEDIUM)));
     paint(mark, shape, MEDIUM)
+}
+
+/// The same for a harmed group.
+pub(super) fn harmed_symbol(is_error: bool, centre: Point) -> Shape {
+    Shape::path(harmed_outline(Area::around(centre, MEDIUM / 2))).fill(Harm::colours(is_error).1)
+}
+
+/// A thick cross that fills a cell, or all of a pixel.
+fn harmed_outline(Area { x, y, width, .. }: Area) -> String {
+    if width <= PIXEL {
+        return format!("M{x} {y}h{width}v{width}h-{width}z");
+    }
+    let (thick, long) = (width / 4, width - 2 - width / 4);
+    let (left, right, top) = (x + 1, x + width - 1, y + 1 + thick);
+    format!(
+        "M{left} {top}l{thick} -{thick}l{long} {long}l-{thick} {thick}zM{right} {top}l-{long} {long}l-{thick} -{thick}l{long} -{long}z"
+    )
 }
 
 /// A mark's outline within a cell.

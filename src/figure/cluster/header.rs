@@ -8,6 +8,7 @@ use orrery_session::view::inspect::is_isolated;
 use orrery_session::{PhaseKind, SceneBroker};
 
 use super::card::Card;
+use super::harm::Harm;
 use super::layout::Form;
 use super::{Context, exchange};
 use crate::draw::{
@@ -233,6 +234,9 @@ fn outline(context: &Context<'_>, card: &Card<'_>, area: Area, is_tile: bool) ->
             .stroke(Colour::OUTLINE, 1)
             .dashed(),
         Health::Draining => shape.stroke(Colour::OUTLINE, 1).dashed(),
+        Health::Alive if let Some(harm) = context.state.broker_harm(&broker.id) => {
+            shape.stroke(Harm::colours(harm.is_error).1, 2)
+        }
         Health::Alive if is_tile && broker.gained > 0 => {
             shape.fill(Colour::MOVE_SOFT).stroke(Colour::MOVE_LINE, 2)
         }
@@ -286,6 +290,13 @@ fn states(context: &Context<'_>, broker: &SceneBroker, is_removed: bool) -> Vec<
             Health::Alive => Some(text(keys::FIGURE_RUNNING.into()).bold()),
             health => Some(text(with(keys::FIGURE_HEALTH, health)).bold()),
         },
+        (context.state.broker_harm(&broker.id))
+            .filter(|_| broker.health != Health::Dead)
+            .map(|harm| {
+                text(harm.label)
+                    .bold()
+                    .colour(Harm::colours(harm.is_error).1)
+            }),
         is_isolated(context.state.events, &broker.id).then(|| alarm(keys::FIGURE_ISOLATED.into())),
         (context.state.is_new(broker)).then(|| text(keys::FIGURE_NEW.into()).bold()),
         (broker.controller).then(|| text(keys::FIGURE_CONTROLLER.into())),

@@ -4,6 +4,7 @@ mod card;
 mod cells;
 mod entries;
 mod exchange;
+mod harm;
 mod header;
 mod inputs;
 mod layout;

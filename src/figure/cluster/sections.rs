@@ -1,5 +1,6 @@
 //! A card's named groups, under headings that say what has happened to them.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_model::base::cast::u64_of;
@@ -258,7 +259,14 @@ pub(super) fn of<'a>(
         // The filter hides rows, and changes no heading's count.
         let heading = heading(context, kind, &groups, is_down && here.is_some());
         groups.retain(|(index, _)| context.is_shown(*index));
-        groups.sort_by_cached_key(|(index, _)| Some(natural_key(&scene.groups.get(*index)?.id)));
+        // Harmed groups keep their names if not all fit.
+        groups.sort_by_cached_key(|(index, _)| {
+            let id = &scene.groups.get(*index)?.id;
+            Some((
+                Reverse(state.harm(id).map(|harm| harm.is_error)),
+                natural_key(id),
+            ))
+        });
         let has_count = matches!(kind, Kind::Stale | Kind::Swept(_) | Kind::Left(_));
         (has_count || !groups.is_empty()).then(|| Section {
             kind,
@@ -411,7 +419,7 @@ pub(super) fn draw(
         }
     }
     let width = (body.width + COLUMN_GAP) / px(spacing.columns);
-    let style = row::Style::of(spacing.size, spacing.longest, width - COLUMN_GAP);
+    let size = row::name_size(spacing.size, spacing.longest, width - COLUMN_GAP);
     // Beside cells, names are listed only if the longest fits uncut.
     if !context.has_names() && spacing.longest + NAME_PADDING > body.width {
         listed.clear();
@@ -451,7 +459,7 @@ pub(super) fn draw(
                     *group,
                     (section.mark(), section.broker),
                     area,
-                    style,
+                    size,
                     symbols,
                 );
                 card.parts.extend(row);

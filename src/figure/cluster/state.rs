@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use orrery_analysis::overview::NamedGroup;
+use orrery_analysis::overview::Diagnosed;
 use orrery_model::base::cast::u32_of;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
@@ -38,8 +38,8 @@ pub struct ClusterState<'a> {
     pub(crate) compared_rows: usize,
     /// Whether one of several compared runs has stale copies, so that the sweep is what they differ in.
     pub(crate) compares_sweeps: bool,
-    /// The group that the diagnosis of a copy names. The simulation may not have its problem.
-    pub(crate) named: Option<&'a NamedGroup>,
+    /// What the diagnosis of a snapshot finds. The simulation may not have those problems.
+    pub(crate) diagnosed: Option<&'a Diagnosed>,
     /// The groups that the answer names as able to lose offsets.
     pub(crate) at_risk: Option<&'a BTreeSet<Arc<str>>>,
 }
@@ -68,7 +68,7 @@ impl<'a> ClusterState<'a> {
             fullest: 0,
             compared_rows: 0,
             compares_sweeps: false,
-            named: None,
+            diagnosed: None,
             at_risk: None,
         }
     }
@@ -82,11 +82,11 @@ impl<'a> ClusterState<'a> {
         }
     }
 
-    /// Marks the group that the diagnosis of a copy names.
+    /// Marks the groups and brokers that the diagnosis of a snapshot finds harmed.
     #[doc(hidden)]
     #[must_use]
-    pub const fn marking(self, named: Option<&'a NamedGroup>) -> Self {
-        Self { named, ..self }
+    pub const fn marking(self, diagnosed: Option<&'a Diagnosed>) -> Self {
+        Self { diagnosed, ..self }
     }
 
     /// Names the present phase where it happens.
@@ -108,8 +108,11 @@ impl<'a> ClusterState<'a> {
         Self { at_risk, ..self }
     }
 
+    /// While an action plays, the risk begins with the group's move.
     pub(super) fn is_at_risk(&self, group: &SceneGroup) -> bool {
         self.at_risk.is_some_and(|ids| ids.contains(&group.id))
+            && (group.moved || self.phase_name.is_none())
+            && self.harm(&group.id).is_none()
     }
 
     /// Gives a group the same size as in the figures of these scenes.
@@ -193,7 +196,7 @@ impl<'a> ClusterState<'a> {
             fullest: 0,
             compared_rows: 0,
             compares_sweeps: false,
-            named: None,
+            diagnosed: None,
             at_risk: None,
         }
     }

@@ -16,6 +16,8 @@ pub(super) enum Symbol {
     /// A group without a name.
     Cell(Mark),
     AtRisk,
+    /// A group that has no room for the name of its harm. The field says whether that is an error.
+    Harmed(bool),
 }
 
 impl Symbol {
@@ -24,6 +26,8 @@ impl Symbol {
             Self::Cell(Mark::Hashed) if is_kafka => keys::FIGURE_MARK_GROUP.into(),
             Self::OnRow(mark) | Self::Cell(mark) => mark.label(),
             Self::AtRisk => risk_label(),
+            Self::Harmed(is_error) => Message::new(keys::FIGURE_MARK_HARMED)
+                .with("tone", if is_error { "error" } else { "warning" }),
         }
     }
 
@@ -32,6 +36,7 @@ impl Symbol {
             Self::OnRow(mark) => mark.symbol(centre),
             Self::Cell(mark) => vec![cells::symbol(mark, centre)],
             Self::AtRisk => risk::symbol(centre),
+            Self::Harmed(is_error) => vec![cells::harmed_symbol(is_error, centre)],
         }
     }
 }

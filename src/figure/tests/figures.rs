@@ -131,7 +131,7 @@ fn the_file_says_how_many_pins_the_controller_has_added() {
         let texts = texts(&draw(session, "search"));
         texts
             .into_iter()
-            .find(|text| text.contains("The controller has pinned"))
+            .find(|text| text.contains("The controller has"))
     };
     assert_eq!(
         says_so(&example([kill()])).as_deref(),
@@ -153,11 +153,11 @@ fn the_file_says_how_many_pins_the_controller_has_added() {
     // The controller has pinned orders to kaas-2, and search not at all.
     assert_eq!(
         count(vec![kill(), pin("search")]).as_deref(),
-        Some("The controller has pinned 6 groups.")
+        Some("The controller has set 6 of its 7 pins.")
     );
     assert_eq!(
         count(vec![kill(), pin("orders")]).as_deref(),
-        Some("The controller has pinned 5 groups.")
+        Some("The controller has set 5 of its 6 pins.")
     );
     assert_eq!(
         count(vec![Edit::RollingRestart]).as_deref(),

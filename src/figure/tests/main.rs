@@ -31,6 +31,7 @@ mod group;
 mod incident;
 mod judge;
 mod lettering;
+mod marks;
 mod over_time;
 mod overview;
 mod phase_names;

@@ -52,7 +52,7 @@ fn a_scale_out_writes_before_it_moves_and_names_the_divisor() {
         &loaded,
         &[
             "It had no pin until the hash had placed it",
-            "Its hash selects slot 3. With 3 brokers it selected kaas-0",
+            "The hash decided: slot 3. With 3 brokers it chose kaas-0",
             "hash mod 4 = 3",
             "was mod 3 = 0",
             "4 pins",

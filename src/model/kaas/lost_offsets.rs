@@ -101,6 +101,11 @@ impl LostOffsets {
         groups.flat_map(|(group, losses)| losses.values().map(move |loss| (loss.at, group)))
     }
 
+    /// Whether the group has a loss that no commit has repaired.
+    pub fn has_group(&self, group: &str) -> bool {
+        self.current.contains_key(group)
+    }
+
     /// Every loss, oldest first.
     pub fn overwrites(&self) -> &[Overwrite] {
         &self.overwrites

@@ -21,7 +21,7 @@ tables-unavailable = unavailable
 ## In Cluster, Plan and Share
 
 tables-group-lag = { $group } (lag { $lag })
-tables-simulated = Brokers, replicas and groups are from your tables. Consumers (up to { $limit }) and offsets are simulated, and running brokers are in sync.
+tables-simulated = Brokers, replicas and groups are from your tables. Consumers (up to { $limit }) and offsets are simulated. In an action, a running replica catches up at once.
 tables-simulated-replicas = The groups are from your tables. Consumers (up to { $limit }) are simulated. Replicas are assumed, because __consumer_offsets is not described.
 tables-plan-lead = Planned changes to the Apache Kafka cluster, as its tables describe it.
 tables-plan-command = For the same plan on the command line, save the pasted text as pasted-tables.txt and run:

@@ -21,7 +21,7 @@ tables-unavailable = 不可用
 ## In Cluster, Plan and Share
 
 tables-group-lag = { $group }（积压 { $lag }）
-tables-simulated = Broker、副本和消费者组来自你的表格。消费者（最多 { $limit } 个）和 Offset 是模拟的，运行中的 broker 均视为已同步。
+tables-simulated = Broker、副本和消费者组来自你的表格。消费者（最多 { $limit } 个）和 Offset 是模拟的。执行操作时，运行中的副本会立即追上。
 tables-simulated-replicas = 消费者组来自你的表格。消费者（最多 { $limit } 个）是模拟的。由于缺少 __consumer_offsets 的描述，副本分布是假定的。
 tables-plan-lead = 基于表格所描述的 Apache Kafka 集群制定的变更计划。
 tables-plan-command = 要在命令行得到相同的计划，请将粘贴的文本保存为 pasted-tables.txt，然后运行：

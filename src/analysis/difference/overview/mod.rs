@@ -21,7 +21,7 @@ use super::{ComparedTables, ComparedVolumes, Inputs, OffsetDiff, Request, Restor
 use crate::answer::{Answer, GateStatus, Harm, Target, Tone, Urgency};
 use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
-use crate::overview::{Blockage, NamedGroup};
+use crate::overview::{Blockage, Diagnosed};
 use crate::tables::replicas::Replicas;
 use crate::wording::counted;
 
@@ -47,8 +47,8 @@ pub struct Overview {
     pub blockages: Vec<Blockage>,
     /// The number of further panels that would show a problem.
     pub omitted_panels: usize,
-    /// The group of the worst new problem.
-    pub named_group: Option<NamedGroup>,
+    /// The groups and brokers that have a new problem.
+    pub diagnosed: Diagnosed,
     pub statements: Vec<Statement>,
     pub offsets: OffsetDiff,
     pub moves: Arc<[Move]>,
@@ -145,7 +145,7 @@ impl Overview {
             statements.push(running(alive.count(), rows.len()));
         }
         Ok(Self {
-            named_group: named_group(&worse, &answer),
+            diagnosed: diagnosed(&worse, &answer),
             answer,
             times: copies.times(given.now),
             is_order_known,
@@ -174,19 +174,32 @@ impl Overview {
     }
 }
 
-fn named_group(worse: &Regressions, answer: &Answer) -> Option<NamedGroup> {
-    let problem = most_urgent(worse).or_else(|| worse.open().next())?;
-    let id = problem
-        .subjects
-        .iter()
-        .find_map(|subject| subject.get(Field::Group).map(str::to_owned))?;
-    Some(NamedGroup {
-        id,
-        harm: (answer.harms.iter())
-            .find(|harm| harm.kinds.contains(&problem.fault.name()))
-            .or(answer.harms.first())
-            .map(|harm| (harm.tone, harm.label.clone())),
-    })
+fn diagnosed(worse: &Regressions, answer: &Answer) -> Diagnosed {
+    let mut all = Diagnosed::default();
+    for (rank, problem) in most_urgent(worse)
+        .into_iter()
+        .chain(worse.open())
+        .enumerate()
+    {
+        let named = |field| (problem.subjects.iter()).filter_map(move |one| one.get(field));
+        if rank == 0 {
+            all.named = named(Field::Group).next().map(str::to_owned);
+        }
+        let mut harms = answer.harms.iter();
+        let own = harms.find(|harm| harm.kinds.contains(&problem.fault.name()));
+        let Some(harm) = own.or(answer.harms.first().filter(|_| rank == 0)) else {
+            continue;
+        };
+        for (field, marked) in [
+            (Field::Group, &mut all.groups),
+            (Field::Broker, &mut all.brokers),
+        ] {
+            for id in named(field) {
+                (marked.entry(id.to_owned())).or_insert_with(|| (harm.tone, harm.label.clone()));
+            }
+        }
+    }
+    all
 }
 
 /// The problems that the answer does not tell, and the offsets that are unharmed.

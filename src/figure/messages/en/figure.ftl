@@ -547,6 +547,11 @@ bars-named = { $group }{ $count ->
 }
 bars-worst = { $groups }, at worst
 figure-can-lose = can lose offsets
+figure-offsets-lost = offsets lost
+figure-mark-harmed = { $tone ->
+    [error] harmed
+   *[warning] needs a check
+}
 bars-not-polled = no polling consumer
 bars-length = { $state }: { $time }
 bars-open = { $state }, not ended

@@ -520,6 +520,11 @@ bars-named = { $group }{ $count ->
 }
 bars-worst = { $groups }（最差情况）
 figure-can-lose = 可能丢失 Offset
+figure-offsets-lost = Offset 已丢失
+figure-mark-harmed = { $tone ->
+    [error] 已受损
+   *[warning] 需要检查
+}
 bars-not-polled = 没有正在 poll 的消费者
 bars-length = { $state }：{ $time }
 bars-open = { $state }，尚未结束

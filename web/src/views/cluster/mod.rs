@@ -42,7 +42,7 @@ use crate::app::Open;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::route::{Navigation, Options};
 use crate::platform::dom;
-use crate::views::diagnose::Named;
+use crate::views::diagnose::Marked;
 use crate::widgets::same::Same;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -119,12 +119,12 @@ fn StoryAndStage(props: &ClusterViewProps) -> Html {
         (_, Some(Selection::Group(id))) if options.group_figure => Some(id.clone()),
         _ => None,
     };
-    let named = use_state_eq(|| None);
+    let diagnosed = use_state_eq(|| None);
     let result = use_action_result(
         document.clone(),
         group.clone(),
         selected.groups.first().cloned(),
-        (*named).clone(),
+        (*diagnosed).clone(),
     );
     // A route is drawn with the brokers, whatever the user chose before.
     let on_explain = use_callback(
@@ -156,7 +156,7 @@ fn StoryAndStage(props: &ClusterViewProps) -> Html {
     let (switch, on_switch) = use_value(None);
 
     html! {
-        <ContextProvider<Previewer> context={previewer}><ContextProvider<Named> context={named}><div class="cluster">
+        <ContextProvider<Previewer> context={previewer}><ContextProvider<Marked> context={diagnosed}><div class="cluster">
             <Story {headline} {ranked} takeover={options.takeover} on_setting={&on_setting} {panel}>
                 <Controls document={document.clone()} {on_action} speed={*speed} has_drawer={options.drawer.is_some()} {on_drawer} />
             </Story>
@@ -166,6 +166,6 @@ fn StoryAndStage(props: &ClusterViewProps) -> Html {
                     {contrast} {on_contrast} {on_filter} {on_change} {on_switch} {on_setting} {on_action} {on_select} />
                 <Drawer document={document.clone()} {on_action} tab={options.drawer} {on_tab} selection={props.selection.clone()} on_select={on_drawer_select} {speed} />
             </div>
-        </div></ContextProvider<Named>></ContextProvider<Previewer>>
+        </div></ContextProvider<Marked>></ContextProvider<Previewer>>
     }
 }

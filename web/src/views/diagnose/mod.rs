@@ -23,7 +23,7 @@ use yew::prelude::*;
 
 use self::examined::Source;
 pub use self::start::how_to_copy;
-pub use self::verdict::{Named, Verdict};
+pub use self::verdict::{Marked, Verdict};
 use crate::app::copy::OpenedCopy;
 use crate::app::diagnosis::Diagnosis;
 use crate::app::messages::keys;

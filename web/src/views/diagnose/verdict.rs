@@ -1,7 +1,7 @@
 //! The answer of the Diagnose view without its remedy, for the other views.
 
 use orrery::analysis::answer::Answer;
-use orrery::analysis::overview::NamedGroup;
+use orrery::analysis::overview::Diagnosed;
 use yew::prelude::*;
 
 use super::examined::use_examined;
@@ -13,6 +13,7 @@ use crate::app::route::{Options, View};
 use crate::app::storage::autosave;
 use crate::views::background::use_background;
 use crate::widgets::answer::{Additions, answer};
+use crate::widgets::same::Same;
 
 #[derive(PartialEq, Properties)]
 pub struct VerdictProps {
@@ -52,7 +53,8 @@ struct CopiesProps {
 fn OfOne(props: &CopiesProps) -> Html {
     let source = use_source(&props.copies[0], &options());
     let examined = use_examined(&source);
-    use_naming(examined.overview.named_group());
+    let diagnosed = use_memo(examined.clone(), |examined| examined.overview.diagnosed());
+    use_marking(Some(Same(diagnosed)));
     brief(&examined.found.answer, props.is_heading)
 }
 
@@ -61,13 +63,11 @@ fn OfTwo(props: &CopiesProps) -> Html {
     let (compared, _) = use_background(props.clone(), async |props: &CopiesProps, task| {
         pair::compare(&props.copies[0], &props.copies[1], &options(), None, task).await
     });
-    use_naming(
-        compared
-            .iter()
-            .flatten()
-            .next()
-            .and_then(|overview| overview.named_group.clone()),
-    );
+    let overview = compared.clone().and_then(Result::ok);
+    let diagnosed = use_memo(overview, |overview| {
+        Some(Same::new(overview.as_ref()?.diagnosed.clone()))
+    });
+    use_marking((*diagnosed).clone());
     match compared {
         Some(Ok(overview)) => brief(&overview.answer, props.is_heading),
         Some(Err(error)) => html! { <p class="callout err">{ error }</p> },
@@ -75,15 +75,15 @@ fn OfTwo(props: &CopiesProps) -> Html {
     }
 }
 
-/// The group that the verdict on screen names. A view that follows it provides this as a context.
-pub type Named = UseStateHandle<Option<NamedGroup>>;
+/// What the verdict on screen finds. A view that marks it provides this as a context.
+pub type Marked = UseStateHandle<Option<Same<Diagnosed>>>;
 
 #[hook]
-fn use_naming(group: Option<NamedGroup>) {
-    let named = use_context::<Named>().map(|named| named.setter());
-    use_effect_with((group, named), |(group, named)| {
-        if let Some(named) = named {
-            named.set(group.clone());
+fn use_marking(diagnosed: Option<Same<Diagnosed>>) {
+    let marked = use_context::<Marked>().map(|marked| marked.setter());
+    use_effect_with((diagnosed, marked), |(diagnosed, marked)| {
+        if let Some(marked) = marked {
+            marked.set(diagnosed.clone());
         }
     });
 }

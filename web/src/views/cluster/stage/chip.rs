@@ -1,7 +1,7 @@
 //! Groups as named rows that can be selected.
 
 use orrery::figure::Mark;
-use orrery::figure::cluster::risk_label;
+use orrery::figure::cluster::{ClusterState, risk_label};
 use orrery::scenario::Flavor;
 use orrery::session::{Run, SceneGroup};
 use yew::prelude::*;
@@ -80,7 +80,10 @@ pub fn describe(groups: &GroupDisplay, group: &SceneGroup, is_stale: bool) -> Ve
         facts.extend([now_on(run, group), tell(&Mark::Stale.label())]);
     } else {
         facts.extend(origin(run, group));
-        if groups.at_risk.contains(&group.id) {
+        let state = ClusterState::of_run(run).marking(groups.diagnosed.as_deref());
+        if let Some(harm) = state.harm_label(&group.id) {
+            facts.push(tell(&harm));
+        } else if groups.at_risk.contains(&group.id) {
             facts.push(tell(&risk_label()));
         }
         facts.extend([placement(run, group), marks::state(run, group)]);

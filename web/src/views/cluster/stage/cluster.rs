@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery::analysis::overview::NamedGroup;
+use orrery::analysis::overview::Diagnosed;
 use orrery::figure::cluster::{self, ClusterOptions, ClusterState};
 use orrery::figure::{Area, Figure, Frame, Subject};
 use orrery::scenario::Flavor;
@@ -132,7 +132,7 @@ pub fn ClusterFigures(
         let has_kaas_ids = shown.run.scene().has_kaas_ids();
         let note = note.or_else(|| (is_simulated_kafka && has_kaas_ids).then(|| t(keys::CLUSTER_KAFKA_NOTE)));
         html! {
-            <System named={stage.result.named.clone()} key={shown.title.clone()} shown={shown.clone()} options={*options} {frame} scenes={scenes.clone()} traced={traced.clone()} selected={selected.clone()} filter={stage.filter.clone()} {note} {has_route} {suggests_kill} {motion_ms} forecast={&forecast}
+            <System diagnosed={stage.result.diagnosed.clone()} key={shown.title.clone()} shown={shown.clone()} options={*options} {frame} scenes={scenes.clone()} traced={traced.clone()} selected={selected.clone()} filter={stage.filter.clone()} {note} {has_route} {suggests_kill} {motion_ms} forecast={&forecast}
                 {on_point} on_action={&stage.on_action} on_select={&stage.on_select} on_setting={&stage.on_setting} />
         }
     });
@@ -150,7 +150,7 @@ pub fn ClusterFigures(
 
 #[derive(PartialEq, Properties)]
 struct SystemProps {
-    named: Option<NamedGroup>,
+    diagnosed: Option<Same<Diagnosed>>,
     shown: ShownRun,
     options: ViewOptions,
     frame: Frame,
@@ -175,6 +175,7 @@ struct SystemProps {
 pub struct GroupDisplay {
     pub run: RunState,
     pub at_risk: GroupsAtRisk,
+    pub diagnosed: Option<Same<Diagnosed>>,
     pub selected: Selected,
     /// Whether each group of the scene matches the filter.
     pub matches: Same<Vec<bool>>,
@@ -217,6 +218,7 @@ fn System(props: &SystemProps) -> Html {
     let groups = GroupDisplay {
         run: run.clone(),
         at_risk: at_risk.clone(),
+        diagnosed: props.diagnosed.clone(),
         selected: props.selected.clone(),
         matches,
         on_select,
@@ -255,7 +257,7 @@ fn System(props: &SystemProps) -> Html {
     let state = ClusterState::of_run(run).compared_with(props.scenes.iter().map(|own| &*own.0));
     let state = state
         .showing((!props.has_route).then_some(&[]))
-        .marking(props.named.as_ref())
+        .marking(props.diagnosed.as_deref())
         .marking_risk(Some(at_risk))
         .naming(phase_name.as_ref());
     let drawn = Same::new(cluster::draw(&state, options));

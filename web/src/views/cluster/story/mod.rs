@@ -11,7 +11,7 @@ mod steps;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use orrery::analysis::overview::NamedGroup;
+use orrery::analysis::overview::Diagnosed;
 use orrery::figure::cluster::ClusterState;
 use orrery::session::{self, Edit, Session};
 use yew::prelude::*;
@@ -35,8 +35,8 @@ pub struct ActionResult {
     pub headline: Option<session::Headline>,
     /// The group whose route is drawn and whose costs come first.
     pub followed: Option<Arc<str>>,
-    /// Until the first edit of a real cluster, the group that its verdict names.
-    pub named: Option<NamedGroup>,
+    /// Until the first edit of a real cluster, what its verdict finds.
+    pub diagnosed: Option<Same<Diagnosed>>,
     /// The commit with which a group at risk loses offsets, and its time.
     pub early_commit: Option<(u64, Edit)>,
 }
@@ -81,7 +81,7 @@ pub fn use_action_result(
     document: Document,
     group: Option<Arc<str>>,
     selected: Option<Arc<str>>,
-    named: Option<NamedGroup>,
+    diagnosed: Option<Same<Diagnosed>>,
 ) -> Same<ActionResult> {
     // The followed group by the number of actions, so that Undo brings the earlier one back.
     let history = use_mut_ref(BTreeMap::<usize, Option<Arc<str>>>::new);
@@ -100,9 +100,9 @@ pub fn use_action_result(
             live,
             group,
             selected,
-            named.filter(|_| !document.can_undo()),
+            diagnosed.filter(|_| !document.can_undo()),
         ),
-        |(.., group, selected, named)| {
+        |(.., group, selected, diagnosed)| {
             let session = document.answered();
             let chosen = group.as_ref().or(selected.as_ref());
             let (mut history, actions) = (history.borrow_mut(), document.actions_answered());
@@ -113,9 +113,8 @@ pub fn use_action_result(
             let kept = before.as_ref().filter(|id| {
                 session.ended_restart().is_some() && session.primary().scene().group(id).is_some()
             });
-            let affected = named
-                .as_ref()
-                .and_then(|named| Some(&session.primary().scene().group(&named.id)?.id));
+            let affected = (diagnosed.as_ref().and_then(|own| own.named.as_ref()))
+                .and_then(|id| Some(&session.primary().scene().group(id)?.id));
             let followed = chosen.or(affected).or(kept).or(next).cloned();
             history.insert(actions, followed.clone());
             // A scenario as it was opened has the answer of `run`.
@@ -130,7 +129,7 @@ pub fn use_action_result(
                 session,
                 headline,
                 followed,
-                named: named.clone(),
+                diagnosed: diagnosed.clone(),
             }
         },
     );
