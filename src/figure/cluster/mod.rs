@@ -31,6 +31,7 @@ use self::card::Card;
 pub use self::cells::Cells;
 #[doc(hidden)]
 pub use self::inputs::{FileControl, Input};
+pub(crate) use self::layout::fits_full;
 use self::layout::{FULL_HEIGHT_MIN, Layout};
 pub use self::state::ClusterState;
 pub(super) use self::state::Source;
@@ -181,7 +182,7 @@ pub fn height_range(frame: Frame, brokers: usize, rows: usize) -> (i32, i32) {
     const GRID_HEIGHT_PER_BROKER: i32 = 4;
 
     let further_rows = |most| px(rows.clamp(ROWS_MIN, most) - ROWS_MIN);
-    let least = if layout::fits_full(frame, brokers) {
+    let least = if fits_full(frame, brokers) {
         FULL_HEIGHT_MIN + FULL_EXTRA_HEIGHT + NEEDED_ROW_HEIGHT * further_rows(ROWS_NEEDED_MAX)
     } else {
         GRID_HEIGHT_MIN + GRID_HEIGHT_PER_BROKER * px(brokers)

@@ -29,7 +29,7 @@ const ZOOM_MAX: i32 = 180;
 const COMPACT_WIDTH: i32 = 480;
 const COMPACT_GAP: i32 = 13;
 const GAP: i32 = 26;
-const ROW_HEIGHT_MAX: i32 = 200;
+const ROW_HEIGHT_MAX: i32 = 84;
 const OFFSET_SIZE: i32 = 16;
 const RECORD_PADDING: i32 = 16;
 const HEADING_GAP: i32 = 4;
@@ -228,7 +228,9 @@ pub fn draw(frame: Frame, run: &Run, group: &str, title: Option<&str>) -> Figure
         figure.add(records::title(title, frame));
     }
     let free = area.height - top - bottom(count);
-    let pitch = (free / px(count).max(1)).min(pen.px(ROW_HEIGHT_MAX));
+    // Few rows take half of the free height together.
+    let most = free / px(count).max(1);
+    let pitch = most.min(pen.px(ROW_HEIGHT_MAX).max(most / 2));
     let (top, height) = (top + (free - pitch * px(count)) / 2, pitch * 4 / 5);
     for (area, heading) in headings {
         let y = top - lane - heading.height() / 2;
@@ -360,11 +362,11 @@ fn cell(pen: Pen, area: Area, text: String, look: Look, part: &mut Figure) -> St
         .bold_if(look != Look::Absent)
         .colour(ink)
         .centred();
-    let sizes = [area.height / 4, pen.px(OFFSET_SIZE)]
-        .into_iter()
-        .filter(|size| *size >= pen.px(OFFSET_SIZE));
-    let mut sized = sizes.map(|size| label.clone().size(size));
-    let large = sized.find_map(|text| whole(text, area.width - pen.px(CELL_MARGINS_WIDTH), 1));
+    let large = whole(
+        label.clone().size(pen.px(OFFSET_SIZE)),
+        area.width - pen.px(CELL_MARGINS_WIDTH),
+        1,
+    );
     let label = large.unwrap_or_else(|| label.wrap(area.width - CELL_MARGINS_WIDTH_MIN, 2));
     part.add(around(label, area.centre_x(), area.centre_y()));
     text

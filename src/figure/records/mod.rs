@@ -21,7 +21,8 @@ const CELLS_HEIGHT: i32 = 60;
 const DESIGN_WIDTH: i32 = 440;
 const WIDE_DESIGN_WIDTH: i32 = 640;
 const ZOOM_MAX: i32 = 190;
-const STRETCH_MAX: i32 = 64;
+const ROW_GAP_MAX: i32 = 64;
+const CELL_GROWTH_MAX: i32 = 56;
 /// The height that each optional part usually adds to a row.
 const CONSUMERS_HEIGHT: i32 = 40;
 const COMMITS_HEIGHT: i32 = 90;
@@ -61,7 +62,7 @@ pub fn draw(ownership: &Ownership, options: RecordOptions<'_>) -> Figure {
     let has_note = |count| count < total;
     let bottom = |count| PADDING / 2 + if has_note(count) { NOTE_HEIGHT } else { 0 };
     let room = |count| frame.height - top - bottom(count);
-    let draw_rows = |(count, pen, parts): (usize, Pen, Parts<'_>), top, gap, stretch| {
+    let draw_rows = |(count, pen, parts): (usize, Pen, Parts<'_>), top, gap, growth| {
         let mut y = top + gap / 2;
         let drawn = rows.iter().take(count).map(|(row, records)| {
             let colours = &colours;
@@ -72,7 +73,7 @@ pub fn draw(ownership: &Ownership, options: RecordOptions<'_>) -> Figure {
                 colours,
                 row,
                 records,
-                stretch,
+                growth,
             };
             let figure = row.draw(y);
             y = figure.area.bottom() + gap;
@@ -111,7 +112,9 @@ pub fn draw(ownership: &Ownership, options: RecordOptions<'_>) -> Figure {
     let form = all.chain(fewer).find(fits).unwrap_or(least);
     let (count, used) = (form.0, height(form));
     let spare = (room(count) - used).max(0) / px(count).max(1);
-    let stretch = (spare / 2).min(form.1.px(STRETCH_MAX));
+    let growth = (spare / 3).min(form.1.px(CELL_GROWTH_MAX));
+    let spare = spare - growth;
+    let gap = spare.min(form.1.px(ROW_GAP_MAX));
     let note = match total - count {
         _ if rows.is_empty() => Some(keys::RECORDS_NONE.into()),
         0 => None,
@@ -136,7 +139,7 @@ pub fn draw(ownership: &Ownership, options: RecordOptions<'_>) -> Figure {
         _ => area.bottom() - note_height,
     };
     figure.shapes.extend(note.map(|note| note.at(PADDING, y)));
-    figure.parts = draw_rows(form, top, spare - stretch, stretch);
+    figure.parts = draw_rows(form, top + (spare - gap) * px(count) / 2, gap, growth);
     figure.description = frame.say(keys::RECORDS);
     figure
 }

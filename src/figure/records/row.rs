@@ -21,7 +21,6 @@ const LANE: i32 = 27;
 pub(super) const WIDE: i32 = 620;
 const NAME_WIDTH_MIN: i32 = 72;
 const CELL_PITCH_MIN: i32 = 40;
-const CELL_HEIGHT: i32 = 38;
 const LABEL_SIZE: i32 = 14;
 const BESIDE_WIDTH_MAX: i32 = 200;
 const CELL_GAP: i32 = 4;
@@ -63,8 +62,8 @@ pub(super) struct RecordRow<'a> {
     pub(super) colours: &'a [Arc<str>],
     pub(super) row: &'a Row,
     pub(super) records: &'a PartitionRecords,
-    /// The spare height that is added to the cells.
-    pub(super) stretch: i32,
+    /// What spare height adds to both sides of a cell.
+    pub(super) growth: i32,
 }
 
 /// The cells of a row, and what has been drawn and said so far.
@@ -121,7 +120,9 @@ impl RecordRow<'_> {
             .size(self.size())
             .bold()
             .width();
-        let pitch = (digits + pen.px(CELL_EXTRA_WIDTH)).max(pen.px(CELL_PITCH_MIN));
+        // A cell is a square, unless a long offset makes it wider.
+        let square = pen.px(CELL_PITCH_MIN) + self.growth;
+        let pitch = (digits + pen.px(CELL_EXTRA_WIDTH)).max(square);
         let room = width - left - PADDING - if is_wide { self.beside() } else { 0 };
         let mut canvas = Canvas {
             cells: cells::choose(self.records, slots(room, pitch).max(2) - 1),
@@ -149,7 +150,7 @@ impl RecordRow<'_> {
             self.earlier_reader(&mut canvas);
             self.faults(&mut canvas);
         }
-        let height = pen.px(CELL_HEIGHT) + self.stretch;
+        let height = square - CELL_GAP;
         let cells = Area::new(left, canvas.y - pen.px(CELLS_LIFT), room, height);
         if is_wide {
             canvas

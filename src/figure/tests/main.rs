@@ -38,6 +38,7 @@ mod phase_names;
 mod phases;
 mod phrases;
 mod placement;
+mod proportions;
 mod sequences;
 mod slides;
 mod subject;

@@ -22,8 +22,11 @@ const FEW: usize = 6;
 const RUN_HEIGHT_MIN: i32 = 260;
 const ZOOM_MIN: i32 = 50;
 const ZOOM_STEP: i32 = 5;
+/// In a narrower figure, the headings on three cards would wrap.
+const CLUSTER_WIDTH_MIN: i32 = 780;
+const CLUSTER_ZOOM_STEP: usize = 3;
 const SMALL_CLUSTER_BROKERS_MAX: usize = 3;
-const ONE_ROW_SIZE: (i32, i32) = (560, 320);
+const ONE_ROW_SIZE: (i32, i32) = (500, 320);
 const WIDE_SIZE: (i32, i32) = (890, 370);
 const SMALL_CLUSTER_SIZE: (i32, i32) = (740, 500);
 const FULL_SIZE: (i32, i32) = (890, 620);
@@ -121,6 +124,9 @@ impl ShownStep {
             let drawn = self.draw(frame, indexes);
             Fitted { zoom, frame, drawn }
         };
+        if let Some(whole) = self.scaled_cluster(room, indexes) {
+            return whole;
+        }
         let (width, height) = self.design_size();
         let mut best = at((room.width * 100 / width)
             .min(room.height * 100 / height)
@@ -129,6 +135,36 @@ impl ShownStep {
             best = at(best.zoom - ZOOM_STEP);
         }
         best
+    }
+
+    /// One cluster with cards as tall as their groups need, at the greatest magnification at which it fits.
+    /// `None` for other figures, and if it does not fit the room or leaves a third of it empty.
+    fn scaled_cluster(&self, room: Frame, indexes: &[usize]) -> Option<Fitted> {
+        let run = self
+            .only_run()
+            .filter(|_| self.step.figure == FigureKind::Cluster)?;
+        let brokers = run.run().scene().brokers.len();
+        let zooms = (100..=room.width * 100 / CLUSTER_WIDTH_MIN)
+            .rev()
+            .step_by(CLUSTER_ZOOM_STEP);
+        let frames = zooms.map(|zoom| {
+            (
+                zoom,
+                Frame {
+                    width: room.width * 100 / zoom,
+                    height: 0,
+                    ..room
+                },
+            )
+        });
+        let full = frames.filter(|(_, frame)| cluster::fits_full(*frame, brokers));
+        full.map(|(zoom, frame)| Fitted {
+            zoom,
+            frame,
+            drawn: self.draw(frame, indexes),
+        })
+        .find(|fitted| fitted.drawn.size.1 * fitted.zoom <= room.height * 100)
+        .filter(|fitted| 3 * fitted.drawn.size.1 * fitted.zoom >= 2 * room.height * 100)
     }
 
     /// Draws the runs with these indexes, one above the other.
