@@ -134,7 +134,8 @@ impl Spacing {
         }
     }
 
-    /// The widest spacing that `fits`. It allows for at least seven rows, so that small changes move no row.
+    /// The widest spacing that `fits`. Once an action has begun, it allows for at least seven rows, so that small
+    /// changes move no row.
     pub(super) fn choose(
         context: &Context<'_>,
         size: i32,
@@ -163,12 +164,10 @@ impl Spacing {
             columns,
             longest,
         };
-        let most = if context.has_names() {
-            5 * size / 2
-        } else {
-            least
-        };
-        let pitches = (least..=((room.height - SPARE_HEIGHT) / ROWS_MIN).clamp(least, most)).rev();
+        let most = if context.has_names() { 3 * size } else { least };
+        let is_calm = context.state.run.is_some_and(|run| !run.has_phase_begun());
+        let rows = if is_calm { 1 } else { ROWS_MIN };
+        let pitches = (least..=((room.height - SPARE_HEIGHT) / rows).clamp(least, most)).rev();
         let single = pitches.map(|pitch| of(pitch, 1));
         let mut all = single.chain((2..=columns).map(|columns| of(least, columns)));
         // Compared runs get one spacing, because each leaves room for the fullest card of all.

@@ -173,6 +173,13 @@ impl Run {
         self.last_phase()?.group.as_ref()
     }
 
+    /// Whether an action has begun, apart from those that populate the cluster.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_phase_begun(&self) -> bool {
+        self.last_phase().is_some()
+    }
+
     /// A phase that follows the present one without any time passing. The state may already
     /// include its change, which a figure holds back.
     #[must_use]

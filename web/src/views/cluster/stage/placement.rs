@@ -11,7 +11,6 @@ use super::StageProps;
 use super::arrangement::Heights;
 use super::runs::{ShownRun, placements, shown_time};
 use super::timeline::SeekableChart;
-use crate::views::cluster::state::Shown;
 use crate::widgets::same::Same;
 
 /// The heights of the chart of all runs.
@@ -94,9 +93,6 @@ pub fn PlacementChart(
             (Same::new(chart.figure.clone()), chart)
         },
     );
-    if chart.1.is_quiet && stage.options.shown != Some(Shown::Time) {
-        return Html::default();
-    }
     let positions = Vec::from_iter(runs.iter().map(|shown| shown.run.position()));
     let now = Some(shown_time(document, runs)).filter(|now| *now == document.now());
     let playhead = now.map(|now| Same::new(chart.1.playhead(now, &positions)));
