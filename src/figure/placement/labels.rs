@@ -235,11 +235,8 @@ pub(super) fn key(frame: Frame, plots: &[Plot<'_>], traced: Option<&str>) -> Vec
             _ => keys::PLACEMENT_KEY_GROUPS,
         });
         match kind {
-            // A line is too thin for hatching.
-            Kind::Pause if has_bands => Entry::swatch(label, |shape| Mark::Unconsumed.paint(shape)),
-            Kind::Pause | Kind::Outage | Kind::Stays => {
-                Entry::swatch(label, move |shape| shape.fill(colour))
-            }
+            Kind::Pause => Entry::swatch(label, |shape| Mark::Unconsumed.paint(shape)),
+            Kind::Outage | Kind::Stays => Entry::swatch(label, move |shape| shape.fill(colour)),
             _ => Entry::new(label, move |centre| {
                 let line = Shape::icon(centre, "M-8 -5C2 -5 -2 5 8 5").stroke(colour, 2);
                 match kind {
@@ -267,7 +264,7 @@ pub(super) fn key(frame: Frame, plots: &[Plot<'_>], traced: Option<&str>) -> Vec
     if tracks().any(|track| track.placement.times_without_broker().next().is_some()) {
         entries.push(Entry::swatch(
             text(keys::PLACEMENT_KEY_NO_BROKER),
-            |shape| Mark::Unconsumed.paint(shape),
+            |shape| shape.fill(Colour::ERROR_LINE),
         ));
     }
     let line = |centre| Shape::icon(centre, "M-8 0h16");

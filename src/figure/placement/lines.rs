@@ -7,6 +7,9 @@ use super::risk::Arrivals;
 use super::strokes::{Kind, Strokes};
 use crate::draw::{Point, px};
 
+const PAUSE_HEIGHT_MIN: i32 = 5;
+const PAUSE_HEIGHT_MAX: i32 = 10;
+
 pub(super) fn draw(
     plot: &Plot<'_>,
     pitch: i32,
@@ -84,11 +87,20 @@ pub(super) fn draw(
             }
         }
     }
-    let mut paint = |kind, group: usize, edges| {
+    let mut paint = |kind, group: usize, edges: (i32, i32)| {
         for &[(x1, y1), (x2, y2)] in lines.get(&group).into_iter().flatten() {
-            // Thick curves would run into each other, so a pause lies level with its group's new place.
-            let y1 = if kind == Kind::Pause { y2 } else { y1 };
-            strokes.line(kind, [(x1, y1), (x2, y2)], edges);
+            if kind == Kind::Pause {
+                // A line is too thin for hatching, so a pause is a band at its group's new place.
+                let height = pitch.clamp(PAUSE_HEIGHT_MIN, PAUSE_HEIGHT_MAX);
+                strokes.band(
+                    kind,
+                    (edges.0.max(x1), edges.1.min(x2)),
+                    y2 - height / 2,
+                    height,
+                );
+            } else {
+                strokes.line(kind, [(x1, y1), (x2, y2)], edges);
+            }
         }
     };
     let placement = &plot.track.placement;

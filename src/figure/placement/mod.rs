@@ -328,7 +328,7 @@ impl Plot<'_> {
                 let area = Area::new(left, bottom - height, right - left, height);
                 figure.add(
                     Shape::rect(area, 0)
-                        .pattern(Pattern::Unconsumed)
+                        .fill(Colour::ERROR_LINE)
                         .class("no-broker"),
                 );
             }

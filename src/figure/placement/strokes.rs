@@ -122,10 +122,14 @@ impl Strokes {
                 let (path, (class, colour, opacity)) = (Shape::path(data), kind.style());
                 let shape = match (pitch, kind) {
                     // Harm is thicker, so that it does not differ by its colour alone.
-                    (Some(pitch), Kind::Pause | Kind::Outage) => path.stroke(
+                    (Some(pitch), Kind::Outage) => path.stroke(
                         colour,
                         (pitch * 2 / 3).clamp(HARM_WIDTH_MIN, HARM_WIDTH_MAX),
                     ),
+                    (_, Kind::Pause | Kind::Strip) if is_preview => path.stroke(colour, 1),
+                    (_, Kind::Pause | Kind::Strip) => {
+                        path.pattern(Pattern::Unconsumed).stroke(colour, 1)
+                    }
                     (_, Kind::Traced) => path.stroke(colour, 2),
                     (Some(_), Kind::Moves) => path
                         .stroke(colour, LINE_WIDTH_MIN)
@@ -137,9 +141,6 @@ impl Strokes {
                     // The outline keeps a steep ribbon visible.
                     (None, Kind::Harmless | Kind::Moves | Kind::Pausing) => {
                         path.fill(colour).stroke(colour, 1)
-                    }
-                    (None, Kind::Pause | Kind::Strip) => {
-                        path.pattern(Pattern::Unconsumed).stroke(colour, 1)
                     }
                     (None, _) => path.fill(colour),
                 };

@@ -20,8 +20,9 @@ const PLAN_CURVE_WIDTH_MAX: i32 = 90;
 /// The span of the axis that the curve of a move covers, before its width is limited.
 const CURVE_MS: Millis = 1_000;
 const PLAN_CURVE_MS: Millis = 600;
-/// A curve in a timed run is at least as wide as the axis divided by this number.
-const CURVE_WIDTH_DIVISOR: i32 = 60;
+/// A curve in a timed run is at least as wide as the axis divided by this number. A wider one would
+/// cover the pause that follows its move.
+const CURVE_WIDTH_DIVISOR: i32 = 200;
 
 /// One run or plan.
 #[derive(Clone, Debug)]
@@ -270,6 +271,12 @@ impl Track {
                     .is_some_and(|state| state.at == pause.time.start)
         });
         let pausing = BTreeSet::from_iter(pausing.map(|pause| (pause.state, pause.group)));
+        let last_pauses = placement
+            .pauses
+            .iter()
+            .map(|pause| (pause.group, pause.time.start));
+        let last_pauses = BTreeMap::from_iter(last_pauses);
+        let pauses_later = |group, at| last_pauses.get(&group).is_some_and(|start| *start >= at);
         let kind = |index: usize, state: &PlacementState, change: &LaneChange| match change
             .from
             .and(change.to)
@@ -278,8 +285,13 @@ impl Track {
             Some(_) if pausing.contains(&(index, change.group)) => Kind::Pausing,
             Some(lane) if lane == placement.unplaced_lane() => Kind::Stays,
             Some(lane) if !state.is_serving(lane) => Kind::Moves,
-            Some(_) if self.is_simulated(change.group, state.at) => Kind::Harmless,
-            Some(_) => Kind::Moves,
+            Some(_) if !self.is_simulated(change.group, state.at) => Kind::Moves,
+            // kaas forgets the members, even if the group moves on before they notice.
+            Some(_) if self.flavor == Flavor::Kaas && pauses_later(change.group, state.at) => {
+                Kind::Pausing
+            }
+            Some(_) if self.flavor == Flavor::Kaas => Kind::Moves,
+            Some(_) => Kind::Harmless,
         };
         let states = placement.states.iter().enumerate();
         let states = states.filter(|(index, state)| *index == 0 || !state.changes.is_empty());

@@ -1,8 +1,17 @@
-//! The figure says whether a pin or the hash has placed a group, and what the file has.
+//! The figures say what has placed a group, and what its move has cost.
+
+use orrery_figure::{Frame, placement};
+use orrery_model::base::messages::Locale;
 
 use crate::drawing::Drawing;
 use crate::figures::{assert_says, draw};
 use crate::support::*;
+
+const FRAME: Frame = Frame {
+    width: 1024,
+    height: 400,
+    locale: Locale::English,
+};
 
 fn returned() -> Session {
     after(&example(), [kill("kaas-1"), Edit::Start("kaas-1".into())])
@@ -40,4 +49,43 @@ fn the_alive_set_says_that_it_lags_behind_a_crash() {
     let drawing = Drawing::of(&figure);
     let entries = Vec::from_iter(drawing.of_class("entry").map(|entry| &*entry.text));
     assert_eq!(entries[3..], ["alive", "listed as alive", "alive"]);
+}
+
+#[test]
+fn a_second_crash_during_a_failover_names_no_other_origin_and_keeps_no_members() {
+    let mut first = after(&example(), [kill("kaas-1")]);
+    first.seek_phase(1);
+    let session = after(&first, [kill("kaas-2")]);
+    let reason = session.headline(None).unwrap().answer.reason.unwrap();
+    assert!(!reason.text().contains("kaas-1"), "{}", reason.text());
+    let chart = placement::history_of_systems(FRAME, &session, None);
+    let texts = Drawing::of(&chart).texts;
+    assert!(
+        texts.contains(&"move; members rejoin".to_owned()),
+        "{texts:?}"
+    );
+    assert!(!texts.contains(&"move; members stay".to_owned()));
+}
+
+#[test]
+fn no_consumer_is_hatched_with_few_groups_too_and_no_broker_is_not() {
+    let edits = [
+        kill("kaas-0"),
+        kill("kaas-1"),
+        kill("kaas-2"),
+        Edit::Start("kaas-1".into()),
+    ];
+    let drawing = Drawing::of(&placement::history_of_systems(
+        FRAME,
+        &after(&example(), edits),
+        None,
+    ));
+    let is_hatched = |class| {
+        let mut attributes = drawing.of_class(class).next().unwrap().attributes.iter();
+        attributes.any(|(name, value)| *name == "fill" && value.starts_with("url("))
+    };
+    assert_eq!(
+        ["pause", "paused", "no-broker"].map(is_hatched),
+        [true, true, false]
+    );
 }

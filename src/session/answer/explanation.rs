@@ -190,9 +190,13 @@ impl Origin {
             Fault::Outage | Fault::Move | Fault::Restart => flavor.broker_names(&self.names),
             _ => self.names,
         };
+        let fault = match self.fault {
+            Fault::Move if names.is_empty() => "any-move",
+            fault => fault.into(),
+        };
         let origin = Message::new(keys::OUTCOME_WHY_ORIGIN)
             .with("names", consumers_from_first(&names))
-            .with("fault", <&str>::from(self.fault));
+            .with("fault", fault);
         Message::new(key).with("origin", vec![origin])
     }
 }

@@ -58,6 +58,12 @@ impl RunSummary {
         let failover = self.slow_failover();
         remarks.push(self.election().filter(|_| failover.is_none()));
         if !self.is_series {
+            // The cards say where one action's groups come from. After an unfinished failover, their members were elsewhere.
+            if let Some(Explanation::Waited(origin, Wait::Rebuild)) = &mut cause
+                && origin.fault == Fault::Move
+            {
+                origin.names.clear();
+            }
             // Why groups have moved comes first, and then briefly why that has paused them.
             let is_rebuilt = matches!(
                 cause,

@@ -743,6 +743,7 @@ outcome-why-origin = { $fault ->
     [revocation] { $names } kept reading until a cooperative rebalance revoked partitions
     [outage] { $names } was down
     [move] kaas keeps members only in memory, so groups leaving { $names } must rebalance
+    [any-move] kaas keeps members only in memory, so a group that moves must rebalance
     [restart] kaas keeps members only in memory, so groups on the restarted { $names } must rebalance
     [topic] Topic { $names } changed
    *[crash] { $names } crashed

@@ -572,6 +572,7 @@ outcome-why-origin = { $fault ->
     [revocation] { $names } 在协作式重平衡撤销分区之前一直在消费
     [outage] { $names } 宕机
     [move] kaas 只在内存中保存成员信息，迁出 { $names } 的组必须重平衡
+    [any-move] kaas 只在内存中保存成员信息，迁移的组必须重平衡
     [restart] kaas 只在内存中保存成员信息，{ $names } 重启后其上的组必须重平衡
     [topic] Topic { $names } 发生了变化
    *[crash] { $names } 崩溃
