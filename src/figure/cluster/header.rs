@@ -38,9 +38,8 @@ const MEDIUM_NAME_Y: i32 = 19;
 const LOW_NAME_Y: i32 = 14;
 /// The distance from the middle of the count's line to the bottom of the header.
 const COUNT_RISE: i32 = 12;
-/// The distance from the middle of the name to buttons that stand below it, or over the count.
+/// The distance from the middle of the name to buttons that stand below it.
 const BUTTONS_BELOW_DROP: i32 = 13;
-const BUTTONS_OVER_DROP: i32 = 12;
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 enum Buttons {
@@ -48,7 +47,7 @@ enum Buttons {
     None,
     Beside,
     Below,
-    /// The buttons cover the count, so the page shows them only on hover and focus.
+    /// The buttons cover the groups, or in a low card the count, so the page shows them only on hover and focus.
     Over,
 }
 
@@ -197,7 +196,7 @@ impl Header {
             Buttons::Below => (x - 2, middle + BUTTONS_BELOW_DROP),
             Buttons::Over => (
                 area.right() - width,
-                (middle + BUTTONS_OVER_DROP).min(area.bottom() - BUTTON_HEIGHT),
+                (area.y + self.height).min(area.bottom() - BUTTON_HEIGHT),
             ),
         };
         if self.buttons == Buttons::Over {
