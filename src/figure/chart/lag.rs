@@ -56,9 +56,12 @@ pub(super) fn draw(
     else {
         return;
     };
-    let text =
-        Text::new(frame.say(Message::new(keys::FIGURE_PEAK_LAG).with("lag", grouped(peak.lag))))
-            .bold();
+    // The lag rises until the next commit, which may come after the end of the run.
+    let key = match lag.samples.last() {
+        Some((end, _)) if end == at => keys::FIGURE_LAST_LAG,
+        _ => keys::FIGURE_PEAK_LAG,
+    };
+    let text = Text::new(frame.say(Message::new(key).with("lag", grouped(peak.lag)))).bold();
     let (x, top, width) = (
         scale.x(*at),
         y(peak.lag),

@@ -434,6 +434,7 @@ figure-rebalance = rebalance
 figure-state-row = state
 figure-total-lag = total lag
 figure-peak-lag = peak: { $lag } records
+figure-last-lag = peak so far: { $lag } records
 figure-in-total = This group, { $extent ->
     [open] so far
    *[whole] whole run

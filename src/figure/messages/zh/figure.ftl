@@ -425,6 +425,7 @@ figure-rebalance = 重平衡
 figure-state-row = 状态
 figure-total-lag = 总积压
 figure-peak-lag = 峰值：{ $lag } 条记录
+figure-last-lag = 目前峰值：{ $lag } 条记录
 figure-in-total = 本组，{ $extent ->
     [open] 截至目前
    *[whole] 整次运行

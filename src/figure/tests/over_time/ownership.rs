@@ -12,8 +12,9 @@ use crate::phrases::Phrase;
 const GROUP: &str = "billing";
 const TOTAL: Phrase = "This group, {text}: {n} partition-second{text}";
 const PEAK_LAG: Phrase = "peak: {n} records";
+const RISING_LAG: Phrase = "peak so far: {n} records";
 const INSTANT_GAP: Phrase = "handover in 0 ms (simulated requests take no time)";
-pub const PHRASES: &[Phrase] = &[TOTAL, PEAK_LAG, INSTANT_GAP];
+pub const PHRASES: &[Phrase] = &[TOTAL, PEAK_LAG, RISING_LAG, INSTANT_GAP];
 
 pub fn texts_of_chart(run: &Run) -> Vec<String> {
     let (history, workload) = (Ownership::of(run.playback(), GROUP), Workload::default());
@@ -25,7 +26,11 @@ pub fn check(judge: &Judge, run: &Run, texts: &[String]) {
     let has = |phrase| judge.reader.count(&[phrase], texts) > 0;
     let total = judge.reader.all(TOTAL, texts).pop();
     judge.check(Rule::TotalSaysWhatItCovers, total.is_some(), texts);
-    judge.check(Rule::PeakLagIsLabelled, has(PEAK_LAG), texts);
+    judge.check(
+        Rule::PeakLagIsLabelled,
+        has(PEAK_LAG) != has(RISING_LAG),
+        texts,
+    );
     if matches!(total, Some([_, "0", _])) && run.unconsumed_partitions(GROUP) > 0 {
         judge.check(Rule::InstantGapIsExplained, has(INSTANT_GAP), texts);
     }
