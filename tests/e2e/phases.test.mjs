@@ -81,7 +81,7 @@ test("a comparison of protocols says where the ranking turns, and why kaas has n
   await page.getByRole("combobox", { name: "Time to take over a partition (ms)" }).selectOption("0");
   await headline(page, "Eager interrupts billing least: 0 partition-seconds instead of 6 with Cooperative");
   assert.match(await notes(page), /kaas has no KIP-848 run, because it does not serve ConsumerGroupHeartbeat/);
-  await assertInViewport(page.getByText(/Cooperative beats Eager from about \d+ ms/));
+  await assertInViewport(page.getByText(/Cooperative is usually better than Eager if a consumer needs about \d+ ms/));
   await page.getByRole("combobox", { name: "Time to take over a partition (ms)" }).selectOption("2000");
   await headline(page, /^Cooperative interrupts billing least/);
   await button(page, "Present").click();

@@ -35,7 +35,7 @@ fn the_headline_states_the_difference_and_the_reason_says_where_it_turns() {
         assert!(
             ranking.details[0]
                 .text()
-                .contains(" beats Eager from about ")
+                .contains(" is usually better than Eager if a consumer needs about ")
         );
         assert_eq!(ranking.unconsumed_ms.iter().flatten().count(), count);
         assert!(details(&ranking).contains("The figures assume 0 ms to take over a partition."));
@@ -63,7 +63,7 @@ fn the_details_name_the_range_of_consumers_that_take_different_times() {
     // The turn is that of consumers that all take the same time, so it does not depend on their own.
     let turn = |ranking: &Ranking| {
         let text = ranking.headline.text() + &details(ranking);
-        let (_, rest) = text.split_once("from about ").unwrap();
+        let (_, rest) = text.split_once("needs about ").unwrap();
         rest.split_once(" ms").unwrap().0.to_owned()
     };
     let uniform = ranking(Systems::Kafka, add_consumers("billing", 1));

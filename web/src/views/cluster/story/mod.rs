@@ -63,7 +63,7 @@ pub fn Story(props: &StoryProps) -> Html {
         Setting::GroupFigure(false)
     });
     html! {
-        <div class="story">
+        <div class={classes!("story", props.ranked.is_some().then_some("ranked"))}>
             if headline.group.is_some() {
                 <button type="button" class="link story-back" {onclick}>{ t(keys::CLUSTER_BACK) }</button>
             }
