@@ -47,12 +47,6 @@ pub struct Investigation {
 }
 
 impl Investigation {
-    /// The name of the consumers' library, as the runbook's remedies have it.
-    #[must_use]
-    pub fn client_name(&self) -> Option<&'static str> {
-        Some(self.client?.client().name)
-    }
-
     /// That around the cause with this rank or, without a cause, that of one group.
     #[must_use]
     pub fn activity(&self, rank: usize) -> Cow<'_, Activity> {
@@ -133,6 +127,12 @@ impl Investigation {
 }
 
 impl DiagnosedCause {
+    /// The name of the affected consumer's library or framework, as the runbook's remedies have it.
+    #[must_use]
+    pub fn client_name(&self) -> Option<&'static str> {
+        Some(self.diagnosis.facts.client?.client().name)
+    }
+
     /// Its title, and what its remedies achieve.
     pub(crate) fn heading(&self) -> [Message; 2] {
         Case::heading(self.case, self.diagnosis.cause)

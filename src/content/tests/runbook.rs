@@ -366,3 +366,16 @@ fn a_remedy_for_an_ambiguous_symptom_begins_with_its_condition() {
         assert!(remedies[index].starts_with(condition), "{remedies:?}");
     }
 }
+
+#[test]
+fn the_advice_for_the_framework_of_a_log_comes_first() {
+    let mut inputs = orrery_diagnose::Inputs::default();
+    inputs.add(
+        "app.log",
+        read(&tests().join("cases/logs/reports/01/input.log")).as_bytes(),
+    );
+    let cause = inputs.investigate_for_figures().causes.remove(0);
+    let entry = runbook(cause.runbook_entry(), Locale::English).remove(0);
+    let remedies = entry.remedies_for(cause.client_name().unwrap(), Locale::English);
+    assert!(remedies[0].starts_with("Spring Kafka: "), "{remedies:?}");
+}

@@ -20,12 +20,12 @@ pub fn lesson(found: &DiagnosedCause) -> Option<Navigation> {
     Some(Navigation::Lesson(Some(found.lesson()?.into())))
 }
 
-fn links(
-    found: &DiagnosedCause,
-    client: Option<&'static str>,
-    on_navigate: &Callback<Navigation>,
-) -> Html {
-    let (id, navigate) = (found.runbook_entry(), on_navigate.clone());
+fn links(found: &DiagnosedCause, on_navigate: &Callback<Navigation>) -> Html {
+    let (id, client, navigate) = (
+        found.runbook_entry(),
+        found.client_name(),
+        on_navigate.clone(),
+    );
     html! {
         <>
             if let Some(lesson) = lesson(found) {
@@ -97,7 +97,7 @@ pub fn Evidence(props: &EvidenceProps) -> Html {
                     { found.evidence.iter().chain(&found.consequences).map(quote).collect::<Html>() }
                 </Line>
             </div>
-            <div class="row">{ links(cause, props.logs.investigation.client_name(), &props.on_navigate) }</div>
+            <div class="row">{ links(cause, &props.on_navigate) }</div>
         </>
     }
 }
