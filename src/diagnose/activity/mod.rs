@@ -78,8 +78,12 @@ impl Activity {
         lines.extend(last.copied().into_iter().chain(recovery));
         lines.sort_by_key(|line| line.id);
         lines.dedup_by(|next, line| meaning(next) == meaning(line) && next.at - line.at < 1_000);
+        let signals = BTreeSet::from_iter(lines.iter().filter_map(|line| symptom(line)));
         let evidence = lines.into_iter().map(|line| {
-            let title = Message::new(keys::EVIDENCE_TITLE).with("kind", meaning(line));
+            // The title of the cause would not tell its lines apart.
+            let own = symptom(line).filter(|_| signals.len() > 1);
+            let title = Message::new(keys::EVIDENCE_TITLE)
+                .with("kind", own.unwrap_or_else(|| meaning(line)));
             let other = finding.map_or(keys::SECTION_UNEXPLAINED.into(), |one| {
                 let [title, _] = Case::heading(one.case, one.cause);
                 match one.confidence {
@@ -209,6 +213,24 @@ fn without_context(entry: &Entry<'_>, names: &mut Names<'_>) -> Line {
         line.text = rest.trim_start_matches([']', ':', ' ']).to_owned();
     }
     line
+}
+
+/// What a line reports, if it can be one of several that show a cause.
+fn symptom(line: &Entry<'_>) -> Option<&'static str> {
+    Some(match line.signal() {
+        Signal::TopicUnknown | Signal::TopicMissing => "notopic",
+        Signal::TopicIdChanged => "topicid",
+        Signal::LogTruncated => "truncated",
+        Signal::OffsetOutOfRange => "outofrange",
+        Signal::OffsetsExpired => "expired",
+        Signal::GroupDeleted | Signal::DeletedOnRequest => "deleted",
+        Signal::UnknownMember => "unknownmember",
+        Signal::IllegalGeneration | Signal::EpochFenced => "generation",
+        Signal::PartitionsLost => "lost",
+        Signal::RecordFailed | Signal::Undeserializable => "record",
+        Signal::RecordRetried | Signal::Seek => "retry",
+        _ => return None,
+    })
 }
 
 fn meaning(line: &Entry<'_>) -> &'static str {

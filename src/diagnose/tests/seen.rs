@@ -176,3 +176,25 @@ fn a_leave_and_a_start_above_0_without_an_offset_are_shown() {
         "Last of 4 starts without a committed offset"
     );
 }
+
+#[test]
+fn the_marked_lines_of_one_cause_have_titles_of_their_own() {
+    let mut inputs = orrery_diagnose::Inputs::default();
+    inputs.add("billing.log", &super::case("on-call/billing.log"));
+    let found = inputs.investigate_for_figures();
+    let titles = Vec::from_iter(
+        found
+            .activity(0)
+            .evidence
+            .iter()
+            .map(|(_, title, _)| title.text()),
+    );
+    assert_eq!(
+        titles,
+        [
+            "The topic is unknown",
+            "The topic has a new id",
+            "The log is shorter than the consumer's position"
+        ]
+    );
+}

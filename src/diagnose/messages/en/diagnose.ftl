@@ -130,6 +130,17 @@ evidence-title = { $kind ->
     [left] A consumer leaves
     [rebalancing] A rebalance begins
     [stable] The group is stable
+    [notopic] The topic is unknown
+    [topicid] The topic has a new id
+    [truncated] The log is shorter than the consumer's position
+    [outofrange] The consumer's offset is not in the log
+    [expired] Committed offsets expire
+    [deleted] The group is deleted
+    [unknownmember] The coordinator does not know the member
+    [generation] The member's generation is out of date
+    [lost] The consumer loses its partitions
+    [record] A record fails
+    [retry] The record is read again
    *[other] { $other }
 }
 evidence-suggests = Suggests: { $cause }

@@ -130,6 +130,17 @@ evidence-title = { $kind ->
     [left] 消费者离开
     [rebalancing] 重平衡开始
     [stable] 组已稳定
+    [notopic] Topic 未知
+    [topicid] Topic 有了新的 ID
+    [truncated] 日志短于消费者的位置
+    [outofrange] 消费者的 Offset 不在日志中
+    [expired] 已提交的 Offset 过期
+    [deleted] 消费者组被删除
+    [unknownmember] 协调器不认识该成员
+    [generation] 成员的代已过期
+    [lost] 消费者失去了分区
+    [record] 一条记录处理失败
+    [retry] 重新读取该记录
    *[other] { $other }
 }
 evidence-suggests = 迹象：{ $cause }
