@@ -17,7 +17,7 @@ const COMPARISON = new URL("../../docs/protocols.svg", import.meta.url);
 const DEPLOYMENT = ["deploy", "--partitions=12", "--assign-ms=500", "--format=svg"];
 const VIEWPORT = { width: 1440, height: 900 };
 const FRAME_MS = 80;
-const PLAYING_MS_MAX = 60_000;
+const TOTAL_MS_MAX = 15_000;
 const COLOURS = 256;
 
 await writeFile(COMPARISON, execFileSync(process.execPath, ["npm/dist/cli.js", ...DEPLOYMENT]));
@@ -25,9 +25,11 @@ await writeFile(COMPARISON, execFileSync(process.execPath, ["npm/dist/cli.js", .
 const browser = await chromium.launch({ executablePath: executable(), args: FLAGS });
 try {
   const frames = await record(await browser.newPage({ viewport: VIEWPORT, locale: "en-US", colorScheme: "light" }));
+  const ms = frames.reduce((sum, frame) => sum + frame.ms, 0);
+  if (ms > TOTAL_MS_MAX) throw new Error(`the animation lasts ${ms} ms, and may last ${TOTAL_MS_MAX} ms`);
   const image = encode(frames);
   await writeFile(OUTPUT, image);
-  console.log(`docs/failover.png: ${frames.length} frames, ${Math.round(image.length / 1024)} KiB`);
+  console.log(`docs/failover.png: ${frames.length} frames, ${ms} ms, ${Math.round(image.length / 1024)} KiB`);
 } finally {
   await browser.close();
 }
@@ -40,29 +42,30 @@ async function record(page) {
   await kill.waitFor();
   await page.clock.pauseAt(3_600_000);
   await page.evaluate(useSmallFrameIds);
-  const frames = [await capture(page, 1800), ...(await play(kill))];
+  const frames = [await capture(page, 800), ...(await play(kill, 1600))];
   frames.push(await press(page.getByRole("button", { name: "Pin a group to kaas-0" })));
   await capture(page, FRAME_MS);
-  return [...frames, ...(await play(page.getByRole("menuitem", { name: "billing" })))];
+  return [...frames, ...(await play(page.getByRole("menuitem", { name: "billing" }), 2400))];
 }
 
 /**
  * Returns the frames of a control's action, up to its result.
  * @param {Locator} control
+ * @param {number} restMs How long the result stands.
  */
-async function play(control) {
+async function play(control, restMs) {
   const page = control.page();
   const frames = [await press(control)];
   let playedMs = 0;
   do {
     playedMs += FRAME_MS;
-    if (playedMs > PLAYING_MS_MAX) throw new Error(`the action is still playing after ${PLAYING_MS_MAX} ms`);
+    if (playedMs > TOTAL_MS_MAX) throw new Error(`the action is still playing after ${TOTAL_MS_MAX} ms`);
     const [last, frame] = [frames[frames.length - 1], await capture(page, FRAME_MS)];
-    // While a caption is read, the picture stands still.
+    // While a phase is held, the picture stands still.
     if (Buffer.compare(last.png, frame.png) === 0) last.ms += frame.ms;
     else frames.push(frame);
   } while (await page.getByRole("button", { name: "Pause" }).isVisible());
-  return [...frames, await capture(page, 3500)];
+  return [...frames, await capture(page, restMs)];
 }
 
 /** The virtual clock's frame ids exceed the 32 bits that web-sys keeps, so the page could not cancel a frame. */
@@ -79,7 +82,7 @@ function useSmallFrameIds() {
  */
 async function press(control) {
   await control.evaluate((element) => element.style.setProperty("outline", "4px solid orange"));
-  const frame = await capture(control.page(), 600);
+  const frame = await capture(control.page(), 480);
   await control.evaluate((element) => element.style.removeProperty("outline"));
   await control.dispatchEvent("click");
   return frame;
