@@ -84,7 +84,9 @@ pub fn MenuGroup(props: &MenuGroupProps) -> Html {
 #[component]
 pub fn MenuMore(props: &MenuGroupProps) -> Html {
     let (is_open, group) = (use_state_eq(|| false), use_node_ref());
-    use_effect_with((*is_open, group.clone()), |(_, group)| {
+    let menu = use_context::<MenuPopup>();
+    use_effect_with((*is_open, group.clone()), move |(is_open, group)| {
+        menu.iter().filter(|_| *is_open).for_each(MenuPopup::place);
         let items = group.cast().map(|group| dom::elements(&group, ITEMS));
         items.iter().flatten().take(1).for_each(dom::focus_element);
     });
@@ -117,12 +119,12 @@ pub struct MenuItemProps {
 /// An item that closes its menu and then calls `on_select`.
 #[component]
 pub fn MenuItem(props: &MenuItemProps) -> Html {
-    let menu = use_context::<CloseMenu>();
+    let menu = use_context::<MenuPopup>();
     let on_select = props.on_select.clone();
     let onclick = move |event: MouseEvent| {
         event.stop_propagation();
-        if let Some(CloseMenu(close)) = &menu {
-            close.emit(());
+        if let Some(menu) = &menu {
+            menu.close.emit(());
         }
         // The second click of a double click would hit the control below the closed menu.
         clicks::ignore_repeats();
@@ -146,7 +148,19 @@ pub fn MenuItem(props: &MenuItemProps) -> Html {
 }
 
 #[derive(Clone, PartialEq)]
-struct CloseMenu(Callback<()>);
+struct MenuPopup {
+    popup: NodeRef,
+    button: NodeRef,
+    close: Callback<()>,
+}
+
+impl MenuPopup {
+    fn place(&self) {
+        if let Some((popup, button)) = self.popup.cast().zip(self.button.cast()) {
+            place(&popup, &button);
+        }
+    }
+}
 
 #[derive(PartialEq, Properties)]
 struct PopupProps {
@@ -186,11 +200,16 @@ fn Popup(props: &PopupProps) -> Html {
             }
         }
     };
+    let context = MenuPopup {
+        popup: popup.clone(),
+        button: props.button.clone(),
+        close: props.close.clone(),
+    };
     html! {
         <div ref={popup} class="menu-popup" popover="manual" role="menu" tabindex="0" aria-label={&props.label} {onkeydown}>
-            <ContextProvider<CloseMenu> context={CloseMenu(props.close.clone())}>
+            <ContextProvider<MenuPopup> {context}>
                 { props.children.clone() }
-            </ContextProvider<CloseMenu>>
+            </ContextProvider<MenuPopup>>
         </div>
     }
 }
