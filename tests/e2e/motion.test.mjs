@@ -58,7 +58,7 @@ test("an edit plays without captions; Play has them, and marks the conclusion as
   assert.deepEqual(await marks(), []);
   await button(page, "Play").click();
   await page.locator(".story-caption").waitFor();
-  assert.deepEqual(await marks(), ["Result at the end", "An edit now applies at this moment, not after the result."]);
+  assert.deepEqual(await marks(), ["Result at the end", "Edits now apply at this moment."]);
 });
 
 test("the user can skip to the result, and then play the order of requests that loses offsets", async (t) => {
@@ -128,4 +128,16 @@ test("on a slow machine, groups also travel while an edit plays, and each phase 
   ]);
   await button(phone, "Previous phase").click();
   await assertInViewport(phone.locator(".story-caption"));
+});
+
+test("a phone shows which broker has swept how many groups, although it starts below the screen", async (t) => {
+  const phone = await openPage(t, { context: { ...PHONE, ...MOVING.context } });
+  for (const edit of ["Kill kaas-1", "Start kaas-1"]) {
+    await button(phone, edit).click();
+    await phone.locator(".playing").waitFor();
+    await phone.locator(".playing").waitFor({ state: "detached" });
+  }
+  const swept = await phone.getByText("4 swept from memory").first().boundingBox();
+  const controls = await phone.locator(".story-controls").boundingBox();
+  assert.ok(swept.y > 0 && swept.y + swept.height <= controls.y, JSON.stringify([swept, controls]));
 });

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{Locale, keys, locale, t, tell};
-use crate::platform::dom;
+use crate::platform::{browser, dom};
 use crate::widgets::focus::use_kept_focus;
 use crate::widgets::same::{Same, SameArc};
 use crate::widgets::ui;
@@ -52,6 +52,13 @@ pub fn Steps(props: &StepsProps) -> Html {
             Same::new(document.story()),
             state.map(|state| state.answer.conclusion),
         )
+    });
+    use_effect_with((document.actions_started(), document.phase_index()), |_| {
+        // A phone has no room for all brokers, so it follows the place where the phase happens.
+        let name = dom::find(".figure-part[style]:has(> svg > .phase-name)");
+        name.iter()
+            .filter(|_| browser::is_narrow())
+            .for_each(dom::bring_into_view);
     });
     use_kept_focus(".story-steps", ".story-steps [aria-current]");
     let (story, state) = (*memo).clone();
