@@ -75,11 +75,13 @@ enum Decider {
 
 impl Decider {
     fn of(context: &Context<'_>, group: &SceneGroup) -> Option<Self> {
-        match (context.state.was_pinned(&group.id), group.pinned) {
-            (true, false) => Some(Self::RemovedPin),
-            // The controller pins a group only after a scaling has moved it.
-            (false, _) if context.has_scaled => Some(Self::Hash),
-            _ => (Mark::of_placement(group) == Mark::OffHash).then_some(Self::Pin),
+        if Mark::of_placement(group) == Mark::OffHash {
+            Some(Self::Pin)
+        } else if !group.pinned && context.state.was_pinned(&group.id) {
+            Some(Self::RemovedPin)
+        } else {
+            // After a scaling, the controller pins a moved group where the hash has put it.
+            context.has_scaled.then_some(Self::Hash)
         }
     }
 

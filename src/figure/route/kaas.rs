@@ -152,7 +152,7 @@ impl<'v> Lookup<'v> {
                 Some(id) => (naming(keys::FIGURE_SLOT_UNUSED, id), Colour::FAINT),
                 None => (keys::FIGURE_UNUSED.into(), Colour::FAINT),
             },
-            Some(before) if is_cause => (
+            Some(before) if is_cause && Some(before) != self.preferred() => (
                 selects(keys::FIGURE_SLOT_CHANGED)
                     .with("before", shown(before))
                     .with("count", count),

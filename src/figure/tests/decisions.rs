@@ -34,6 +34,17 @@ fn after_a_scaling_either_the_hash_or_a_pin_has_decided() {
         &["pin decides", "stayed, held by a pin"],
     );
     assert!(!says(&by_pin, "by hash"));
+
+    let removed = after(&returned(), [Edit::RemoveBroker("kaas-1".into())]);
+    assert!(says(&removed, "from kaas-1, pin removed"));
+    let rule = Edit::SetRule {
+        rule: "firstEntry".into(),
+        variant: "rendezvous".into(),
+    };
+    assert!(says(
+        &after(&example(), [rule, Edit::AddBroker(None)]),
+        "by pin"
+    ));
 }
 
 #[test]

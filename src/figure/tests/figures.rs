@@ -251,7 +251,7 @@ fn pins_are_called_a_record_of_the_hash_only_if_they_agree_with_it() {
         let texts = crate::drawing::Drawing::of(&draw(&session, "analytics")).texts;
         texts
             .iter()
-            .any(|text| text.contains("until the hash had placed it"))
+            .any(|text| text.contains("only after the hash had decided"))
     };
     assert!(says(example([Edit::AddBroker(None)])));
     assert!(!says(example([

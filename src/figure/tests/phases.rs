@@ -51,7 +51,7 @@ fn a_scale_out_writes_before_it_moves_and_names_the_divisor() {
     assert_says(
         &loaded,
         &[
-            "It had no pin until the hash had placed it",
+            "It was pinned only after the hash had decided",
             "The hash decided: slot 3. With 3 brokers it chose kaas-0",
             "hash mod 4 = 3",
             "was mod 3 = 0",

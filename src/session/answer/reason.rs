@@ -57,13 +57,14 @@ impl RunSummary {
         let mut candidates = vec![cause.take_if(|_| worst.is_some_and(Harm::is_lasting))];
         let failover = self.slow_failover();
         remarks.push(self.election().filter(|_| failover.is_none()));
+        // The cards say where one action's groups come from, and in a rolling restart they leave every broker.
+        if let Some(Explanation::Waited(origin, Wait::Rebuild)) = &mut cause
+            && origin.fault == Fault::Move
+            && (!self.is_series || self.restart.is_some())
+        {
+            origin.names.clear();
+        }
         if !self.is_series {
-            // The cards say where one action's groups come from. After an unfinished failover, their members were elsewhere.
-            if let Some(Explanation::Waited(origin, Wait::Rebuild)) = &mut cause
-                && origin.fault == Fault::Move
-            {
-                origin.names.clear();
-            }
             // Why groups have moved comes first, and then briefly why that has paused them.
             let is_rebuilt = matches!(
                 cause,
