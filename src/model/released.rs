@@ -51,7 +51,9 @@ pub(crate) fn translations(catalogue: Catalogue) -> Option<&'static Translations
         Catalogue::Causes => whole!("causes": "diagnose", "content"),
         Catalogue::Findings => whole!("findings": "analysis"),
         Catalogue::Diagnose => whole!("diagnose": "input", "diagnose"),
-        Catalogue::Figure => whole!("figure": "scenario", "analysis", "session", "figure"),
+        Catalogue::Figure => {
+            whole!("figure": "scenario", "analysis", "verify", "session", "figure")
+        }
         Catalogue::Replay => whole!("replay": "diagnose"),
         Catalogue::Errors => whole!("errors": "input"),
         Catalogue::Alerts => whole!("alerts": "content"),

@@ -368,6 +368,8 @@ pub(crate) fn scenario_name(id: &str, design: Design) -> String {
 }
 
 const NAME_MAX: usize = 100;
+/// The virtual time between two events in the scenario of a counterexample.
+pub(crate) const EVENT_MS: u64 = 1_000;
 
 /// The text of a scenario, if the full simulation confirms that it fails.
 pub(crate) fn failing_scenario(script: &Json) -> Option<String> {

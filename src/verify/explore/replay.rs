@@ -8,6 +8,7 @@ use orrery_scenario::value::{NULL, array, number, object, string, with};
 use orrery_scenario::written::{ApplyTo, ClusterStep, OnBroker, RequestStep, WrittenStep};
 use orrery_scenario::{StateQuery, api, rules_json};
 
+use super::EVENT_MS;
 use crate::invariant::{expected_list, expected_resident};
 use crate::model::Event;
 use crate::model::RuleTable;
@@ -26,7 +27,7 @@ pub(super) fn to_scenario(
         steps: Vec::new(),
     };
     let mut steps = Vec::new();
-    for (at, (state, event)) in (0..).step_by(1000).zip(trace) {
+    for (at, (state, event)) in (0..).map(|index| index * EVENT_MS).zip(trace) {
         builder.add_event(state, *event);
         let mut added = builder.steps.drain(..);
         let note = string(event.sentence(table).text());

@@ -15,7 +15,7 @@ pub(super) const FIRST_OFFSET: i64 = 10;
 /// Long enough that no session or transaction expires.
 const TIMEOUT_MS: u32 = 600_000;
 
-type Broker = &'static str;
+pub(super) type Broker = &'static str;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Event {
@@ -66,7 +66,37 @@ pub(super) struct Producer {
     pub(super) id: i64,
 }
 
+impl Sender {
+    pub(super) const fn name(&self) -> &'static str {
+        match self {
+            Self::Member(_) => "member",
+            Self::Former(_) => "former",
+            Self::Assigned => "assigned",
+        }
+    }
+}
+
 impl Event {
+    pub(super) fn broker(&self) -> Broker {
+        self.clone().broker_mut()
+    }
+
+    pub(super) const fn broker_mut(&mut self) -> &mut Broker {
+        match self {
+            Self::Kill { broker, .. }
+            | Self::Restart(broker)
+            | Self::Pin(broker)
+            | Self::Read(broker)
+            | Self::Forget(broker)
+            | Self::Join(broker)
+            | Self::Commit { broker, .. }
+            | Self::Fetch(broker)
+            | Self::Stage { broker, .. }
+            | Self::EndTxn(broker)
+            | Self::Delete { broker, .. } => broker,
+        }
+    }
+
     /// The others only prepare a loss.
     pub(super) const fn can_break_guarantee(&self) -> bool {
         matches!(
@@ -144,12 +174,7 @@ impl Event {
                 offset,
                 ref by,
             } => {
-                let by = match by {
-                    Sender::Member(_) => "member",
-                    Sender::Former(_) => "former",
-                    Sender::Assigned => "assigned",
-                };
-                offset_of(keys::EXPLORE_COMMIT, broker, partition, offset).with("sender", by)
+                offset_of(keys::EXPLORE_COMMIT, broker, partition, offset).with("sender", by.name())
             }
             Self::Fetch(broker) => on(keys::EXPLORE_FETCH, broker),
             Self::Stage { broker, offset } => offset_of(keys::EXPLORE_STAGE, broker, 0, offset),

@@ -6,6 +6,9 @@
 
 mod event;
 mod guarantee;
+mod play;
+mod rows;
+pub mod situation;
 mod state;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -23,11 +26,13 @@ use orrery_scenario::{Action, RunError, StepParser, rules_json, scenario_from_he
 use serde_json::{Map, Value, json};
 
 pub use self::event::GROUP;
-use self::event::{BROKERS, Event, FIRST_OFFSET, Producer, Sender, TOPIC};
+use self::event::{BROKERS, Broker, Event, FIRST_OFFSET, Producer, Sender, TOPIC};
 pub use self::guarantee::Guarantee;
+pub use self::play::{Loss, Order};
 use self::state::{Offsets, Past, State};
 use crate::explore::{Report, Verdict, failing_scenario, scenario_name};
 use crate::keys;
+use crate::sequence::offset_text;
 
 /// The virtual time between two events, in which a first JoinGroup completes.
 pub const EVENT_MS: Millis = 4_000;
@@ -44,10 +49,12 @@ pub struct OffsetsSearch {
     depth: u32,
     parser: StepParser,
     producer: Producer,
+    /// The group's first coordinator.
+    home: Broker,
     /// The steps before the first event, with their times.
     setup: Vec<(Millis, Value)>,
     actions: BTreeMap<Event, Vec<Action>>,
-    queue: VecDeque<Order>,
+    queue: VecDeque<Branch>,
     seen: BTreeSet<State>,
     /// The number of new states at each depth.
     levels: Vec<u32>,
@@ -57,7 +64,7 @@ pub struct OffsetsSearch {
 
 /// An order of events, and where it leads.
 #[derive(Clone)]
-struct Order {
+struct Branch {
     events: Vec<Event>,
     simulation: Simulation,
     state: State,
@@ -82,6 +89,7 @@ impl OffsetsSearch {
             depth,
             parser: StepParser::new(&start.head),
             producer: Producer::default(),
+            home: "",
             setup: Vec::new(),
             actions: BTreeMap::new(),
             queue: VecDeque::new(),
@@ -133,6 +141,17 @@ impl OffsetsSearch {
         }
     }
 
+    /// The counterexample of each broken guarantee, by its id.
+    pub(crate) fn orders(&self) -> BTreeMap<&'static str, Order> {
+        let order = |violation: &Violation| Order {
+            events: violation.events.clone(),
+            home: self.home,
+        };
+        let all = self.violations.iter();
+        all.map(|(guarantee, violation)| (guarantee.id(), order(violation)))
+            .collect()
+    }
+
     fn has_more(&self) -> bool {
         let next = self.queue.front();
         next.is_some_and(|order| order.events.len() < usize_of(self.depth))
@@ -140,13 +159,14 @@ impl OffsetsSearch {
     }
 
     /// Lets a member join and commit, and the producer open its transaction, all on the group's preferred broker.
-    fn prepare(&mut self, mut simulation: Simulation) -> Result<Order, RunError> {
+    fn prepare(&mut self, mut simulation: Simulation) -> Result<Branch, RunError> {
         let cluster = simulation.system().kaas()?.clone();
         let home = cluster.file_view().and_then(|view| view.home(GROUP));
         let home = BROKERS
             .into_iter()
             .find(|id| Some(*id) == home)
             .unwrap_or_default();
+        self.home = home;
         let is_at_home =
             |id: &&str| cluster.transaction_owner(id, None).broker.as_deref() == Some(home);
         self.producer.transactional_id = TRANSACTIONAL_IDS
@@ -175,7 +195,7 @@ impl OffsetsSearch {
             .map_or(Sender::Assigned, Sender::Member);
         let commit = event::commit(home, &member, &[0, 1], FIRST_OFFSET);
         self.set_up(&mut simulation, vec![commit, self.producer.begin(home)])?;
-        Ok(Order {
+        Ok(Branch {
             events: Vec::new(),
             state: self.state_of(&simulation, joined.past)?,
             simulation,
@@ -189,7 +209,7 @@ impl OffsetsSearch {
     }
 
     /// Tries every event that can follow. As the last of an order, only those matter that can break a guarantee.
-    fn expand(&mut self, order: &Order) -> Result<(), RunError> {
+    fn expand(&mut self, order: &Branch) -> Result<(), RunError> {
         let depth = order.events.len() + 1;
         self.levels.resize(self.levels.len().max(depth + 1), 0);
         let offset = FIRST_OFFSET * (1 + i64::from(u32_of(depth)));
@@ -234,7 +254,7 @@ impl OffsetsSearch {
                     .into_iter()
                     .for_each(|level| *level += 1);
                 simulation.drain_responses();
-                self.queue.extend((!is_last).then(|| Order {
+                self.queue.extend((!is_last).then(|| Branch {
                     events: events(),
                     simulation,
                     state,
@@ -305,15 +325,13 @@ impl Violation {
         let pairs = self.due.into_iter().zip(self.found).enumerate();
         let wrong = pairs.rev().find(|(_, (due, found))| due != found);
         if let Some((last, (partition, (due, found)))) = sentences.last_mut().zip(wrong) {
-            let offset =
-                |offset: Option<i64>| offset.map_or("none".to_owned(), |own| own.to_string());
             let is_fetch = matches!(self.events.last(), Some(Event::Fetch(_)));
             *last = Message::new(keys::EXPLORE_RESULT)
                 .with("event", vec![last.clone()])
                 .with("place", if is_fetch { "response" } else { "file" })
                 .with("partition", format!("{TOPIC}/{partition}"))
-                .with("found", offset(found))
-                .with("due", offset(due));
+                .with("found", offset_text(found))
+                .with("due", offset_text(due));
         }
         sentences
     }

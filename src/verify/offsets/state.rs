@@ -9,6 +9,7 @@ use orrery_model::protocol::event::PartitionOffset;
 
 use super::Guarantee;
 use super::event::{BROKERS, Event, GROUP, Sender};
+use super::play::Moment;
 
 /// The offsets of the two partitions.
 pub(super) type Offsets = [Option<i64>; 2];
@@ -212,7 +213,7 @@ impl State {
     pub(super) fn record(&mut self, before: &Self, event: &Event) {
         match *event {
             Event::Join(broker) => {
-                let member = self.memory(broker).and_then(|memory| memory.member.clone());
+                let member = self.member_on(broker);
                 self.past.former_member = std::mem::replace(&mut self.past.member, member);
                 let joins = index_of(broker).and_then(|index| self.past.joins.get_mut(index));
                 joins.into_iter().for_each(|joins| *joins += 1);
@@ -307,12 +308,37 @@ impl State {
         self.past.member.as_ref()
     }
 
+    pub(super) const fn former_member(&self) -> Option<&Arc<str>> {
+        self.past.former_member.as_ref()
+    }
+
+    pub(super) fn member_on(&self, broker: &str) -> Option<Arc<str>> {
+        self.memory(broker)?.member.clone()
+    }
+
+    pub(super) fn is_controller(&self, broker: &str) -> bool {
+        self.controller == index_of(broker)
+    }
+
+    pub(super) fn moment(&self) -> Moment {
+        let brokers = self.brokers.each_ref().map(Option::as_ref);
+        Moment {
+            memory: brokers.map(|memory| memory.map(|memory| memory.cached)),
+            is_behind: brokers.map(|memory| {
+                memory.is_some_and(|own| own.loaded.version != self.assigned.version)
+            }),
+            coordinator: self.assigned.coordinator,
+            stored: self.stored,
+            ..Moment::default()
+        }
+    }
+
     fn memory(&self, broker: &str) -> Option<&Memory> {
         self.brokers.get(index_of(broker)?)?.as_ref()
     }
 }
 
-fn index_of(broker: &str) -> Option<usize> {
+pub(super) fn index_of(broker: &str) -> Option<usize> {
     BROKERS.iter().position(|id| *id == broker)
 }
 

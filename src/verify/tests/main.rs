@@ -16,4 +16,5 @@ mod checker;
 mod explore;
 mod generations;
 mod offsets;
+mod situations;
 mod walks;

@@ -18,13 +18,13 @@ const DESIGNS: [(&str, &str); 5] = [
     ("commitCheck", "member"),
 ];
 /// The default of Verify and `explore`.
-const DEPTH: u32 = 6;
+pub const DEPTH: u32 = 6;
 
 static REPORTS: LazyLock<[Report; 5]> = LazyLock::new(|| {
     DESIGNS.map(|(rule, variant)| search(Design::only(rule, variant).unwrap(), DEPTH))
 });
 
-fn search(design: Design, depth: u32) -> Report {
+pub fn search(design: Design, depth: u32) -> Report {
     let mut search = OffsetsSearch::new(design, depth).unwrap();
     while search.search(100).unwrap() {}
     search.report()

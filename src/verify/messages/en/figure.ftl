@@ -1,0 +1,115 @@
+# An order of events, and the situations in which stored offsets are lost.
+
+sequence-kaas = kaas
+# shared
+sequence-own-design = Your design
+sequence-name = { $name }
+sequence-client = { $client ->
+    [producer] Producer
+    [both] Clients
+   *[consumer] Consumer
+}
+sequence-memory = Memory of { $broker }
+sequence-file = { $group }.json
+# shared
+sequence-empty = empty
+# shared
+sequence-down = down
+sequence-request = { $request ->
+    [join] join
+    [commit] commit { $offset }
+    [fetch] fetch
+    [send] send { $offset }
+    [end] EndTxn
+   *[delete] delete
+}
+sequence-read = read
+sequence-write = write
+sequence-delete = delete
+sequence-start = { $group } has committed { $offset } on partitions 0 and 1
+sequence-kill = { $broker } crashes
+sequence-restart = { $broker } starts again
+sequence-pin = { $group } is pinned to { $broker }
+sequence-load = { $broker } loads the new assignment
+sequence-moves = { $event }, and { $group } moves to { $broker }
+sequence-lags = { $event }. { $broker } has not loaded the new assignment
+sequence-join = The consumer joins on { $broker }
+sequence-fetch = The consumer fetches its offsets from { $broker }
+sequence-commit = { $sender ->
+    [assigned] An assign() consumer
+    [former] The former member
+   *[member] The consumer
+} commits { $offset } on partition { $partition }
+sequence-stage = A transaction sends offset { $offset } for partition 0
+sequence-end-txn = The transaction commits on { $broker }
+sequence-delete-group = { $group } is deleted on { $broker }
+sequence-last-write = { $broker } writes its memory over the whole file
+sequence-kept = Both offsets are kept
+sequence-refused-and-kept = The request is refused, and the file stays
+sequence-fetched = The response has the stored offsets
+sequence-deleted = The offsets are deleted
+sequence-erased = The offset of partition { $partition } is erased
+sequence-rewound = Partition { $partition } is rewound from { $due } to { $found }
+sequence-wrong-file = Partition { $partition } has { $found ->
+    [none] no offset
+   *[other] { $found }
+}, and should have { $due ->
+    [none] none
+   *[other] { $due }
+}
+sequence-wrong-response = The response has { $found ->
+    [none] no offset
+   *[other] { $found }
+} for partition { $partition }, instead of { $due ->
+    [none] none
+   *[other] { $due }
+}
+sequence-ownership-start = all brokers have the same assignment; the lanes follow { $group }
+sequence-version = v{ $version }
+sequence-pinned = { $broker ->
+    [none] no pin
+   *[other] pin: { $broker }
+}
+sequence-accepts = v{ $version }: { $accepts ->
+    [yes] accepts
+   *[no] refuses
+}
+sequence-in-memory = in memory
+sequence-broken = The guarantee is broken
+sequence-holds = The guarantee holds
+sequence-told-refused = The broker refuses it.
+sequence-told-read = The broker reads the file.
+sequence-told-offsets = { $first ->
+    [none] none
+   *[other] { $first }
+} and { $second ->
+    [none] none
+   *[other] { $second }
+}
+sequence-told-both = { $first }, { $second }
+sequence-told-cell = { $lane }: { $content }.
+situation-clause = { $situation ->
+    [return] the group returns to an earlier broker
+    [both-accept] both brokers take commits during a move
+    [transaction] a transaction ends at the new coordinator
+    [moved-transaction] the group moves during a transaction
+   *[first-commit] a commit arrives before the first join
+}
+situation-title = If { $clause }
+situation-outcome = { $outcome ->
+    [erased] erased
+    [rewound] rewound
+   *[kept] kept
+}
+situation-condition = { $condition ->
+    [assign] with assign()
+    [lag] if a broker lags
+   *[either] with assign() or lag
+}
+situation-qualified = { $word } { $condition }
+situation-heading = What happens to stored offsets if…
+situation-real = Real brokers: failovers with a loss
+situation-real-runs = { $lost } of { $all }
+situation-real-details = The last row is from recorded runs of kaas, patched with each repair. Each run had seven groups of Java consumers, and deleted their coordinator's pod. These were plain failovers, without a transaction, which is why “Load offsets after each move” passed them. With “Check who commits”, only the consumers that use assign() lost offsets.
+trade = Compared with kaas up to depth { $depth }, this design repairs { $repaired } of { $count } invariants and breaks { $broken } that kaas keeps. Both break { $both }
+trade-of-kaas = kaas breaks { $both } of { $count } invariants

@@ -1,0 +1,115 @@
+# An order of events, and the situations in which stored offsets are lost.
+
+sequence-kaas = kaas
+# shared
+sequence-own-design = 你的设计
+sequence-name = { $name }
+sequence-client = { $client ->
+    [producer] 生产者
+    [both] 客户端
+   *[consumer] 消费者
+}
+sequence-memory = { $broker } 的内存
+sequence-file = { $group }.json
+# shared
+sequence-empty = 空
+# shared
+sequence-down = 已宕机
+sequence-request = { $request ->
+    [join] 加入
+    [commit] 提交 { $offset }
+    [fetch] 获取
+    [send] 发送 { $offset }
+    [end] EndTxn
+   *[delete] 删除
+}
+sequence-read = 读取
+sequence-write = 写入
+sequence-delete = 删除
+sequence-start = { $group } 已在分区 0 和 1 上提交 { $offset }
+sequence-kill = { $broker } 崩溃
+sequence-restart = { $broker } 重新启动
+sequence-pin = { $group } 被固定到 { $broker }
+sequence-load = { $broker } 加载新的分配
+sequence-moves = { $event }，{ $group } 迁到 { $broker }
+sequence-lags = { $event }。{ $broker } 尚未加载新的分配
+sequence-join = 消费者在 { $broker } 上加入
+sequence-fetch = 消费者从 { $broker } 获取 Offset
+sequence-commit = { $sender ->
+    [assigned] 使用 assign() 的消费者
+    [former] 原成员
+   *[member] 消费者
+}在分区 { $partition } 上提交 { $offset }
+sequence-stage = 事务为分区 0 发送 Offset { $offset }
+sequence-end-txn = 事务在 { $broker } 上提交
+sequence-delete-group = 在 { $broker } 上删除 { $group }
+sequence-last-write = { $broker } 用内存中的内容覆盖整个文件
+sequence-kept = 两个 Offset 都保住了
+sequence-refused-and-kept = 请求被拒绝，文件不变
+sequence-fetched = 响应包含已保存的 Offset
+sequence-deleted = Offset 已删除
+sequence-erased = 分区 { $partition } 的 Offset 被抹掉
+sequence-rewound = 分区 { $partition } 从 { $due } 回退到 { $found }
+sequence-wrong-file = 分区 { $partition } 的 Offset 为 { $found ->
+    [none] 无
+   *[other] { $found }
+}，本应为 { $due ->
+    [none] 无
+   *[other] { $due }
+}
+sequence-wrong-response = 响应中分区 { $partition } 的 Offset 为 { $found ->
+    [none] 无
+   *[other] { $found }
+}，本应为 { $due ->
+    [none] 无
+   *[other] { $due }
+}
+sequence-ownership-start = 所有 broker 的分配相同；各列显示 { $group } 的情况
+sequence-version = v{ $version }
+sequence-pinned = { $broker ->
+    [none] 无固定项
+   *[other] 固定：{ $broker }
+}
+sequence-accepts = v{ $version }：{ $accepts ->
+    [yes] 接受
+   *[no] 拒绝
+}
+sequence-in-memory = 在内存中
+sequence-broken = 保证不成立
+sequence-holds = 保证成立
+sequence-told-refused = broker 拒绝了它。
+sequence-told-read = broker 读取文件。
+sequence-told-offsets = { $first ->
+    [none] 无
+   *[other] { $first }
+} 和 { $second ->
+    [none] 无
+   *[other] { $second }
+}
+sequence-told-both = { $first }，{ $second }
+sequence-told-cell = { $lane }：{ $content }。
+situation-clause = { $situation ->
+    [return] 组迁回先前的 broker
+    [both-accept] 迁移期间两个 broker 都接受提交
+    [transaction] 事务在新协调器上结束
+    [moved-transaction] 组在事务期间迁移
+   *[first-commit] 提交先于第一次加入到达
+}
+situation-title = 如果{ $clause }
+situation-outcome = { $outcome ->
+    [erased] 被抹掉
+    [rewound] 被回退
+   *[kept] 保住
+}
+situation-condition = { $condition ->
+    [assign] 使用 assign() 时
+    [lag] 某个 broker 滞后时
+   *[either] 使用 assign() 或滞后时
+}
+situation-qualified = { $condition }{ $word }
+situation-heading = 已保存的 Offset 会怎样，如果…
+situation-real = 真实 broker：发生丢失的故障转移
+situation-real-runs = { $all } 次中 { $lost } 次
+situation-real-details = 最后一行来自打上各个修复补丁的 kaas 的运行记录，每次运行都删除七个 Java 消费者组的协调器 Pod。这些是不含事务的普通故障转移，所以“每次迁移后加载 Offset”能够通过。使用“校验提交者”时，只有使用 assign() 的消费者丢失了 Offset。
+trade = 在最多 { $depth } 个事件的顺序中与 kaas 相比，此设计修复了 { $count } 个不变式中的 { $repaired } 个，破坏了 kaas 满足的 { $broken } 个。两者都违反的有 { $both } 个
+trade-of-kaas = kaas 违反了 { $count } 个不变式中的 { $both } 个

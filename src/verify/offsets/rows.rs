@@ -1,0 +1,396 @@
+//! Turns the moments of an order of events into the rows of a [`Sequence`].
+
+use std::ops::Range;
+
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::Message;
+use orrery_model::protocol::design::Design;
+use orrery_scenario::RunError;
+
+use super::event::{BROKERS, Event, FIRST_OFFSET, GROUP};
+use super::play::{Loss, Moment, Order, Player, last_loss};
+use super::state::{Offsets, index_of};
+use crate::keys;
+use crate::sequence::{Arrow, Cell, Emphasis, Lane, LaneKind, Row, Run, Sequence, offset_text};
+
+/// The lane of the clients comes first, and that of the file last.
+const CLIENT_LANE: usize = 0;
+
+/// What all runs of one order share.
+struct Outline<'a> {
+    events: &'a [Event],
+    /// The events of each row after the first. The loads of an assignment share the row of its cause.
+    rows: Vec<Range<usize>>,
+    /// The indexes of the brokers that receive a request.
+    brokers: Vec<usize>,
+    /// Whether the last event has a second row for its write.
+    has_last_write: bool,
+}
+
+impl Order {
+    /// The events under kaas, and under this design if it is another.
+    ///
+    /// # Errors
+    /// None in practice, because every event of an order can happen under every design.
+    pub fn beside_kaas(&self, design: Design) -> Result<Sequence, RunError> {
+        let mut designs = vec![Design::default(), design];
+        designs.dedup();
+        let played = designs
+            .iter()
+            .map(|design| Player::new(*design)?.play(self));
+        let played = played.collect::<Result<Vec<_>, _>>()?;
+        let outline = Outline::of(&self.events, &played);
+        let runs = designs.iter().zip(&played);
+        Ok(Sequence {
+            lanes: outline.lanes(),
+            sentences: outline.sentences(&played),
+            runs: runs
+                .map(|(design, moments)| outline.run(*design, moments))
+                .collect(),
+        })
+    }
+}
+
+impl<'a> Outline<'a> {
+    fn of(events: &'a [Event], played: &[Vec<Moment>]) -> Self {
+        let mut rows = Vec::<Range<usize>>::new();
+        for (index, event) in events.iter().enumerate() {
+            let is_load = matches!(event, Event::Read(_) | Event::Forget(_));
+            let is_change = |row: &&mut Range<usize>| {
+                events
+                    .get(row.start)
+                    .is_some_and(|first| request(first).is_none())
+            };
+            match rows.last_mut().filter(is_change) {
+                Some(row) if is_load => row.end += 1,
+                _ => rows.push(index..index + 1),
+            }
+        }
+        let requests = events.iter().filter(|event| request(event).is_some());
+        let mut brokers = Vec::from_iter(requests.filter_map(|event| index_of(event.broker())));
+        brokers.sort_unstable();
+        brokers.dedup();
+        let writes = |moments: &Vec<Moment>| matches!(moments[..], [.., before, after] if before.stored != after.stored);
+        let is_commit = matches!(events.last(), Some(Event::Commit { .. } | Event::EndTxn(_)));
+        Self {
+            events,
+            rows,
+            brokers,
+            has_last_write: is_commit && played.iter().any(writes),
+        }
+    }
+
+    fn lanes(&self) -> Vec<Lane> {
+        let is_producer = |event: &Event| matches!(event, Event::Stage { .. } | Event::EndTxn(_));
+        let requests = self.events.iter().filter(|event| request(event).is_some());
+        let client = match (
+            requests.clone().any(is_producer),
+            requests.clone().all(is_producer),
+        ) {
+            (false, _) => "consumer",
+            (true, true) => "producer",
+            (true, false) => "both",
+        };
+        let client = (
+            LaneKind::Client,
+            Message::new(keys::SEQUENCE_CLIENT).with("client", client),
+        );
+        let memory = |broker| {
+            (
+                LaneKind::Memory,
+                Message::new(keys::SEQUENCE_MEMORY).with("broker", broker),
+            )
+        };
+        let brokers = self
+            .brokers
+            .iter()
+            .filter_map(|index| BROKERS.get(*index).copied());
+        let file = (
+            LaneKind::File,
+            Message::new(keys::SEQUENCE_FILE).with("group", GROUP),
+        );
+        let all = [client]
+            .into_iter()
+            .chain(brokers.map(memory))
+            .chain([file]);
+        all.map(|(kind, title)| Lane { kind, title }).collect()
+    }
+
+    const fn file_lane(&self) -> usize {
+        self.brokers.len() + 1
+    }
+
+    fn sentences(&self, played: &[Vec<Moment>]) -> Vec<Message> {
+        let start = Message::new(keys::SEQUENCE_START)
+            .with("group", GROUP)
+            .with("offset", FIRST_OFFSET.to_string());
+        let events = self.rows.iter().filter_map(|row| {
+            let ends = played
+                .iter()
+                .filter_map(|moments| moments.get(row.start).zip(moments.get(row.end)));
+            Some(sentence(self.events.get(row.start)?, &Vec::from_iter(ends)))
+        });
+        let last = self.events.last().filter(|_| self.has_last_write);
+        let write =
+            last.map(|last| Message::new(keys::SEQUENCE_LAST_WRITE).with("broker", last.broker()));
+        [start].into_iter().chain(events).chain(write).collect()
+    }
+
+    fn run(&self, design: Design, moments: &[Moment]) -> Run {
+        let at = |index: usize| moments.get(index).copied().unwrap_or_default();
+        let mut rows = vec![self.start(at(0))];
+        for row in &self.rows {
+            let (before, after, is_last) =
+                (at(row.start), at(row.end), row.end == self.events.len());
+            let Some(event) = self.events.get(row.start) else {
+                continue;
+            };
+            let mut own = self.memory_row(event, before, after);
+            if is_last && self.has_last_write {
+                rows.push(std::mem::take(&mut own));
+            }
+            self.add_file(&mut own, event, (before, after), is_last);
+            rows.push(own);
+        }
+        let last = at(self.events.len());
+        Run {
+            design,
+            rows,
+            result: result(self.events.last(), moments),
+            is_broken: last.due.is_some(),
+        }
+    }
+
+    fn start(&self, moment: Moment) -> Row {
+        let plain =
+            |offsets: Offsets| Cell::Offsets(offsets.map(|offset| (offset, Emphasis::None)));
+        let cached = self
+            .broker_lanes()
+            .filter_map(|(lane, broker)| Some((lane, plain((*moment.memory.get(broker)?)??))));
+        Row {
+            cells: cached
+                .chain([(self.file_lane(), plain(moment.stored))])
+                .collect(),
+            arrows: Vec::new(),
+        }
+    }
+
+    /// Each broker's lane, and its index.
+    fn broker_lanes(&self) -> impl Iterator<Item = (usize, usize)> {
+        (CLIENT_LANE + 1..).zip(self.brokers.iter().copied())
+    }
+
+    fn lane_of(&self, event: &Event) -> Option<usize> {
+        let own = self
+            .broker_lanes()
+            .find(|(_, broker)| index_of(event.broker()) == Some(*broker));
+        own.map(|(lane, _)| lane)
+    }
+
+    /// The request, the read, and the memory of each broker that changes, is asked or takes the group over.
+    fn memory_row(&self, event: &Event, before: Moment, after: Moment) -> Row {
+        let (mut row, asked) = (Row::default(), self.lane_of(event).zip(request(event)));
+        for (lane, broker) in self.broker_lanes() {
+            let [old, new] =
+                [before, after].map(|moment| moment.memory.get(broker).copied().flatten());
+            let is_asked = asked.as_ref().is_some_and(|(own, _)| *own == lane);
+            let takes_over =
+                after.coordinator == Some(broker) && before.coordinator != Some(broker);
+            if old == new && !is_asked && !takes_over {
+                continue;
+            }
+            let emphasis = |partition: usize| {
+                let own = |offsets: Offsets| offsets.get(partition).copied().flatten();
+                let (was, is, stored) = (
+                    old.flatten().and_then(own),
+                    new.flatten().and_then(own),
+                    own(before.stored),
+                );
+                let emphasis = match is {
+                    Some(_) if is > stored && is != was => Emphasis::New,
+                    Some(_) if is < stored => Emphasis::Stale,
+                    Some(_) if after.has_read && is != was => Emphasis::Kept,
+                    _ => Emphasis::None,
+                };
+                (is, emphasis)
+            };
+            row.cells.push(match new {
+                None => (lane, Cell::Down),
+                Some(None) => (lane, Cell::Empty),
+                Some(Some(_)) => (lane, Cell::Offsets([0, 1].map(emphasis))),
+            });
+        }
+        if let Some((lane, label)) = asked {
+            row.arrows.push(Arrow {
+                from: CLIENT_LANE,
+                to: lane,
+                label,
+                is_refused: after.is_refused,
+            });
+            if after.has_read {
+                row.arrows
+                    .push(access(self.file_lane(), lane, keys::SEQUENCE_READ.into()));
+            }
+        }
+        row
+    }
+
+    /// The write, and the file if it changes. The last row always has the file.
+    fn add_file(
+        &self,
+        row: &mut Row,
+        event: &Event,
+        (before, after): (Moment, Moment),
+        is_last: bool,
+    ) {
+        let is_written = before.stored != after.stored;
+        if let Some(lane) = self.lane_of(event).filter(|_| is_written) {
+            let label = match event {
+                Event::Delete { .. } => keys::SEQUENCE_DELETE,
+                _ => keys::SEQUENCE_WRITE,
+            };
+            row.arrows
+                .push(access(lane, self.file_lane(), label.into()));
+        }
+        let emphasis = |partition: usize| {
+            let own = |offsets: Offsets| offsets.get(partition).copied().flatten();
+            let is = own(after.stored);
+            let emphasis = match after.due {
+                Some(due) if is != own(due) => Emphasis::Wrong,
+                None if is_last && is.is_some() && is == own(before.stored) => Emphasis::Kept,
+                _ => Emphasis::None,
+            };
+            (is, emphasis)
+        };
+        if is_written || is_last {
+            row.cells
+                .push((self.file_lane(), Cell::Offsets([0, 1].map(emphasis))));
+        }
+    }
+}
+
+const fn access(from: usize, to: usize, label: Message) -> Arrow {
+    Arrow {
+        from,
+        to,
+        label,
+        is_refused: false,
+    }
+}
+
+/// The label of a client's request. `None` for any other event.
+fn request(event: &Event) -> Option<Message> {
+    let (name, offset) = match *event {
+        Event::Join(_) => ("join", None),
+        Event::Commit { offset, .. } => ("commit", Some(offset)),
+        Event::Fetch(_) => ("fetch", None),
+        Event::Stage { offset, .. } => ("send", Some(offset)),
+        Event::EndTxn(_) => ("end", None),
+        Event::Delete { .. } => ("delete", None),
+        Event::Kill { .. }
+        | Event::Restart(_)
+        | Event::Pin(_)
+        | Event::Read(_)
+        | Event::Forget(_) => return None,
+    };
+    Some(
+        Message::new(keys::SEQUENCE_REQUEST)
+            .with("request", name)
+            .with("offset", offset_text(offset)),
+    )
+}
+
+/// `ends` has the moments before and after the row in each run. The sentence says only what holds in all of them.
+fn sentence(event: &Event, ends: &[(&Moment, &Moment)]) -> Message {
+    let of = |key| {
+        Message::new(key)
+            .with("broker", event.broker())
+            .with("group", GROUP)
+    };
+    let cause = match *event {
+        Event::Kill { .. } => of(keys::SEQUENCE_KILL),
+        Event::Restart(_) => of(keys::SEQUENCE_RESTART),
+        Event::Pin(_) => of(keys::SEQUENCE_PIN),
+        Event::Read(_) | Event::Forget(_) => of(keys::SEQUENCE_LOAD),
+        Event::Join(_) => return of(keys::SEQUENCE_JOIN),
+        Event::Fetch(_) => return of(keys::SEQUENCE_FETCH),
+        Event::EndTxn(_) => return of(keys::SEQUENCE_END_TXN),
+        Event::Delete { .. } => return of(keys::SEQUENCE_DELETE_GROUP),
+        Event::Stage { offset, .. } => {
+            return of(keys::SEQUENCE_STAGE).with("offset", offset.to_string());
+        }
+        Event::Commit {
+            partition,
+            offset,
+            ref by,
+            ..
+        } => {
+            return of(keys::SEQUENCE_COMMIT)
+                .with("sender", by.name())
+                .with("partition", u64_of(partition))
+                .with("offset", offset.to_string());
+        }
+    };
+    let broker_where = |holds: &dyn Fn(usize, &Moment, &Moment) -> bool| {
+        let mut brokers = BROKERS.into_iter().enumerate();
+        let found = brokers.find(|(index, _)| {
+            ends.iter()
+                .all(|(before, after)| holds(*index, before, after))
+        });
+        found.map(|(_, id)| id)
+    };
+    let moved = broker_where(&|index, before, after| {
+        after.coordinator == Some(index) && before.coordinator != Some(index)
+    });
+    let behind = broker_where(&|index, _, after| after.is_behind.get(index) == Some(&true));
+    let additions = [
+        (
+            keys::SEQUENCE_MOVES,
+            moved.filter(|_| !matches!(event, Event::Pin(_))),
+        ),
+        (keys::SEQUENCE_LAGS, behind),
+    ];
+    additions
+        .into_iter()
+        .fold(cause, |text, (key, broker)| match broker {
+            Some(broker) => Message::new(key)
+                .with("event", vec![text])
+                .with("group", GROUP)
+                .with("broker", broker),
+            None => text,
+        })
+}
+
+fn result(last: Option<&Event>, moments: &[Moment]) -> Message {
+    let end = moments.last().copied().unwrap_or_default();
+    let Some(due) = end.due else {
+        return Message::new(match last {
+            _ if end.is_refused => keys::SEQUENCE_REFUSED_AND_KEPT,
+            Some(Event::Fetch(_)) => keys::SEQUENCE_FETCHED,
+            Some(Event::Delete { .. }) => keys::SEQUENCE_DELETED,
+            _ => keys::SEQUENCE_KEPT,
+        });
+    };
+    let (key, found) = match last {
+        Some(Event::Fetch(broker)) => {
+            let cached = index_of(broker).and_then(|index| (*end.memory.get(index)?)?);
+            (keys::SEQUENCE_WRONG_RESPONSE, cached.unwrap_or_default())
+        }
+        _ => (keys::SEQUENCE_WRONG_FILE, end.stored),
+    };
+    let loss = last_loss(moments);
+    let mut pairs = due.into_iter().zip(found).enumerate();
+    let wrong = pairs.rfind(|(partition, (due, found))| {
+        due != found && loss.is_none_or(|(own, _)| own == *partition)
+    });
+    let (partition, (due, found)) = wrong.unwrap_or_default();
+    let key = match loss {
+        Some((_, Loss::Erased)) => keys::SEQUENCE_ERASED,
+        Some((_, Loss::Rewound)) => keys::SEQUENCE_REWOUND,
+        None => key,
+    };
+    Message::new(key)
+        .with("partition", u64_of(partition))
+        .with("due", offset_text(due))
+        .with("found", offset_text(found))
+}

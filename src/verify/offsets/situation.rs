@@ -1,0 +1,347 @@
+//! What happens to stored offsets in five situations, under kaas and under each repair.
+//!
+//! A situation is one guarantee, with the usual orders of events that break it. Playing them takes no search.
+//! tests/situations.rs checks that they lose offsets exactly where the search finds a loss.
+
+use orrery_model::base::messages::Message;
+use orrery_model::protocol::design::Design;
+use orrery_scenario::RunError;
+
+use super::Guarantee;
+use super::event::{BROKERS, Event, Sender};
+use super::play::{Loss, Order, Player, last_loss};
+use crate::keys;
+use crate::sequence::Sequence;
+
+/// kaas and its four repairs. The numbers are the failovers of patched real brokers that lost offsets, and all of them.
+const REPAIRS: [(&str, &str, [u32; 2]); 5] = [
+    ("offsetsLoad", "on-join", [5, 5]),
+    ("offsetsLoad", "if-uncached", [4, 5]),
+    ("offsetsLoad", "after-move", [0, 5]),
+    ("offsetsLoad", "always", [0, 3]),
+    ("commitCheck", "member", [5, 5]),
+];
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr, strum::EnumString)]
+#[strum(serialize_all = "kebab-case")]
+pub enum Situation {
+    FirstCommit,
+    Return,
+    BothAccept,
+    Transaction,
+    MovedTransaction,
+}
+
+/// What a loss needs beyond its situation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Condition {
+    Assign,
+    /// A broker loads an assignment late.
+    Lag,
+}
+
+/// One situation under one design.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Outcome {
+    pub situation: Situation,
+    pub design: Design,
+    pub loss: Option<Loss>,
+    /// Any one of them suffices. It is empty if an ordinary order loses the offsets.
+    conditions: Vec<Condition>,
+    /// The most ordinary order that has this outcome.
+    order: Order,
+}
+
+/// All situations under one design.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Column {
+    pub design: Design,
+    /// In the order of [`Situation::ALL`].
+    pub outcomes: Vec<Outcome>,
+}
+
+/// kaas, its repairs, and the chosen design if it is none of them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Table {
+    pub columns: Vec<Column>,
+    /// The index of the chosen design.
+    pub chosen: usize,
+}
+
+impl Situation {
+    pub const ALL: [Self; 5] = [
+        Self::FirstCommit,
+        Self::Return,
+        Self::BothAccept,
+        Self::Transaction,
+        Self::MovedTransaction,
+    ];
+
+    #[must_use]
+    pub const fn guarantee(self) -> Guarantee {
+        match self {
+            Self::FirstCommit => Guarantee::ColdCommit,
+            Self::Return => Guarantee::StaleCommit,
+            Self::BothAccept => Guarantee::LateCommit,
+            Self::Transaction => Guarantee::EndTxn,
+            Self::MovedTransaction => Guarantee::MovedTransaction,
+        }
+    }
+
+    /// The situation of the guarantee with this id.
+    #[must_use]
+    pub fn of(id: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|own| own.guarantee().id() == id)
+    }
+
+    /// The words that follow "if".
+    #[must_use]
+    pub fn clause(self) -> Message {
+        Message::new(keys::SITUATION_CLAUSE).with("situation", <&str>::from(self))
+    }
+
+    #[must_use]
+    pub fn title(self) -> Message {
+        Message::new(keys::SITUATION_TITLE).with("clause", vec![self.clause()])
+    }
+
+    /// The most ordinary one comes first.
+    fn orders(self) -> Vec<(Option<Condition>, Vec<Event>)> {
+        use Event::{EndTxn, Join, Pin, Read, Restart};
+        let [home, other] = BROKERS;
+        let kill = |broker| Event::Kill {
+            broker,
+            is_controller: false,
+        };
+        let commit = |broker, partition, offset, by: &Sender| Event::Commit {
+            broker,
+            partition,
+            offset,
+            by: by.clone(),
+        };
+        let stage = |broker| Event::Stage { broker, offset: 40 };
+        let (member, assigned) = (&Sender::Member("".into()), &Sender::Assigned);
+        let (ordinary, assign, lag) = (None, Some(Condition::Assign), Some(Condition::Lag));
+        let failover = [kill(home), Read(other)];
+        let pinned = [Pin(other), Read(other), Join(other)];
+        // Under one faulty rule, only a pin gives the group a new coordinator.
+        let moved = [Pin(other), Read(other), Read(home)];
+        match self {
+            Self::FirstCommit => {
+                let first = |away: &[Event], by| [away, &[commit(other, 0, 40, by)]].concat();
+                vec![
+                    (ordinary, first(&failover, member)),
+                    (ordinary, first(&moved, member)),
+                    (assign, first(&failover, assigned)),
+                ]
+            }
+            Self::Return => {
+                let again = |back: &[Event], by| {
+                    let at_home = [Join(home), commit(home, 0, 40, member)];
+                    [
+                        &failover[..],
+                        &[Join(other)],
+                        back,
+                        &at_home,
+                        &failover,
+                        &[commit(other, 1, 50, by)],
+                    ]
+                    .concat()
+                };
+                let by_pins = |by| {
+                    let away = [Join(other), commit(other, 0, 40, member)];
+                    [
+                        &moved[..],
+                        &away,
+                        &[Pin(home), Read(home), Read(other), commit(home, 1, 50, by)],
+                    ]
+                    .concat()
+                };
+                let late = [
+                    Pin(home),
+                    commit(home, 0, 40, member),
+                    commit(other, 1, 50, member),
+                ];
+                vec![
+                    (ordinary, again(&[Restart(home), Read(other)], member)),
+                    (ordinary, by_pins(member)),
+                    (assign, again(&[Restart(home), Read(other)], assigned)),
+                    (assign, by_pins(assigned)),
+                    (lag, again(&[Restart(home)], member)),
+                    (lag, [&pinned[..], &late].concat()),
+                ]
+            }
+            Self::BothAccept => {
+                let both = [commit(home, 0, 40, member), commit(other, 1, 50, member)];
+                vec![(ordinary, [&pinned[..], &both].concat())]
+            }
+            Self::Transaction => {
+                let ended = |away: &[Event]| [away, &[stage(other), EndTxn(other)]].concat();
+                let after_pin = [kill(home), Pin(other), Read(other)];
+                vec![(ordinary, ended(&failover)), (ordinary, ended(&after_pin))]
+            }
+            Self::MovedTransaction => {
+                vec![(
+                    ordinary,
+                    vec![
+                        stage(home),
+                        Pin(other),
+                        Read(home),
+                        Read(other),
+                        EndTxn(home),
+                    ],
+                )]
+            }
+        }
+    }
+
+    fn outcome(self, design: Design, player: &Player) -> Result<Outcome, RunError> {
+        let [home, _] = BROKERS;
+        let (mut first, mut lost, mut conditions) = (None, None, Vec::new());
+        for (condition, events) in self.orders() {
+            let order = Order { events, home };
+            first.get_or_insert_with(|| order.clone());
+            let Some((_, loss)) = last_loss(&player.play(&order)?) else {
+                continue;
+            };
+            lost.get_or_insert((loss, order));
+            match condition {
+                Some(condition) => conditions.push(condition),
+                None => break,
+            }
+        }
+        conditions.dedup();
+        let (loss, order) = lost.unzip();
+        Ok(Outcome {
+            situation: self,
+            design,
+            loss,
+            conditions,
+            order: order.or(first).unwrap_or(Order {
+                events: Vec::new(),
+                home,
+            }),
+        })
+    }
+}
+
+impl Outcome {
+    /// "kept", "erased" or "rewound".
+    #[must_use]
+    pub fn code(&self) -> &'static str {
+        self.loss.map_or("kept", Into::into)
+    }
+
+    #[must_use]
+    pub fn word(&self) -> Message {
+        Message::new(keys::SITUATION_OUTCOME).with("outcome", self.code())
+    }
+
+    /// What the loss needs, unless an ordinary order of events has it.
+    #[must_use]
+    pub fn condition(&self) -> Option<Message> {
+        let condition = match self.conditions.as_slice() {
+            [] => return None,
+            [Condition::Assign] => "assign",
+            [Condition::Lag] => "lag",
+            _ => "either",
+        };
+        Some(Message::new(keys::SITUATION_CONDITION).with("condition", condition))
+    }
+
+    /// The word with its condition.
+    #[must_use]
+    pub fn text(&self) -> Message {
+        self.condition().map_or(self.word(), |condition| {
+            Message::new(keys::SITUATION_QUALIFIED)
+                .with("word", vec![self.word()])
+                .with("condition", vec![condition])
+        })
+    }
+
+    /// Its order of events under kaas, and beside it under its design.
+    ///
+    /// # Errors
+    /// None in practice, because the same events have been played before.
+    pub fn sequence(&self) -> Result<Sequence, RunError> {
+        self.order.beside_kaas(self.design)
+    }
+}
+
+impl Column {
+    /// # Errors
+    /// None in practice, because the steps are constant.
+    pub fn of(design: Design) -> Result<Self, RunError> {
+        let player = Player::new(design)?;
+        let outcomes = Situation::ALL.map(|situation| situation.outcome(design, &player));
+        Ok(Self {
+            design,
+            outcomes: outcomes.into_iter().collect::<Result<_, _>>()?,
+        })
+    }
+
+    #[must_use]
+    pub fn outcome(&self, situation: Situation) -> Option<&Outcome> {
+        self.outcomes.iter().find(|own| own.situation == situation)
+    }
+
+    /// How many failovers of real brokers with this design lost offsets, if it was tried.
+    #[must_use]
+    pub fn real_runs(&self) -> Option<Message> {
+        let is_own =
+            |(rule, variant, _): &(&str, &str, _)| Design::only(rule, variant) == Some(self.design);
+        let (.., [lost, all]) = REPAIRS.into_iter().find(is_own)?;
+        Some(
+            Message::new(keys::SITUATION_REAL_RUNS)
+                .with("lost", lost)
+                .with("all", all),
+        )
+    }
+}
+
+impl Table {
+    /// # Errors
+    /// As [`Column::of`].
+    pub fn of(chosen: Design) -> Result<Self, RunError> {
+        let repairs = REPAIRS
+            .iter()
+            .filter_map(|(rule, variant, _)| Design::only(rule, variant));
+        let mut designs = Vec::from_iter(repairs);
+        let index = designs
+            .iter()
+            .position(|own| *own == chosen)
+            .unwrap_or_else(|| {
+                designs.push(chosen);
+                REPAIRS.len()
+            });
+        Ok(Self {
+            columns: designs
+                .into_iter()
+                .map(Column::of)
+                .collect::<Result<_, _>>()?,
+            chosen: index,
+        })
+    }
+
+    /// The outcome that says most about the chosen design: a loss that kaas does not have, or else its first loss.
+    #[must_use]
+    pub fn main_outcome(&self) -> Option<&Outcome> {
+        let (kaas, own) = self.columns.first().zip(self.columns.get(self.chosen))?;
+        let pairs = own.outcomes.iter().zip(&kaas.outcomes);
+        let main =
+            pairs.min_by_key(|(own, kaas)| (own.loss.is_none(), own.loss.and(kaas.loss).is_some()));
+        main.map(|(own, _)| own)
+    }
+
+    /// The first cell of the heading, and that of the row about real brokers.
+    #[must_use]
+    pub fn labels() -> [Message; 2] {
+        [keys::SITUATION_HEADING, keys::SITUATION_REAL].map(Message::new)
+    }
+
+    /// What the runs on real brokers were.
+    #[must_use]
+    pub fn real_details() -> Message {
+        keys::SITUATION_REAL_DETAILS.into()
+    }
+}
