@@ -36,6 +36,8 @@ pub mod plan;
 pub mod records;
 mod released;
 mod route;
+#[doc(hidden)]
+pub mod sequence;
 mod sheet;
 mod standalone;
 #[doc(hidden)]

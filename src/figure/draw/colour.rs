@@ -39,6 +39,7 @@ impl Colour {
     pub const MOVE_SOFT: Self = Self(&["move-soft", "#fbe3f3", "#42193a"]);
     pub const MOVE_LINE: Self = Self(&["move-line", "#cb38b2", "#d6498a"]);
     pub const OK: Self = Self(&["ok", "#0a5f46", "#78dcb8"]);
+    pub const OK_SOFT: Self = Self(&["ok-soft", "#d8f0e7", "#10372b"]);
     pub const ERROR: Self = Self(&["err", "#a3201a", "#ffa79d"]);
     pub const ERROR_SOFT: Self = Self(&["err-soft", "#fde4e1", "#481b19"]);
     pub const ERROR_LINE: Self = Self(&["err-line", "#93231c", "#ee4a34"]);
@@ -99,7 +100,7 @@ mod tests {
         let colours: Vec<Vec<_>> = definitions
             .map(|rest| rest.split('"').step_by(2).take(3).collect())
             .collect();
-        assert_eq!(colours.len(), 41);
+        assert_eq!(colours.len(), 42);
         for colour in colours {
             let name = format!("--{}:", colour[0]);
             let values: Vec<_> = tokens

@@ -25,6 +25,7 @@ mod charts;
 mod copies;
 mod decisions;
 mod drawing;
+mod event_orders;
 mod figures;
 mod frames;
 mod group;

@@ -630,3 +630,4 @@ slide-again = { $title } ({ $count ->
     [3] third time
    *[other] time { $count }
 })
+sequence-refused = refused

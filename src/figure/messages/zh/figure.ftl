@@ -593,3 +593,4 @@ slide-example-moved = 例如，{ $group } 位于 { $broker }，而不是 { $othe
 slide-example-stale = 例如，{ $group } 已由 { $broker } 协调，却仍留在 { $other } 上。该组迁回时，过时的状态会被再次使用。
 slide-system = { $system }：{ $title }
 slide-again = { $title }（第 { $count } 次）
+sequence-refused = 被拒绝

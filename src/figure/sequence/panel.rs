@@ -1,0 +1,258 @@
+//! The lanes of one design: their cells and arrows, and the result.
+
+use orrery_verify::keys as words;
+use orrery_verify::sequence::{Arrow, Cell, Emphasis, Lane, LaneKind, Run, design_name};
+
+use crate::draw::{
+    Area, CARD_RADIUS, CHIP_RADIUS, Colour, HEADING_SIZE, LINE_HEIGHT, Line, Point, RUN_TITLE_SIZE,
+    Shape, Text, px,
+};
+use crate::{Figure, Frame, Subject, keys};
+
+/// The room for the design's name and the lanes' titles.
+pub(super) const HEAD_HEIGHT: i32 = 84;
+/// The room for the result.
+pub(super) const FOOT_HEIGHT: i32 = 48;
+const INSET: i32 = 12;
+const NAME_Y: i32 = 18;
+const CHIP: (i32, i32) = (34, 26);
+const WORDS: (i32, i32) = (92, 38);
+const CLIENT_WIDTH: i32 = 12;
+/// The least gaps before a lane: for a request's label, for that of a read or a write, and for none.
+const REQUEST_GAP: i32 = 72;
+const ACCESS_GAP: i32 = 46;
+const PLAIN_GAP: i32 = 8;
+const LABEL_LIFT: i32 = 10;
+/// A read and a write in one row are this far above and below its middle.
+const ARROW_SHIFT: i32 = 5;
+
+pub(super) struct Panel<'a> {
+    frame: Frame,
+    area: Area,
+    /// Each lane with the left and the right edge of its cells.
+    lanes: Vec<(&'a Lane, i32, i32)>,
+}
+
+/// The least gap before each lane, and its width.
+fn extents(lanes: &[Lane]) -> Vec<(i32, i32)> {
+    let extent = |(index, lane): (usize, &Lane)| match (lane.kind, index) {
+        (LaneKind::Client, _) => (0, CLIENT_WIDTH),
+        (LaneKind::Memory, 1) => (REQUEST_GAP, 2 * CHIP.0),
+        (LaneKind::Memory, _) => (PLAIN_GAP, 2 * CHIP.0),
+        (LaneKind::File, _) => (ACCESS_GAP, 2 * CHIP.0),
+        (LaneKind::State, 0) => (PLAIN_GAP, WORDS.0),
+        (LaneKind::State, _) => (2 * PLAIN_GAP, WORDS.0),
+    };
+    lanes.iter().enumerate().map(extent).collect()
+}
+
+pub(super) fn least_width(lanes: &[Lane]) -> i32 {
+    2 * INSET
+        + extents(lanes)
+            .iter()
+            .map(|(gap, width)| gap + width)
+            .sum::<i32>()
+}
+
+/// The colours of a cell's fill and of its text.
+const fn colours(emphasis: Emphasis) -> (Colour, Colour) {
+    match emphasis {
+        Emphasis::None => (Colour::SUNKEN, Colour::INK),
+        Emphasis::New => (Colour::ACCENT_SOFT, Colour::ACCENT),
+        Emphasis::Kept => (Colour::OK_SOFT, Colour::OK),
+        Emphasis::Stale => (Colour::WARNING_SOFT, Colour::WARNING),
+        Emphasis::Wrong => (Colour::ERROR_SOFT, Colour::ERROR),
+    }
+}
+
+fn filled(area: Area, emphasis: Emphasis) -> Shape {
+    let (fill, ink) = colours(emphasis);
+    let shape = Shape::rect(area, CHIP_RADIUS).fill(fill);
+    if emphasis == Emphasis::None {
+        shape
+    } else {
+        shape.stroke(ink, 1)
+    }
+}
+
+fn hollow(area: Area) -> Shape {
+    Shape::rect(area, CHIP_RADIUS)
+        .fill(Colour::SURFACE)
+        .stroke(Colour::OUTLINE, 1)
+        .dashes(3, 3)
+}
+
+fn around((x, y): Point, (width, height): (i32, i32)) -> Area {
+    Area::new(x - width / 2, y - height / 2, width, height)
+}
+
+impl<'a> Panel<'a> {
+    pub(super) fn new(frame: Frame, area: Area, lanes: &'a [Lane]) -> Self {
+        let spare = (area.width - least_width(lanes)) / (px(lanes.len()) - 1).max(1);
+        let mut right = area.x + INSET - spare;
+        let place = |(lane, (gap, width))| {
+            right += gap + spare + width;
+            (lane, right - width, right)
+        };
+        Self {
+            frame,
+            area,
+            lanes: lanes.iter().zip(extents(lanes)).map(place).collect(),
+        }
+    }
+
+    /// `middles` has the height of each row.
+    pub(super) fn draw(&self, run: &Run, middles: &[i32]) -> Figure {
+        let (area, mut figure) = (self.area, Figure::new(Subject::Picture, self.area));
+        figure.add(Shape::rect(area, CARD_RADIUS).fill(Colour::RAISED));
+        let name = Text::new(self.frame.say(design_name(run.design)))
+            .size(RUN_TITLE_SIZE)
+            .bold();
+        let name = name.colour(if run.design.is_kaas() {
+            Colour::INK
+        } else {
+            Colour::ACCENT
+        });
+        figure.add(
+            name.wrap(area.width - 2 * INSET, 1)
+                .at(area.x + INSET, area.y + NAME_Y),
+        );
+        for (lane, left, right) in &self.lanes {
+            self.lane(&mut figure, lane, (left + right) / 2);
+        }
+        for (row, y) in run.rows.iter().zip(middles) {
+            for arrow in &row.arrows {
+                let has_opposite = row
+                    .arrows
+                    .iter()
+                    .any(|other| (other.from, other.to) == (arrow.to, arrow.from));
+                let shift = if arrow.from < arrow.to {
+                    ARROW_SHIFT
+                } else {
+                    -ARROW_SHIFT
+                };
+                self.arrow(&mut figure, arrow, *y, if has_opposite { shift } else { 0 });
+            }
+            for (lane, cell) in &row.cells {
+                if let Some((_, left, right)) = self.lanes.get(*lane) {
+                    self.cell(&mut figure, cell, ((left + right) / 2, *y));
+                }
+            }
+        }
+        let result = Text::new(self.frame.say(run.result.clone()))
+            .size(HEADING_SIZE)
+            .bold()
+            .centred();
+        let result = result
+            .colour(if run.is_broken {
+                Colour::ERROR
+            } else {
+                Colour::OK
+            })
+            .wrap(area.width - 2 * INSET, 2);
+        let y = area.bottom() - (FOOT_HEIGHT + result.height() - LINE_HEIGHT) / 2;
+        figure.add(result.at(area.centre_x(), y).class("result"));
+        figure
+    }
+
+    fn lane(&self, figure: &mut Figure, lane: &Lane, x: i32) {
+        let top = self.area.y + HEAD_HEIGHT;
+        figure.add(
+            Line::straight((x, top), (x, self.area.bottom() - FOOT_HEIGHT))
+                .style(Colour::HATCH, 1)
+                .shape(),
+        );
+        let (title, last_line) = (
+            Text::new(self.frame.say(lane.title.clone())).bold().dim(),
+            top - LINE_HEIGHT - LABEL_LIFT,
+        );
+        figure.add(match lane.kind {
+            LaneKind::Client => title.at(self.area.x + INSET, last_line),
+            LaneKind::State => title.centred().at(x, last_line + LINE_HEIGHT),
+            LaneKind::File => title.centred().at(x, last_line),
+            LaneKind::Memory => {
+                let title = title.centred().wrap(2 * CHIP.0 + PLAIN_GAP, 2);
+                let y = last_line + LINE_HEIGHT - title.height();
+                title.at(x, y)
+            }
+        });
+        if matches!(lane.kind, LaneKind::Memory | LaneKind::File) {
+            for (name, side) in [("p0", -1), ("p1", 1)] {
+                figure.add(
+                    Text::new(name)
+                        .dim()
+                        .centred()
+                        .at(x + side * CHIP.0 / 2, top - LABEL_LIFT),
+                );
+            }
+        }
+    }
+
+    fn arrow(&self, figure: &mut Figure, arrow: &Arrow, middle: i32, shift: i32) {
+        let Some((from, to)) = self.lanes.get(arrow.from).zip(self.lanes.get(arrow.to)) else {
+            return;
+        };
+        let ((start, end), colour) = match (arrow.from < arrow.to, arrow.is_refused) {
+            (true, false) => ((from.2, to.1), Colour::DIM),
+            (true, true) => ((from.2, to.1), Colour::WARNING),
+            (false, _) => ((from.1, to.2), Colour::ACCENT),
+        };
+        let (x, y) = ((start + end) / 2, middle + shift);
+        figure.shapes.extend(
+            Line::straight((start, y), (end, y))
+                .style(colour, 1)
+                .arrow("message"),
+        );
+        let label = |text: String| Text::new(text).colour(colour).centred();
+        let lift = if shift > 0 { -LABEL_LIFT } else { LABEL_LIFT };
+        figure.add(label(self.frame.say(arrow.label.clone())).at(x, y - lift));
+        if arrow.is_refused {
+            figure.add(label(self.frame.say(keys::SEQUENCE_REFUSED)).at(x, y + lift));
+        }
+    }
+
+    fn cell(&self, figure: &mut Figure, cell: &Cell, (x, y): Point) {
+        match cell {
+            Cell::Offsets(offsets) => {
+                for (&(offset, emphasis), x) in offsets.iter().zip([x - CHIP.0 / 2, x + CHIP.0 / 2])
+                {
+                    let area = around((x, y), (CHIP.0 - 2, CHIP.1));
+                    let text = match offset {
+                        Some(offset) => offset.to_string(),
+                        None if emphasis == Emphasis::Wrong => "×".to_owned(),
+                        None => {
+                            figure.add(hollow(area));
+                            continue;
+                        }
+                    };
+                    figure.add(filled(area, emphasis));
+                    figure.add(
+                        Text::new(text)
+                            .bold()
+                            .colour(colours(emphasis).1)
+                            .centred()
+                            .at(x, y)
+                            .class("offset"),
+                    );
+                }
+            }
+            Cell::Empty | Cell::Down => {
+                let word = if *cell == Cell::Empty {
+                    words::SEQUENCE_EMPTY
+                } else {
+                    words::SEQUENCE_DOWN
+                };
+                figure.add(hollow(around((x, y), (2 * CHIP.0 - 2, CHIP.1))));
+                figure.add(Text::new(self.frame.say(word)).dim().centred().at(x, y));
+            }
+            Cell::Words(lines, emphasis) => {
+                figure.add(filled(around((x, y), WORDS), *emphasis));
+                let first = y - (px(lines.len()) - 1) * LINE_HEIGHT / 2;
+                for (index, line) in lines.iter().enumerate() {
+                    let text = Text::new(self.frame.say(line.clone())).colour(colours(*emphasis).1);
+                    figure.add(text.centred().at(x, first + px(index) * LINE_HEIGHT));
+                }
+            }
+        }
+    }
+}
