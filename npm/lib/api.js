@@ -163,6 +163,11 @@ export class Cluster {
     return ask(() => this.#alive().answer(lang));
   }
 
+  offsets(group) {
+    check.text(group, "group");
+    return JSON.parse(this.#alive().offsets(group));
+  }
+
   assignment() {
     const assignment = JSON.parse(this.#alive().assignment() ?? refuse("cluster-assignment", {}));
     return { ...assignment, consumerGroups: assignment.consumerGroups ?? [] };

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use orrery::analysis::offset_rows::stored_offsets;
 use orrery::analysis::ownership::impact::RunImpact;
 use orrery::base::time::Millis;
 use orrery::cluster::{BrokerView, GroupView};
@@ -96,6 +97,11 @@ impl Cluster {
     /// The present `assignment.json`, if there is one that brokers can read.
     pub fn assignment(&self) -> Option<String> {
         Some(self.interpreter.kaas()?.file_view()?.assignment().to_text())
+    }
+
+    /// A group's stored offsets, as JSON.
+    pub fn offsets(&self, group: &str) -> Result<String, JsValue> {
+        to_json(&stored_offsets(self.interpreter.simulation(), group))
     }
 
     /// The current state: an object for kaas, JSON text for Kafka.

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use orrery_model::kaas::cluster::GroupOffsets;
 use orrery_model::kaas::offsets::OffsetsFile;
 use orrery_model::protocol::event::PartitionOffset;
+use orrery_model::sim::Simulation;
 
 /// The offset of a partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -54,4 +55,28 @@ pub fn in_file(file: &OffsetsFile) -> impl Iterator<Item = ((Arc<str>, i32), i64
         let (topic, partition) = committed.place().unwrap_or((&committed.key, -1));
         ((Arc::from(topic), partition), committed.offset)
     })
+}
+
+/// A group's stored offsets by `topic/partition`. `None` if kaas' file is invalid, or no coordinator of Kafka has the group.
+#[must_use]
+pub fn stored_offsets(simulation: &Simulation, group: &str) -> Option<BTreeMap<String, i64>> {
+    let Ok(kaas) = simulation.system().kaas() else {
+        let offsets = simulation
+            .cluster()
+            .resident_group(group)?
+            .offsets()
+            .into_iter();
+        return Some(
+            offsets
+                .filter_map(|at| Some((format!("{}/{}", at.topic, at.partition), at.offset?)))
+                .collect(),
+        );
+    };
+    let file = kaas.group_offsets(group, None).file.transpose().ok()?;
+    let offsets = file.into_iter().flat_map(|file| file.offsets);
+    Some(
+        offsets
+            .map(|committed| (committed.key, committed.offset))
+            .collect(),
+    )
 }

@@ -9,6 +9,7 @@ use orrery_model::base::time::Millis;
 use orrery_model::kaas::cluster::Cluster;
 use orrery_model::kafka::cluster as kafka;
 use orrery_model::protocol::Cluster as _;
+use orrery_model::protocol::api::ErrorCode;
 use orrery_model::protocol::event::{Event, Inputs};
 use orrery_model::protocol::handler::ResponseEnvelope;
 use orrery_model::protocol::rules::Verdict;
@@ -51,6 +52,8 @@ struct ExplainedResponse<'a> {
     request: Cow<'a, str>,
     at: Millis,
     response: Option<Box<RawValue>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    error: Option<ErrorCode>,
     rule: &'a str,
     source: &'a str,
     verdict: Option<&'a str>,
@@ -173,6 +176,7 @@ impl Interpreter {
             request: name.map_or_else(|| envelope.request.to_string().into(), Cow::from),
             at: envelope.at,
             response: RawValue::from_string(for_javascript(&response).to_text()).ok(),
+            error: Some(envelope.response.error()).filter(|error| *error != ErrorCode::None),
             rule: envelope.rule.id,
             source: envelope.rule.source,
             verdict: envelope.rule.verdict.map(Verdict::as_str),
