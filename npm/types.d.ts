@@ -1628,6 +1628,8 @@ export interface Explored {
   offsets?: Explored;
   /** One sentence for each given rule that has no effect on the searches. */
   remarks?: string[];
+  /** With changed rules: the ids of the invariants that only they keep, and of those that only kaas keeps. */
+  againstKaas?: { conclusion: string; repaired: string[]; broken: string[] };
 }
 
 /**
@@ -1637,7 +1639,45 @@ export interface Explored {
  * @param options `rules`: changes on top of the scenario's own. `snapshot`: as for {@link runScenario}.
  * @throws OrreryError for an unknown rule or value, and for an invalid scenario. A scenario for Apache Kafka is translated to kaas.
  */
-export function compareDesign(cluster: string | Scenario | object | readonly VolumeFile[], options?: AnswerOptions & { rules?: DesignRules & DesignTimers; snapshot?: Volume }): DesignComparison;
+export function compareDesign(cluster: string | Scenario | object | readonly VolumeFile[], options: DesignOptions & { failOn: List }): DesignReview & { gate: Gate };
+/** The same, with or without a gate. */
+export function compareDesign(cluster: string | Scenario | object | readonly VolumeFile[], options?: DesignOptions): DesignReview;
+
+/** See {@link compareDesign}. */
+export interface DesignOptions extends AnswerOptions {
+  rules?: DesignRules & DesignTimers;
+  snapshot?: Volume;
+  /** With `"worse"`, the result has a `gate` that fails if any difference is worse than in kaas. */
+  failOn?: List;
+}
+
+/** See {@link compareDesign}. */
+export interface DesignReview extends DesignComparison {
+  answer: Answer;
+  /** The most important one comes first. */
+  differences: {
+    /** `offsets`, `guarantee`, `upgrade`, `extra-reads`, `refused-commits`, or the `measure` of an event's row. */
+    code: string;
+    /** The id of its situation, guarantee or event, if it has one. */
+    subject: string | null;
+    /** `same`: a fault that the design leaves. `unknown`: a known cost whose size was not compared. */
+    side: "better" | "worse" | "same" | "unknown";
+    /** If the design has several changes: the rules that cause it alone. */
+    causes: string[];
+    text: string;
+  }[];
+  /** What happens to stored offsets under kaas, under each repair, and under the design. */
+  situations: {
+    heading: string;
+    /** `realRuns`: how many failovers of real brokers with this design lost offsets, if it was tried. */
+    designs: { name: string; rules: Record<string, string>; isChosen: boolean; realRuns: string | null }[];
+    /** Each row has a cell for each design. Its `text` adds the condition of a loss. */
+    rows: { situation: string; text: string; cells: { outcome: "kept" | "erased" | "rewound"; text: string }[] }[];
+    realRuns: { label: string; details: string };
+  };
+  /** Only with the option `failOn`. */
+  gate?: Gate;
+}
 
 /** The timers of a scenario's `config` that belong to a design. Each is 0 to 60,000 ms. */
 export interface DesignTimers {
@@ -1656,7 +1696,7 @@ export interface DesignComparison {
   scope: string;
   /** How the design differs from kaas. */
   changes: { rule: string; value: string; name: string }[];
-  /** The changes that have no effect, and the faults that the design leaves as they are. */
+  /** The changes that have no effect. */
   remarks: string[];
   events: DesignEvent[];
   /** What the percentages are; null if there are none. */
@@ -1684,7 +1724,7 @@ export interface DesignEvent {
     design: DesignValue;
     /** `trend` in words. */
     verdict: string;
-    /** Whether the command prints it without `--all`. */
+    /** Whether the page shows it. The others are the same in both designs, or repeat another row. */
     isShown: boolean;
   })[];
   /** Why the event could not be simulated. It then has no rows. */
@@ -1984,6 +2024,11 @@ export class Cluster<State extends ClusterState | KafkaClusterState = ClusterSta
    * @throws OrreryError in Apache Kafka, and if brokers cannot read the file.
    */
   assignment(): Required<Assignment> & { assignmentVersion: number; controllerEpoch: number };
+  /**
+   * A group's stored offsets by `topic/partition`: those in its file in kaas, and those at its coordinator in Apache Kafka.
+   * It is null if they cannot be read: the file is invalid, or no coordinator has the group. An offset above 2^53 is rounded.
+   */
+  offsets(group: string): Record<string, number> | null;
   /** Gives the memory back; the cluster cannot be used any more. */
   free(): void;
   /** The same, for `using`. */
@@ -2011,6 +2056,8 @@ export interface ClusterAnswer {
   at: number;
   /** Kafka's own field names for the request's version; error codes are names. */
   response: Record<string, any>;
+  /** The first error code in the response, such as that of a refused commit. It is absent if there is none. */
+  error?: string;
   /** The rule that decided; docs/RULES.md has its source. */
   rule: RuleId;
   /** File, and for Kafka method, in the source of the real system. */

@@ -105,7 +105,12 @@ export function checkFormat(command: Command): void {
 function formatsOf(command: Command): string[] {
   if (command.name() === "lab") return ["text", "json"];
   if (command.name() === "run") return ["text", "json", "svg"];
-  return ["text", "json", "md", ...(["explain", "plan", "deploy"].includes(command.name()) ? ["svg"] : [])];
+  return [
+    "text",
+    "json",
+    "md",
+    ...(["explain", "plan", "deploy", "twin", "explore"].includes(command.name()) ? ["svg"] : []),
+  ];
 }
 
 /** Message arguments for a mistyped id: the id and the most similar known one. */

@@ -11,7 +11,10 @@ export function explore(head, options) {
   return exploreWithProgress(head, options);
 }
 
-/** @type {typeof import("./types.js").compareDesign} */
+/**
+ * @param {Parameters<typeof compareDesignWithProgress>[0]} cluster
+ * @param {Parameters<typeof compareDesignWithProgress>[1]} [options]
+ */
 export function compareDesign(cluster, options) {
   return compareDesignWithProgress(cluster, options);
 }
@@ -20,9 +23,10 @@ export function compareDesign(cluster, options) {
  * @param {Parameters<typeof explore>[0]} head
  * @param {Parameters<typeof explore>[1]} settings
  * @param {(states: number) => void} [onProgress]
- * @returns {ReturnType<typeof explore>}
+ * @param {boolean} [draws] Whether the result has `svg`.
+ * @returns {ReturnType<typeof explore> & { svg?: string }}
  */
-export function exploreWithProgress(head = {}, settings = undefined, onProgress = undefined) {
+export function exploreWithProgress(head = {}, settings = undefined, onProgress = undefined, draws = false) {
   const { text, written } = check.json(head, "head");
   const options = check.options(settings, "options", ["brokers", "groups", "depth", "rules"]);
   const { brokers = 3, groups = 2, depth = 6 } = options;
@@ -30,22 +34,24 @@ export function exploreWithProgress(head = {}, settings = undefined, onProgress 
   check.integer(groups, "groups", 1, 2);
   check.integer(depth, "depth", 0, 1000);
   const rules = check.optionalJson(options.rules, "rules");
-  const search = () => core().explore(text, rules.text, brokers, groups, depth, onProgress);
+  const search = () => core().explore(text, rules.text, brokers, groups, depth, draws, onProgress);
   return JSON.parse(ask(search, { head: written, rules: rules.written }));
 }
 
 /**
- * @param {Parameters<typeof compareDesign>[0]} cluster
- * @param {Parameters<typeof compareDesign>[1]} settings
+ * @param {Parameters<typeof import("./types.js").compareDesign>[0]} cluster
+ * @param {Parameters<typeof import("./types.js").compareDesign>[1]} settings
  * @param {(done: number, total: number) => void} [onProgress] Counts simulations and searches.
- * @returns {ReturnType<typeof compareDesign>}
+ * @param {boolean} [draws] Whether the result has `svg`.
+ * @returns {import("./types.js").DesignReview & { svg?: string }}
  */
-export function compareDesignWithProgress(cluster, settings, onProgress) {
-  const options = check.options(settings, "options", ["rules", "snapshot", "lang"]);
+export function compareDesignWithProgress(cluster, settings, onProgress, draws = false) {
+  const options = check.options(settings, "options", ["rules", "snapshot", "failOn", "lang"]);
+  const failOn = options.failOn === undefined ? undefined : check.list(options.failOn, "failOn");
   const language = answerLanguage(options);
   const rules = check.optionalJson(options.rules, "rules");
   const scenario = Array.isArray(cluster) ? undefined : check.json(cluster, "cluster");
   const files = scenario ? filesOf(scenario.text, options.snapshot) : check.volume(cluster, "cluster").files;
-  const compare = () => core().compareDesign(scenario?.text, files, rules.text, language, onProgress);
+  const compare = () => core().compareDesign(scenario?.text, files, rules.text, failOn, language, draws, onProgress);
   return JSON.parse(ask(compare, { cluster: scenario?.written, rules: rules.written }));
 }

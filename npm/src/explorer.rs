@@ -2,9 +2,11 @@
 
 use js_sys::Function;
 use orrery::base::messages::Message;
+use orrery::figure::sequence;
 use orrery::protocol::design::Design;
 use orrery::scenario::{self, overridden_rules};
 use orrery::session::TimedDesign;
+use orrery::verify::counterexample::{Searched, Trade};
 use orrery::verify::explore::{Bounds, Report, TwoSearches};
 use orrery::verify::keys;
 use orrery::verify::offsets::OffsetsSearch;
@@ -24,10 +26,22 @@ struct Explored {
     ownership: Report,
     offsets: Report,
     remarks: Vec<String>,
+    #[serde(rename = "againstKaas", skip_serializing_if = "Option::is_none")]
+    against_kaas: Option<AgainstKaas>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    svg: Option<String>,
+}
+
+#[derive(Serialize)]
+struct AgainstKaas {
+    conclusion: String,
+    repaired: Vec<&'static str>,
+    broken: Vec<&'static str>,
 }
 
 /// Checks the guarantees under the rules of a scenario head, and then those in `rules`.
-/// `on_progress` gets the number of states so far.
+/// `on_progress` gets the number of states so far. Changed rules are compared with kaas, which takes a second search.
+/// With `draws`, the result also has `svg`: a figure of each counterexample.
 #[wasm_bindgen]
 pub fn explore(
     head: &str,
@@ -35,6 +49,7 @@ pub fn explore(
     brokers: u32,
     groups: u32,
     depth: u32,
+    draws: bool,
     on_progress: Option<Function>,
 ) -> Result<String, JsValue> {
     let head = scenario::read_json(head).and_then(scenario::scenario_from_head);
@@ -59,7 +74,39 @@ pub fn explore(
         depth,
         states: STATES_MAX,
     };
-    let report = |states: u32| match &on_progress {
+    let own = search(design, bounds, on_progress.as_ref())?;
+    let kaas = (!design.is_kaas()).then(|| search(Design::default(), bounds, on_progress.as_ref()));
+    let kaas = kaas.transpose()?;
+    let trade = Trade::of(&own, kaas.as_ref().unwrap_or(&own));
+    let svg = draws.then(|| {
+        sequence::svg(
+            &trade.conclusion(design, depth),
+            &trade.sequences(),
+            locale(),
+        )
+    });
+    let against_kaas = kaas.is_some().then(|| AgainstKaas {
+        conclusion: trade.conclusion(design, depth).text_in(locale()),
+        repaired: trade.repaired(),
+        broken: trade.broken(),
+    });
+    let [offsets, ownership] = own.map(|searched| localized(searched.report));
+    to_json(&Explored {
+        ownership,
+        offsets,
+        remarks: remarks.iter().map(|text| text.text_in(locale())).collect(),
+        against_kaas,
+        svg,
+    })
+}
+
+/// The search for lost offsets, and that for ownership.
+fn search(
+    design: Design,
+    bounds: Bounds,
+    on_progress: Option<&Function>,
+) -> Result<[Searched; 2], JsValue> {
+    let report = |states: u32| match on_progress {
         Some(callback) => callback.call1(&JsValue::NULL, &states.into()).map(drop),
         None => Ok(()),
     };
@@ -67,15 +114,14 @@ pub fn explore(
     while ownership.search(OWNERSHIP_SLICE) {
         report(ownership.states())?;
     }
-    let mut offsets = OffsetsSearch::new(design, depth).map_err(in_argument("head"))?;
+    let mut offsets = OffsetsSearch::new(design, bounds.depth).map_err(in_argument("head"))?;
     while offsets.search(OFFSETS_SLICE).map_err(in_argument("head"))? {
         report(ownership.states() + offsets.states())?;
     }
-    to_json(&Explored {
-        ownership: localized(ownership.bounded_report()),
-        offsets: localized(offsets.report()),
-        remarks: remarks.iter().map(|text| text.text_in(locale())).collect(),
-    })
+    Ok([
+        Searched::of_offsets(&offsets, design),
+        Searched::of_ownership(ownership.bounded_report(), design),
+    ])
 }
 
 /// Whether no search depends on a rule or timer.

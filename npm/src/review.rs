@@ -1,15 +1,21 @@
 //! The comparison of a design with kaas. Its type is `DesignComparison` in npm/types.d.ts.
 
 use js_sys::Function;
-use orrery::base::messages::{Locale, Message};
+use orrery::analysis::gate::Gate;
+use orrery::base::json::quoted;
+use orrery::base::messages::{Locale, Localize as _, Message};
+use orrery::figure::sequence;
 use orrery::scenario::{self, ParseOptions};
 use orrery::session::review::{Comparison, Review, Row};
-use orrery::session::{DesignChange, Session, SessionError};
+use orrery::session::{DesignChange, Session, SessionError, keys};
 use orrery::verify::explore::Verdict;
+use orrery::verify::offsets::situation::{Column, Situation, Table};
+use orrery::verify::sequence::design_name;
 use orrery::volume::is_secret;
 use serde_json::{Value, json};
 use wasm_bindgen::prelude::*;
 
+use crate::answer::AnswerJson;
 use crate::convert::to_json;
 use crate::error::in_argument;
 use crate::files::{JsFile, contents};
@@ -17,14 +23,26 @@ use crate::rules::choose;
 
 /// Compares a design with kaas on a scenario's cluster, or else on that of the files. `rules` changes the scenario's own.
 /// `on_progress` gets the number of simulations and searches that are done, and their total.
+/// With `draws`, the result also has `svg`: the order of events that says most about the design's offsets.
 #[wasm_bindgen(js_name = compareDesign)]
 pub fn compare_design(
     text: Option<String>,
     files: Vec<JsFile>,
     rules: Option<String>,
+    fail_on: Option<Vec<String>>,
     language: &str,
+    draws: bool,
     on_progress: Option<Function>,
 ) -> Result<String, JsValue> {
+    if let Some(other) = fail_on
+        .as_ref()
+        .map(|all| all.join(","))
+        .filter(|text| text != "worse")
+    {
+        return Err(in_argument("failOn")(
+            Message::new(keys::REVIEW_NO_CONDITION).with("value", quoted(&other)),
+        ));
+    }
     let refused = |error: SessionError| in_argument("cluster")(error.0);
     let mut files = contents(files);
     files.retain(|(path, _)| !is_secret(path));
@@ -63,7 +81,73 @@ pub fn compare_design(
     }
     let mut comparison = review.comparison();
     comparison.remarks.splice(..0, remarks);
-    to_json(&encode(&comparison, Locale::from_tag(language)))
+    let (locale, table) = (
+        Locale::from_tag(language),
+        Table::of(design.design).map_err(in_argument("rules"))?,
+    );
+    let mut result = encode(&comparison, locale);
+    let (answer, gate) = match fail_on {
+        Some(_) => (comparison.gated_answer(), Some(comparison.gate())),
+        None => (comparison.answer(), None),
+    };
+    let mut more = vec![
+        (
+            "answer",
+            json!(answer.map(|answer| AnswerJson::new(&answer, language))),
+        ),
+        ("situations", situations(&table, locale)),
+    ];
+    more.extend(gate.map(|gate| ("gate", in_locale(gate, locale))));
+    if let Some((outcome, title)) = table
+        .main_outcome()
+        .zip(comparison.conclusion.as_ref())
+        .filter(|_| draws)
+    {
+        let events = (
+            outcome.situation.title(),
+            outcome.sequence().map_err(in_argument("rules"))?,
+        );
+        more.push(("svg", sequence::svg(title, &[events], locale).into()));
+    }
+    if let Some(fields) = result.as_object_mut() {
+        fields.extend(
+            more.into_iter()
+                .map(|(name, value)| (name.to_owned(), value)),
+        );
+    }
+    to_json(&result)
+}
+
+fn in_locale(mut gate: Gate, locale: Locale) -> Value {
+    gate.localize(locale);
+    json!(gate)
+}
+
+fn situations(table: &Table, locale: Locale) -> Value {
+    let text = |message: Message| message.text_in(locale);
+    let column = |(index, column): (usize, &Column)| {
+        json!({
+            "name": text(design_name(column.design)),
+            "rules": Value::from_iter(column.design.changes()),
+            "isChosen": index == table.chosen,
+            "realRuns": column.real_runs().map(text),
+        })
+    };
+    let row = |situation: Situation| {
+        let outcomes = table
+            .columns
+            .iter()
+            .filter_map(|column| column.outcome(situation));
+        let cells = outcomes.map(|own| json!({"outcome": own.code(), "text": text(own.text())}));
+        json!({"situation": <&str>::from(situation), "text": text(situation.clause()), "cells": Vec::from_iter(cells)})
+    };
+    let [heading, real] = Table::labels().map(text);
+    json!({
+        "heading": heading,
+        "designs": Vec::from_iter(table.columns.iter().enumerate().map(column)),
+        "rows": Situation::ALL.map(row),
+        "realRuns": {"label": real, "details": text(Table::real_details())},
+    })
 }
 
 fn encode(comparison: &Comparison, locale: Locale) -> Value {
@@ -118,11 +202,21 @@ fn encode(comparison: &Comparison, locale: Locale) -> Value {
     let changes = changes.map(
         |change| json!({"rule": change.rule, "value": change.value, "name": text(&change.name())}),
     );
+    let differences = comparison.differences.iter().map(|own| {
+        json!({
+            "code": own.code,
+            "subject": own.subject,
+            "side": own.side,
+            "causes": rules(&own.causes),
+            "text": text(&own.with_cause()),
+        })
+    });
     json!({
         "conclusion": comparison.conclusion.as_ref().map(text),
         "tone": comparison.tone,
         "scope": text(&comparison.scope),
         "changes": Vec::from_iter(changes),
+        "differences": Vec::from_iter(differences),
         "remarks": texts(&comparison.remarks),
         "events": Vec::from_iter(events),
         "legend": comparison.legend.as_ref().map(text),

@@ -22,7 +22,7 @@ import { region } from "./support/panels.mjs";
 import { atStep, goToStep, stepTitle } from "./support/present.mjs";
 
 const AFTER_MOVE = /^At the first request after each move/;
-const HOLES = /^Moves no longer lose offsets, except during a transaction/;
+const HOLES = /offsets that kaas keeps are lost if the group moves during a transaction$/;
 
 const headline = (page, name) => page.getByRole("heading", { level: 1, name });
 
@@ -86,7 +86,7 @@ test("a snapshot is compared with its own groups", async (t) => {
   await page.getByRole("banner").getByRole("link", { name: "Cluster", exact: true }).click();
   await openDesign(page);
   await page.getByRole("radio", { name: /^Before every request/ }).click();
-  await headline(page, /^Moves no longer lose stored offsets/).waitFor();
+  await headline(page, /^Your design keeps the stored offsets/).waitFor();
   await page.getByText(/^A snapshot does not show the brokers' memory/).waitFor();
   assert.equal(await page.getByText("generated groups").count(), 0);
 });

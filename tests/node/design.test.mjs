@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { compareDesign, explain, explore, plan, readVolume, runScenario } from "kaas-orrery";
+import { Cluster, compareDesign, explain, explore, plan, readVolume, runScenario } from "kaas-orrery";
 
 import { cli, golden, json, tests } from "./support/project.mjs";
 import { sampleArchive } from "./support/samples.mjs";
@@ -28,6 +28,49 @@ test("the JSON is the library's result, and its counterexamples fail", () => {
     worse.map(({ guarantee, kaas, design }) => [guarantee, kaas.holds, runScenario(design.scenario).ok]),
     [["moved-transaction-keeps-offsets", true, false]],
   );
+});
+
+for (const { name, args, exit, mustSay, mustNotSay } of json("cases/designs/cases.json")) {
+  test(`given case ${name}`, () => {
+    // The tables of a design are printed only with --all.
+    const { status, stdout, stderr } = cli([...args, "--all"], { cwd: join(tests, "cases/designs") });
+    assert.ok(exit.includes(status), stderr);
+    assert.match(stdout + stderr, new RegExp(mustSay));
+    assert.doesNotMatch(stdout + stderr, new RegExp(mustNotSay));
+  });
+}
+
+test("--fail-on worse stops a design that loses offsets which kaas keeps", () => {
+  const gated = (value, ...more) => twin("--rule", `offsetsLoad=${value}`, "--fail-on", ...more);
+  const [worse, better] = [gated("after-move", "worse"), gated("always", "worse")];
+  assert.deepEqual([worse.status, better.status, gated("always", "error").status], [1, 0, 2]);
+  assert.match(worse.stderr, /kaas keeps are lost if the group moves during a transaction/);
+  assert.match(better.stdout, /^Passed/);
+  assert.match(twin("--fail-on", "worse").stderr, /--fail-on requires --rule/);
+});
+
+test("twin and explore draw the order of events", () => {
+  const drawn = twin("--rule", "offsetsLoad=if-uncached", "--format", "svg").stdout;
+  assert.match(drawn, /^<svg[\s\S]*Partition 0 is rewound from 40 to 10/);
+  const all = cli(["explore", "--depth", "3", "--rule", "offsetsLoad=always", "--format", "svg"]).stdout;
+  assert.match(all, /The offset of partition 1 is erased[\s\S]*Both offsets are kept[\s\S]*assignment\.json/);
+});
+
+test("a Cluster gives a group's stored offsets, and the error of a refused commit", () => {
+  for (const [flavor, brokers] of [
+    ["kaas", ["kaas-0", "kaas-1"]],
+    ["kafka", ["b0", "b1"]],
+  ]) {
+    const cluster = new Cluster({ flavor, brokers, topics: { orders: 1 } });
+    const topics = [{ name: "orders", partitions: [{ partitionIndex: 0, committedOffset: 7 }] }];
+    for (const broker of brokers) cluster.apply({ request: "OffsetCommit", broker, body: { groupId: "g", topics } });
+    const errors = cluster
+      .advanceTo(1000)
+      .answers()
+      .map(({ error }) => error);
+    assert.deepEqual(errors.toSorted(), ["NOT_COORDINATOR", undefined]);
+    assert.deepEqual(cluster.offsets("g"), { "orders/0": 7 });
+  }
 });
 
 test("the rules of the options add to those of a scenario", () => {
@@ -88,8 +131,11 @@ for (const flags of [
   test(`plan ${flags} is a question about a proposal, without a decision or a command`, () => {
     const printed = (format) => cli(["plan", SNAPSHOT, ...flags.split(" "), "--all", "--format", format]).stdout;
     assert.match(printed("text"), /^A proposal, not kaas as released \(\w+=[\w-]+\)\. /);
-    for (const format of ["text", "md", "json"]) assert.doesNotMatch(printed(format), /\bGo\b|No-go|kubectl|guard /);
-    const { steps, tone } = JSON.parse(printed("json")).answer;
+    for (const format of ["text", "md"]) assert.doesNotMatch(printed(format), /\bGo\b|No-go|kubectl|guard /);
+    assert.doesNotMatch(printed("json"), /\bGo\b|kubectl|guard /);
+    const { answer, verdict } = JSON.parse(printed("json"));
+    const { steps, tone } = answer;
+    if (verdict.decision === "no-go") assert.match(verdict.decisionText, /^A proposal, .* No-go: .* during step/);
     assert.deepEqual([steps, tone === "ok"], [[], false]);
   });
 }

@@ -3,10 +3,10 @@ import { Command } from "commander";
 import { exploreWithProgress } from "../../lib/design.js";
 import { sentence } from "../../lib/messages.js";
 import { inFile, readText } from "../input.ts";
-import { type OutputOptions, printResult } from "../output.ts";
+import { type OutputOptions, print, printResult } from "../output.ts";
 import { parseRules, type RuleFlags, ruleOption } from "../rule-option.ts";
 import { progress } from "../terminal.ts";
-import { allOption, formatOption, parseInteger } from "../usage.ts";
+import { allOption, figureFormatOption, parseInteger } from "../usage.ts";
 import { exploredDocument } from "../views/explore.ts";
 import { count } from "../words.js";
 
@@ -21,7 +21,7 @@ export function exploreCommand(): Command {
     .argument("[file]", sentence("help-explore-file"))
     .addOption(ruleOption())
     .option("--depth <n>", sentence("help-explore-depth"))
-    .addOption(formatOption())
+    .addOption(figureFormatOption())
     .addOption(allOption())
     .action(explore);
 }
@@ -33,7 +33,8 @@ async function explore(file: string | undefined, options: Options): Promise<void
   try {
     const onProgress = (states: number) => progress("progress-exploring", { depth, states: count(states) });
     onProgress(0);
-    const result = exploreWithProgress(head, { depth, rules }, onProgress);
+    const { svg, ...result } = exploreWithProgress(head, { depth, rules }, onProgress, options.format === "svg");
+    if (svg) return print(svg);
     const source = [file ?? [], options.rule ?? []].flat().join(", ");
     await printResult(options, result, (all) => exploredDocument(result, source, all));
   } catch (error) {

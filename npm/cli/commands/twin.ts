@@ -5,14 +5,14 @@ import { sentence } from "../../lib/messages.js";
 import type { DesignRules } from "../../types.d.ts";
 import { loadScenario, loadScenarioOrVolume, loadSnapshot } from "../input.ts";
 import { orrery } from "../library.ts";
-import { ExitCode, type OutputOptions, printProblems, printResult, warn } from "../output.ts";
+import { ExitCode, failGate, type OutputOptions, print, printProblems, printResult, warn } from "../output.ts";
 import { parseRules, type RuleFlags, ruleOption } from "../rule-option.ts";
 import { progress } from "../terminal.ts";
-import { allOption, formatOption } from "../usage.ts";
+import { allOption, collect, figureFormatOption, parseConditions, UsageError } from "../usage.ts";
 import { designDocument } from "../views/design.ts";
 import { twinDocument } from "../views/twin.ts";
 
-type Options = OutputOptions & RuleFlags;
+type Options = OutputOptions & RuleFlags & { failOn?: string[] };
 
 export function twinCommand(): Command {
   return new Command("twin")
@@ -20,17 +20,21 @@ export function twinCommand(): Command {
     .description(sentence("help-twin-details"))
     .argument("<file>", sentence("help-twin-file"))
     .addOption(ruleOption())
-    .addOption(formatOption())
+    .option("--fail-on <condition>", sentence("help-twin-fail-on"), collect)
+    .addOption(figureFormatOption())
     .addOption(allOption())
     .action(twin);
 }
 
 async function twin(file: string, options: Options): Promise<void> {
   const rules = parseRules(options);
+  const needsRule = options.failOn ? "--fail-on" : options.format === "svg" && "--format svg";
+  if (needsRule && !options.rule) throw new UsageError("usage-requires", { name: needsRule, other: "--rule" });
   try {
     await (options.rule ? compareWithDesign(file, rules, options) : compareWithKafka(file, options));
   } catch (error) {
     if (!(error instanceof orrery.OrreryError)) throw error;
+    if (error.code === "input-not-text" && !options.rule) throw new UsageError("usage-twin-needs-rule", { file });
     printProblems(error, file);
     process.exitCode = error.code === "error-too-many" ? ExitCode.limitReached : ExitCode.badInput;
   }
@@ -48,6 +52,9 @@ async function compareWithDesign(path: string, rules: DesignRules, options: Opti
   const cluster = await loadScenarioOrVolume(path);
   const snapshot = typeof cluster === "string" ? await loadSnapshot(path, cluster) : undefined;
   const onProgress = (done: number, total: number) => progress("progress-comparing", { done, total });
-  const result = compareDesignWithProgress(cluster, { rules, snapshot, lang: options.lang }, onProgress);
-  await printResult(options, result, (all) => designDocument(result, all));
+  const settings = { rules, snapshot, failOn: options.failOn && parseConditions(options.failOn), lang: options.lang };
+  const { svg, ...result } = compareDesignWithProgress(cluster, settings, onProgress, options.format === "svg");
+  if (svg) print(svg);
+  else await printResult(options, result, (all) => designDocument(result, all));
+  if (result.gate) failGate(result.gate);
 }

@@ -18,8 +18,20 @@ export function exploredDocument(result: Explored, source: string, all: boolean)
     brokenAfter === null ? [] : [heading(sentence("explore-deeper", { invariant, events: brokenAfter }), "error")],
   );
   const rules = source || sentence("explore-default-rules");
+  const { againstKaas } = result;
+  const traded = (key: string, ids: string[] = []) =>
+    verdicts
+      .filter(({ invariant }) => ids.includes(invariant))
+      .map((own) => sentence(key, { invariant: own.sentence }));
+  const counts = { violated: violated.length + deeper.length, count: verdicts.length, rules };
   return [
-    title(sentence("explore-title", { violated: violated.length + deeper.length, count: verdicts.length, rules })),
+    title(
+      againstKaas
+        ? sentence("explore-compared", { conclusion: againstKaas.conclusion, rules })
+        : sentence("explore-title", counts),
+    ),
+    ...traded("explore-newly-broken", againstKaas?.broken).map((text) => line(text, "error")),
+    ...traded("explore-repaired", againstKaas?.repaired).map((text) => line(text, "ok")),
     ...(result.remarks ?? []).map((remark) => line(remark, "warning")),
     ...searches.flatMap(({ subject, search }) => (search ? [boundsLine(subject, search)] : [])),
     ...violated.flatMap((verdict) => [

@@ -55,7 +55,9 @@ localize_fields!(Gate: reasons, coverage);
 
 impl Gate {
     /// Damaged input gives the exit code 2 even beside a failure.
-    pub(crate) fn new(failures: Vec<Message>, coverage: Coverage, is_damaged: bool) -> Self {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn new(failures: Vec<Message>, coverage: Coverage, is_damaged: bool) -> Self {
         let (status, exit_code) = match coverage.conclude(!failures.is_empty()) {
             Conclusion::Passed(_) => (GateStatus::Passed, 0),
             Conclusion::Failed => (GateStatus::Failed, if is_damaged { 2 } else { 1 }),

@@ -31,6 +31,13 @@ impl Comparison {
         });
         blocks.extend(changes.reduce(|list, change| list + "\n" + &change));
         blocks.extend(self.remarks.iter().map(text));
+        let differences = self
+            .differences
+            .iter()
+            .map(|own| format!("- {}", text(&own.with_cause())));
+        if let Some(list) = differences.reduce(|list, item| list + "\n" + &item) {
+            blocks.extend([heading(level + 1, word(keys::REVIEW_DIFFERENCES)), list]);
+        }
 
         blocks.push(heading(level + 1, word(keys::REVIEW_EVENTS)));
         let columns = [

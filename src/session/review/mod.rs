@@ -1,12 +1,15 @@
 //! Compares a design with kaas on one cluster: in [`Event`]s, in its guarantees, and during the upgrade.
 //!
-//! Nothing here knows which design is good. [`Review`] runs the model, `facts` compares the results, and `words` says them.
+//! Nothing here knows which design is good. [`Review`] runs the model, `facts` compares the results, and `differences`
+//! ranks them. `verdict` and `words` say them.
 
+mod differences;
 mod event;
 mod facts;
 mod generated;
 mod markdown;
 mod upgrade;
+mod verdict;
 mod words;
 
 use std::collections::BTreeMap;
@@ -19,12 +22,15 @@ use orrery_model::base::names::shown;
 use orrery_model::kaas::cluster::ASSIGNMENT;
 use orrery_model::protocol::design::Design;
 use orrery_verify::explore::{Bounds, Report, Verdict};
+use orrery_verify::offsets::situation::Column;
 use orrery_verify::search::{self, Search};
 
+pub use self::differences::Side;
 use self::event::Subject;
 pub use self::event::{Event, Script};
 pub use self::facts::Trend;
 use self::generated::{GENERATED_GROUPS, generated_cluster};
+pub use self::verdict::Difference;
 pub use self::words::{Comparison, EventRows, GuaranteeRow, Row, Value};
 pub use crate::answer::Measure;
 use crate::answer::Measures;
@@ -68,7 +74,7 @@ struct Trial {
     cluster: Session,
     /// See [`facts::Facts::disputed`].
     disputed: (u32, Option<u32>),
-    loses_on_return: bool,
+    offsets: Column,
     outcomes: BTreeMap<Event, Result<Outcome, Message>>,
 }
 
@@ -306,7 +312,7 @@ impl Review {
                     design,
                     cluster: session,
                     disputed,
-                    loses_on_return: facts::loses_on_return(design.design)?,
+                    offsets: Column::of(design.design)?,
                     outcomes: BTreeMap::new(),
                 });
             }

@@ -1,15 +1,16 @@
 //! A comparison as people read it. The page, the command and Markdown only lay it out.
 
-use orrery_analysis::answer::{Amount, Tone, sentence, value};
+use orrery_analysis::answer::{Amount, Tone, sentence};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
-use orrery_model::protocol::design::{CommitCheck, Fallback, OffsetsLoad};
+use orrery_model::protocol::design::{CommitCheck, Design, Fallback, OffsetsLoad};
 use orrery_scenario::overridden_rules;
 use orrery_verify::explore::Verdict;
 
-use super::facts::{Effect, Facts, Pair, Verdicts, moves_others};
+use super::differences::{Entry, Side};
+use super::facts::{Facts, Pair, Verdicts, moves_others};
 use super::generated::GENERATED_GROUPS;
-use super::{BOUNDS, Event, Measure, Question, Review, Trend, event};
+use super::{BOUNDS, Difference, Event, Measure, Question, Review, Trend, event};
 use crate::answer::told_time;
 use crate::design::{DesignChange, TimedDesign};
 use crate::keys;
@@ -24,7 +25,9 @@ pub struct Comparison {
     /// What got better and what got worse. `None` until that is known.
     pub conclusion: Option<Message>,
     pub tone: Tone,
-    /// The changes that have no effect, and the faults that the design leaves as they are.
+    /// The most important one comes first.
+    pub differences: Vec<Difference>,
+    /// The changes that have no effect.
     pub remarks: Vec<Message>,
     pub events: Vec<EventRows>,
     /// What the percentages are, if there are any.
@@ -36,6 +39,8 @@ pub struct Comparison {
     /// The cluster's groups on which old and new brokers disagree, and the sentence about the upgrade.
     pub upgrade: Option<(u32, Message)>,
     pub limits: Vec<Message>,
+    /// Whether it changes a rule for the start of a cluster, which no event or search has.
+    pub(super) changes_startup: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -68,7 +73,7 @@ pub struct Value {
     pub amount: Amount,
     /// The same for the generated groups, as a percentage of their number.
     pub percent: Option<u64>,
-    /// The amount with the percentage.
+    /// The percentage if there is one, because it decides the trend, and else the amount.
     pub text: Message,
 }
 
@@ -98,13 +103,13 @@ impl Review {
     pub fn comparison(&self) -> Comparison {
         let design = self.design();
         let (facts, changes) = (self.facts(design), design.changes());
-        let bundle = Bundle(
-            changes
-                .iter()
-                .map(|change| (change.clone(), self.facts(TimedDesign::only(change))))
-                .collect(),
-        );
-        let (gain, loss) = (facts.gain(), facts.loss());
+        // A change that another overrides causes nothing.
+        let effective = changes
+            .iter()
+            .filter(|change| design.design.overriding(change.rule).is_none());
+        let alone = effective.map(|change| (change.clone(), self.facts(TimedDesign::only(change))));
+        let (bundle, (tone, conclusion)) = (Bundle(alone.collect()), facts.conclusion());
+        let differences = facts.differences().into_iter();
         let mut guarantees = Vec::from_iter(
             facts
                 .guarantees
@@ -121,19 +126,12 @@ impl Review {
         let has_generated = facts.pairs.iter().any(|pair| pair.generated.is_some());
         Comparison {
             scope: self.scope(changes.len()),
-            tone: match (&gain, &loss) {
-                (None, Some(_)) => Tone::Error,
-                (Some(Effect::KeepsOffsets(holes)), None) if holes.is_empty() => Tone::Ok,
-                (None, None) | (Some(Effect::Cost(_) | Effect::Guarantees(_)), None) => {
-                    Tone::Neutral
-                }
-                _ => Tone::Warning,
-            },
-            conclusion: facts.is_complete.then(|| match changes.is_empty() {
-                true => kaas_conclusion(&facts),
-                false => conclusion(gain.as_ref(), loss.as_ref()),
-            }),
-            remarks: remarks(design, &facts, &bundle),
+            tone,
+            conclusion: facts.is_complete.then_some(conclusion),
+            differences: differences
+                .map(|entry| difference(entry, &facts, &bundle))
+                .collect(),
+            remarks: remarks(design.design, &bundle),
             events: Event::ALL
                 .into_iter()
                 .filter_map(|event| self.event_rows(event, &facts, &bundle))
@@ -146,6 +144,7 @@ impl Review {
             guarantees,
             upgrade: self.upgrade(&facts).filter(|_| !changes.is_empty()),
             limits: self.limits(&facts),
+            changes_startup: changes_startup(design.design),
             changes,
         }
     }
@@ -154,11 +153,7 @@ impl Review {
     #[must_use]
     pub fn main_effect(&self, design: TimedDesign) -> Option<Message> {
         let facts = self.facts(design);
-        let effect = match (facts.gain(), facts.loss()) {
-            (Some(gain), None) => clause(&gain, Trend::Better),
-            (gain, loss) => conclusion(gain.as_ref(), loss.as_ref()),
-        };
-        facts.is_complete.then(|| sentence(effect))
+        facts.is_complete.then(|| sentence(facts.conclusion().1))
     }
 
     fn scope(&self, changes: usize) -> Message {
@@ -251,6 +246,7 @@ impl Review {
                 keys::REVIEW_LIMIT_TIMERS,
                 design.intervals != TimedDesign::default().intervals,
             ),
+            (keys::REVIEW_LIMIT_STARTUP, changes_startup(design.design)),
             (keys::REVIEW_LIMIT_SNAPSHOT, self.is_snapshot()),
             (
                 keys::REVIEW_LIMIT_NO_CONSUMERS,
@@ -274,22 +270,17 @@ impl Review {
 struct Bundle<'r>(Vec<(DesignChange, Facts<'r>)>);
 
 impl Bundle<'_> {
-    /// The changes that have this trend alone, and a phrase that names them. One change needs neither.
+    /// The changes that have an effect alone, and a phrase that names them. One change needs neither.
     fn causes(
         &self,
-        trend: Trend,
-        trend_of: impl Fn(&Facts<'_>) -> Option<Trend>,
+        is_difference: bool,
+        has_it: impl Fn(&Facts<'_>) -> bool,
     ) -> (Vec<DesignChange>, Option<Message>) {
-        if self.0.len() < 2
-            || trend == Trend::Same
-            || self.0.iter().any(|(_, alone)| !alone.is_complete)
+        if self.0.len() < 2 || !is_difference || self.0.iter().any(|(_, alone)| !alone.is_complete)
         {
             return (Vec::new(), None);
         }
-        let causing = self
-            .0
-            .iter()
-            .filter(|(_, alone)| trend_of(alone) == Some(trend));
+        let causing = self.0.iter().filter(|(_, alone)| has_it(alone));
         let causes = Vec::from_iter(causing.map(|(change, _)| change.clone()));
         let names = causes
             .iter()
@@ -327,7 +318,11 @@ fn row(pair: Pair, facts: &Facts<'_>, bundle: &Bundle<'_>) -> Row {
         pair.generated.map_or([None; 2], |both| both.map(Some)),
     );
     let [kaas_generated, own_generated] = generated;
-    let (causes, cause) = bundle.causes(trend, |alone| Some(alone.pair(event, measure)?.trend()));
+    let (causes, cause) = bundle.causes(trend != Trend::Same, |alone| {
+        alone
+            .pair(event, measure)
+            .is_some_and(|own| own.trend() == trend)
+    });
     Row {
         measure,
         label,
@@ -337,7 +332,10 @@ fn row(pair: Pair, facts: &Facts<'_>, bundle: &Bundle<'_>) -> Row {
         ],
         trend,
         causes,
-        verdict: Message::new(keys::REVIEW_TREND).with("trend", <&str>::from(trend)),
+        verdict: match pair.deciding() {
+            [kaas, own] if trend == Trend::Same && kaas != own => keys::REVIEW_WITHIN_CHANCE.into(),
+            _ => Message::new(keys::REVIEW_TREND).with("trend", <&str>::from(trend)),
+        },
         cause,
         is_shown,
     }
@@ -353,9 +351,7 @@ fn value_of(measure: Measure, own: u64, generated: Option<u64>) -> Value {
         _ => (Amount::count(own), generated.map(percent)),
     };
     let text = match percent {
-        Some(percent) => Message::new(keys::REVIEW_VALUE)
-            .with("own", vec![value::count(own)])
-            .with("percent", percent),
+        Some(percent) => Message::new(keys::REVIEW_VALUE).with("percent", percent),
         None => amount.text.clone(),
     };
     Value {
@@ -365,6 +361,10 @@ fn value_of(measure: Measure, own: u64, generated: Option<u64>) -> Value {
     }
 }
 
+fn changes_startup(design: Design) -> bool {
+    design.rules.bootstrap != Design::default().rules.bootstrap
+}
+
 fn percent(generated: u64) -> u64 {
     let all = u64::from(GENERATED_GROUPS);
     (100 * generated + all / 2) / all
@@ -372,10 +372,10 @@ fn percent(generated: u64) -> u64 {
 
 fn guarantee_row(both: Verdicts<'_>, bundle: &Bundle<'_>) -> GuaranteeRow {
     let (Verdicts([kaas, _]), trend) = (both, both.trend());
-    let (causes, cause) = bundle.causes(trend, |alone| {
+    let (causes, cause) = bundle.causes(trend != Trend::Same, |alone| {
         let mut all = alone.guarantees.iter();
         all.find(|Verdicts([other, _])| other.invariant == kaas.invariant)
-            .map(|other| other.trend())
+            .is_some_and(|other| other.trend() == trend)
     });
     let (holds, broken) = (keys::REVIEW_HOLDS, keys::REVIEW_BROKEN);
     let states = match both.broken() {
@@ -393,86 +393,27 @@ fn guarantee_row(both: Verdicts<'_>, bundle: &Bundle<'_>) -> GuaranteeRow {
     }
 }
 
-fn kaas_conclusion(facts: &Facts<'_>) -> Message {
-    let key = match facts.has_risk(Measure::OffsetsAtRisk) {
-        [true, _] => keys::REVIEW_KAAS_LOSES,
-        [false, _] => keys::REVIEW_KAAS_BREAKS,
-    };
-    Message::new(key)
-        .with("broken", u64_of(facts.broken_in_both()))
-        .with("total", u64_of(facts.guarantees.len()))
-}
-
-fn conclusion(gain: Option<&Effect>, loss: Option<&Effect>) -> Message {
-    // A gain that has its own "except" or "but" is a whole sentence.
-    let is_qualified = match gain {
-        Some(Effect::KeepsOffsets(holes)) => !holes.is_empty(),
-        Some(Effect::KeepsOffsetsOnce) => true,
-        _ => false,
-    };
-    let [gain, loss] = [(gain, Trend::Better), (loss, Trend::Worse)]
-        .map(|(effect, trend)| Some(clause(effect?, trend)));
-    match (gain, loss) {
-        (None, None) => keys::REVIEW_NO_DIFFERENCE.into(),
-        (Some(gain), None) if is_qualified => gain,
-        (Some(gain), None) => Message::new(keys::REVIEW_ONLY_GAIN).with("gain", vec![gain]),
-        (None, Some(loss)) => Message::new(keys::REVIEW_ONLY_LOSS).with("loss", vec![loss]),
-        (Some(gain), Some(loss)) => {
-            let key = if is_qualified {
-                keys::REVIEW_GAIN_THEN_LOSS
-            } else {
-                keys::REVIEW_GAIN_BUT_LOSS
-            };
-            Message::new(key)
-                .with("gain", vec![gain])
-                .with("loss", vec![loss])
-        }
+fn difference(entry @ (topic, side): Entry, facts: &Facts<'_>, bundle: &Bundle<'_>) -> Difference {
+    let (causes, cause) = bundle.causes(side != Side::Same, |alone| alone.shares(entry, facts));
+    let (code, subject) = topic.code();
+    Difference {
+        code,
+        subject,
+        side,
+        causes,
+        cause,
+        sentence: facts.sentence(entry),
     }
 }
 
-/// A gain begins a sentence, and a loss continues one.
-fn clause(effect: &Effect, trend: Trend) -> Message {
-    let is_gain = trend == Trend::Better;
-    match effect {
-        Effect::KeepsOffsets(holes) => {
-            let holes = holes
-                .iter()
-                .map(|hole| Message::new(keys::REVIEW_HOLE).with("hole", <&str>::from(*hole)));
-            match listed(keys::REVIEW_LIST_OR, holes.collect()) {
-                Some(holes) => {
-                    Message::new(keys::REVIEW_KEEPS_OFFSETS_EXCEPT).with("holes", vec![holes])
-                }
-                None => keys::REVIEW_KEEPS_OFFSETS.into(),
-            }
-        }
-        Effect::KeepsOffsetsOnce => keys::REVIEW_KEEPS_OFFSETS_ONCE.into(),
-        Effect::Cost(pair) => Message::new(if is_gain {
-            keys::REVIEW_GAIN
-        } else {
-            keys::REVIEW_LOSS
-        })
-        .with("event", <&str>::from(pair.event))
-        .with("measure", <&str>::from(pair.measure)),
-        Effect::Guarantees(count) => {
-            let key = if is_gain {
-                keys::REVIEW_GUARANTEES_GAINED
-            } else {
-                keys::REVIEW_GUARANTEES_LOST
-            };
-            Message::new(key).with("count", u64_of(*count))
-        }
-        Effect::Upgrade => keys::REVIEW_UPGRADE_LOSS.into(),
-    }
-}
-
-fn remarks(design: TimedDesign, facts: &Facts<'_>, bundle: &Bundle<'_>) -> Vec<Message> {
-    let mut remarks = overridden_rules(design.design);
-    let is_idle = |(change, alone): &&(DesignChange, Facts<'_>)| {
-        let has_effect = alone.gain().is_some() || alone.loss().is_some();
-        bundle.0.len() > 1
-            && alone.is_complete
-            && !has_effect
-            && design.design.overriding(change.rule).is_none()
+fn remarks(design: Design, bundle: &Bundle<'_>) -> Vec<Message> {
+    let mut remarks = overridden_rules(design);
+    let is_idle = |(_, alone): &&(DesignChange, Facts<'_>)| {
+        let has_effect = alone
+            .differences()
+            .iter()
+            .any(|(_, side)| *side != Side::Same);
+        bundle.0.len() > 1 && alone.is_complete && !has_effect
     };
     let idle = bundle.0.iter().filter(is_idle);
     remarks.extend(
@@ -480,20 +421,6 @@ fn remarks(design: TimedDesign, facts: &Facts<'_>, bundle: &Bundle<'_>) -> Vec<M
             Message::new(keys::REVIEW_NO_EFFECT).with("name", vec![change.name()])
         }),
     );
-    let is_unsaid = !bundle.0.is_empty() && !matches!(facts.gain(), Some(Effect::KeepsOffsetsOnce));
-    let keeps_risk = facts.is_complete && facts.has_risk(Measure::OffsetsAtRisk) == [true; 2];
-    remarks.extend((is_unsaid && keeps_risk).then(|| keys::REVIEW_STILL_LOSES.into()));
-    let newly_broken = facts
-        .guarantees
-        .iter()
-        .filter(|both| both.trend() == Trend::Worse);
-    remarks.extend(newly_broken.map(|Verdicts([_, own])| {
-        Message::new(keys::REVIEW_NEWLY_BROKEN).with("guarantee", vec![own.sentence.clone()])
-    }));
-    let broken = facts.broken_in_both();
-    let still_broken =
-        Message::new(keys::REVIEW_GUARANTEES_STILL_BROKEN).with("count", u64_of(broken));
-    remarks.extend((!bundle.0.is_empty() && broken > 0).then_some(still_broken));
     remarks
 }
 

@@ -8,7 +8,7 @@ use orrery_model::base::messages::Locale;
 use orrery_model::protocol::design::proposed_variants;
 use orrery_model::protocol::rules::faulty_variants;
 use orrery_session::TimedDesign;
-use orrery_session::review::{Comparison, Event, Measure, Review, Row, Trend};
+use orrery_session::review::{Comparison, Event, Measure, Review, Row, Side, Trend};
 use orrery_testing::golden;
 
 use crate::exposure::before;
@@ -91,9 +91,75 @@ fn repairs_lose_offsets_where_they_did_on_real_kaas() {
 #[test]
 fn design_that_breaks_a_guarantee_is_not_called_a_repair() {
     let conclusion = |rules| of(rules).conclusion.as_ref().unwrap().text();
-    assert!(conclusion("offsetsLoad=after-move").contains("except during a transaction"));
+    assert!(
+        conclusion("offsetsLoad=if-uncached")
+            .ends_with("still lost if the group returns to an earlier broker")
+    );
+    assert!(
+        conclusion("offsetsLoad=after-move")
+            .ends_with("that kaas keeps are lost if the group moves during a transaction")
+    );
     assert!(conclusion("commitCheck=member").contains("except with assign()"));
-    assert!(!conclusion("offsetsLoad=always").contains("except"));
+    assert!(conclusion("offsetsLoad=always").ends_with("in every situation that was searched"));
+    assert!(
+        of("offsetsLoad=always")
+            .reason()
+            .unwrap()
+            .text()
+            .contains("one more read")
+    );
+}
+
+#[test]
+fn a_repair_names_the_guarantees_that_it_leaves_broken() {
+    let left = of("offsetsLoad=always")
+        .differences
+        .iter()
+        .filter(|own| own.side == Side::Same);
+    let ids = Vec::from_iter(left.filter_map(|own| own.subject));
+    assert!(
+        ids.len() == 4 && ids.contains(&"transaction-is-stored"),
+        "{ids:?}"
+    );
+}
+
+#[test]
+fn the_gate_fails_only_for_what_is_worse_than_in_kaas() {
+    for (rules, first) in [
+        ("offsetsLoad=if-uncached", None),
+        ("offsetsLoad=always", None),
+        ("offsetsLoad=after-move", Some("offsets")),
+        ("placement=rendezvous", Some("upgrade")),
+        (BUNDLE, Some("idle-brokers")),
+    ] {
+        let worse = of(rules)
+            .differences
+            .iter()
+            .find(|own| own.side == Side::Worse);
+        assert_eq!(
+            (worse.map(|own| own.code), of(rules).gate().exit_code),
+            (first, first.is_some().into()),
+            "{rules}"
+        );
+    }
+}
+
+#[test]
+fn a_change_that_another_overrides_causes_nothing() {
+    let (cluster, rules) = (
+        example(),
+        "offsetsLoad=always fallback=by-id placement=rendezvous",
+    );
+    let comparison = compare(&mut Review::new(&cluster), &cluster, rules);
+    let rows = comparison
+        .events
+        .iter()
+        .flat_map(|event| &event.rows)
+        .flat_map(|row| &row.causes);
+    let listed = comparison.differences.iter().flat_map(|own| &own.causes);
+    let causes =
+        std::collections::BTreeSet::from_iter(rows.chain(listed).map(|change| change.rule));
+    assert_eq!(Vec::from_iter(causes), ["offsetsLoad", "placement"]);
 }
 
 #[test]
@@ -103,7 +169,7 @@ fn stale_cache_is_named_although_no_event_returns_a_group() {
     let comparison = compare(&mut Review::new(&cluster), &cluster, rules);
     let conclusion = comparison.conclusion.unwrap().text();
     assert!(
-        !conclusion.contains("no longer") || conclusion.contains("when a group returns"),
+        conclusion.contains("still lost if the group returns"),
         "{conclusion}"
     );
 }
@@ -119,8 +185,9 @@ fn events_that_did_not_happen_show_no_repair() {
         "offsetsLoad=if-uncached",
     );
     assert!(comparison.events[0].problem.is_some());
+    assert_eq!(comparison.gate().exit_code, 2);
     let conclusion = comparison.conclusion.unwrap().text();
-    assert!(!conclusion.contains("no longer"), "{conclusion}");
+    assert!(conclusion.contains("still lost"), "{conclusion}");
 }
 
 #[test]
@@ -211,12 +278,14 @@ fn no_known_bad_rule_is_an_unqualified_gain() {
     let mut conclusions = String::new();
     for (rule, variant) in faulty_variants() {
         let comparison = compare(&mut review, &cluster, &format!("{rule}={variant}"));
-        let conclusion = comparison.conclusion.unwrap().text();
+        let conclusion = comparison.conclusion.as_ref().unwrap().text();
+        let has = |side| comparison.differences.iter().any(|own| own.side == side);
+        let is_repair = conclusion.contains("keeps the");
         assert!(
-            !conclusion.contains("nothing that was tried gets worse")
-                && !conclusion.contains("no longer"),
+            !is_repair && (has(Side::Worse) || !has(Side::Better)),
             "{variant}: {conclusion}"
         );
+        assert_ne!(comparison.gate().exit_code, 0, "{variant}");
         conclusions += &format!("{rule}={variant}: {conclusion}\n");
     }
     golden("snapshots/design-reviews-of-bad-rules.txt", &conclusions);

@@ -133,17 +133,18 @@ help-run-record = rewrite the files, replacing "?" placeholders with actual valu
 help-run-all = also show the notes and assumptions; with --record, replace all expectations
 
 help-twin = compare kaas with Kafka or a changed design
+help-twin-fail-on = with --rule: "worse" exits with 1 if anything is worse than in kaas
 help-twin-details =
     Runs a scenario in both systems, counts the responses that clients receive, and marks each difference as by design or a defect. In Kafka, a dead broker is replaced after 9 seconds unless it is back by then.
 
-    With --rule, it compares kaas with that design instead, on the cluster of a scenario or of a volume snapshot. It simulates crashes, a rolling restart and scaling, searches for broken guarantees, and checks the upgrade itself. --all adds the counterexamples. These changes are proposals, which no release of kaas has:
+    With --rule, it compares kaas with that design instead, on the cluster of a scenario or of a volume snapshot. It simulates crashes, a rolling restart and scaling, searches for broken guarantees, and checks the upgrade itself. --all adds the costs and the counterexamples. These changes are proposals, which no release of kaas has:
       offsetsLoad=if-uncached|after-move|always
       commitCheck=member
       failoverPin=fallback
       fallback=by-id
       placement=rendezvous
 
-    Exit codes: 0 success, 2 bad input or no equivalent scenario, 3 limit reached.
+    Exit codes: 0 success, 1 the design is worse (with --fail-on), 2 bad input, no equivalent scenario or a gate that cannot tell, 3 limit reached.
 
     Examples:
       kaas-orrery twin scenario.json
@@ -253,7 +254,7 @@ help-export-markdown = write the scenario's walkthrough to this directory: walkt
 
 help-explore = check invariants in every order of events
 help-explore-details =
-    Searches every order of events in small kaas clusters: one group on 2 brokers for lost offsets, and 2 groups on 3 brokers for ownership. Reports the invariants that hold and the shortest counterexample to each of the others. JSON output includes counterexamples as scenarios.
+    Searches every order of events in small kaas clusters: one group on 2 brokers for lost offsets, and 2 groups on 3 brokers for ownership. Reports the invariants that hold and the shortest counterexample to each of the others. With --rule, it first says what the rule repairs and breaks against kaas. JSON output includes counterexamples as scenarios, and --format svg draws them.
 
     Exit codes: 0 whether or not an invariant is violated, 2 bad input.
 
@@ -380,6 +381,7 @@ usage-ambiguous = { $name } needs a value; to pass one that starts with a dash, 
 usage-value = invalid value "{ $value }" for { $name }; expected { $known }
 usage-scenario-not-figure = --scenario prints JSON. To draw it, save it and use run FILE --format svg.
 usage-requires = { $name } requires { $other }
+usage-twin-needs-rule = { $file } is not a scenario. To compare a changed design with kaas on a snapshot, add --rule, such as --rule offsetsLoad=always.
 usage-empty = { $name } contains an empty name
 usage-source = either --volume or --brokers is required for kaas; for Apache Kafka, use --flavor kafka
 usage-twice = broker "{ $name }" is in --brokers twice
@@ -727,6 +729,9 @@ twin-difference = { $differs ->
 ## explore
 
 explore-title = { $violated } of { $count } invariants violated ({ $rules })
+explore-compared = { $conclusion } ({ $rules })
+explore-repaired = Repaired up to this depth: { $invariant }
+explore-newly-broken = Only kaas keeps: { $invariant }
 explore-default-rules = the rules of kaas
 explore-bounds = { $subject ->
     [offsets] Offsets

@@ -139,17 +139,18 @@ help-run-record = 重写文件，用实际值替换 "?" 占位符
 help-run-all = 同时显示说明和假设；与 --record 一起使用时替换所有预期
 
 help-twin = 将 kaas 与 Apache Kafka 或修改后的设计对比
+help-twin-fail-on = 与 --rule 一起使用：若有任何方面比 kaas 差，"worse" 使退出码为 1
 help-twin-details =
     在两个系统中运行场景，统计客户端收到的响应， 并标明每项差异是设计使然还是缺陷。 在 Kafka 中，宕机的 broker 若 9 秒内未恢复即被接替。
 
-    带 --rule 时，改为在场景或卷快照的集群上将该设计与 kaas 对比： 模拟崩溃、滚动重启和扩缩容，搜索被打破的保证，并检查升级过程本身。 --all 会附上反例。 以下改动都是提案，kaas 的任何版本都没有：
+    带 --rule 时，改为在场景或卷快照的集群上将该设计与 kaas 对比： 模拟崩溃、滚动重启和扩缩容，搜索被打破的保证，并检查升级过程本身。 --all 会附上代价和反例。 以下改动都是提案，kaas 的任何版本都没有：
       offsetsLoad=if-uncached|after-move|always
       commitCheck=member
       failoverPin=fallback
       fallback=by-id
       placement=rendezvous
 
-    退出码：0 成功，2 输入有误或没有对应场景，3 达到上限。
+    退出码：0 成功，1 设计更差（使用 --fail-on 时），2 输入有误、没有对应场景或无法判定，3 达到上限。
 
     示例：
       kaas-orrery twin scenario.json
@@ -259,7 +260,7 @@ help-export-markdown = 将场景的演示写入此目录：walkthrough.md 和每
 
 help-explore = 在所有事件顺序下检查不变式
 help-explore-details =
-    在小型 kaas 集群中搜索所有事件顺序： 用 2 个 broker 上的 1 个消费者组检查 offset，用 3 个 broker 上的 2 个消费者组检查归属。 报告成立的不变式，以及其余不变式的最短反例。 JSON 输出以场景形式给出反例。
+    在小型 kaas 集群中搜索所有事件顺序： 用 2 个 broker 上的 1 个消费者组检查 offset，用 3 个 broker 上的 2 个消费者组检查归属。 报告成立的不变式，以及其余不变式的最短反例。 带 --rule 时，先说明该规则相对 kaas 修复和破坏了什么。 JSON 输出以场景形式给出反例，--format svg 把它们画出来。
 
     退出码：0 无论不变式是否成立，2 输入有误。
 
@@ -386,6 +387,7 @@ usage-ambiguous = { $name } 需要一个值；值以短横线开头时请写作 
 usage-value = { $name } 的值 "{ $value }" 无效；应为 { $known }
 usage-scenario-not-figure = --scenario 输出 JSON。要绘图，请先保存，再使用 run FILE --format svg。
 usage-requires = { $name } 需要与 { $other } 一起使用
+usage-twin-needs-rule = { $file } 不是场景。要在快照上比较修改后的设计与 kaas，请加上 --rule，例如 --rule offsetsLoad=always。
 usage-empty = { $name } 中有空名称
 usage-source = kaas 必须指定 --volume 或 --brokers；Apache Kafka 请使用 --flavor kafka
 usage-twice = broker "{ $name }" 在 --brokers 中出现了两次
@@ -715,6 +717,9 @@ twin-difference = { $differs ->
 ## explore
 
 explore-title = { $count } 个不变式中有 { $violated } 个被违反（{ $rules }）
+explore-compared = { $conclusion }（{ $rules }）
+explore-repaired = 在此深度内已修复：{ $invariant }
+explore-newly-broken = 只有 kaas 满足：{ $invariant }
 explore-default-rules = kaas 的规则
 explore-bounds = { $subject ->
     [offsets] Offset

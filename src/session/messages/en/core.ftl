@@ -139,3 +139,7 @@ review-column-guarantee = Guarantee
 review-column-kaas = kaas
 # shared
 review-column-design = Your design
+# shared
+review-differences = Differences, the most important first
+# shared
+review-no-condition = A design can fail only on "worse", and not on { $value }.

@@ -868,21 +868,26 @@ review-scope = { $changes ->
 }.
 review-kaas-loses = In kaas, a move can lose offsets, and { $broken } of { $total } guarantees do not hold
 review-kaas-breaks = In kaas, { $broken } of { $total } guarantees do not hold
-review-no-difference = Nothing differs from kaas in these events and guarantees
-review-only-gain = { $gain }, and nothing that was tried gets worse
-review-only-loss = Nothing gets better, and { $loss }
+review-no-difference = No difference from kaas was found
+review-only-loss = With your design, { $loss }
 review-gain-but-loss = { $gain }, but { $loss }
-review-gain-then-loss = { $gain }. Also, { $loss }
-review-keeps-offsets = Moves no longer lose stored offsets
-review-keeps-offsets-except = Moves no longer lose offsets, except { $holes }
-review-keeps-offsets-once = A first crash no longer loses offsets, but a second one still can
-review-hole = { $hole ->
-    [assign] with assign()
-    [return] when a group returns to a broker
-    [transaction] during a transaction
-   *[late-load] when a broker loads an assignment late
-}
-review-list-or = { $first } or { $second }
+review-keeps-offsets = Your design keeps the stored offsets in every situation that was searched
+review-keeps-if = Your design keeps the offsets even if { $situation }
+review-keeps-if-except = Your design keeps the offsets even if { $situation } (except { $condition })
+review-loses-if = offsets that kaas keeps are lost if { $situation }
+review-still-loses-if = offsets are still lost if { $situation }
+review-reads-always = Your design costs one more read of the file for each commit and fetch, and assumes that no other broker writes between that read and the write
+review-reads-once = Your design costs one more read of the file whenever a broker has no offsets in memory
+review-refusals = Your design refuses commits after each move, so commitSync() throws
+review-newly-kept = Only your design keeps this guarantee: “{ $guarantee }”
+review-broken-in-both = Both designs break this guarantee: “{ $guarantee }”
+review-with-cause = { $sentence } ({ $cause })
+review-unplayed = “{ $event }” was not simulated. { $problem }
+review-gate = { $count ->
+    [0] Nothing that was compared is
+    [one] 1 difference is
+   *[other] { $count } differences are
+} worse than in kaas
 review-list-and = { $first } and { $second }
 review-gain = { $event ->
     [crash] A crash
@@ -932,12 +937,8 @@ review-guarantees-lost = { $count ->
     [one] one guarantee that kaas keeps is broken
    *[other] { $count } guarantees that kaas keeps are broken
 }
-review-upgrade-loss = brokers disagree on coordinators during the upgrade
-review-still-loses = Moves can still lose offsets.
-review-guarantees-still-broken = { $count ->
-    [one] One guarantee is
-   *[other] { $count } guarantees are
-} broken in both designs.
+review-upgrade-loss = old and new brokers disagree on coordinators during the upgrade
+review-still-loses = moves still lose offsets, as in kaas
 review-newly-broken = Only kaas keeps this guarantee: “{ $guarantee }”
 review-no-effect = By itself, “{ $name }” changes nothing in these events and guarantees.
 
@@ -969,13 +970,14 @@ review-measure = { $measure ->
    *[offsets-at-risk] Groups that can lose offsets
 }
 review-at-risk-subscribed = Groups that can lose offsets, if consumers subscribe
-review-value = { $own } ({ $percent } %)
+review-value = { $percent } %
 review-generated = Each percentage is for { $count } generated groups without pins, and not for this cluster's own. It decides what is better, because a few groups are placed by chance.
 review-trend = { $trend ->
     [better] Better
     [worse] Worse
    *[same] Same
 }
+review-within-chance = Within chance
 review-cause = “{ $name }”
 review-caused-by = because of { $names }
 review-caused-together = only with several changes together
@@ -988,13 +990,14 @@ review-searched = { $holding ->
    *[other] The other { $holding } guarantees hold.{" "}
 }Every order of up to { $depth } events was searched: { $offsets } states of one group's offsets on two brokers, and { $ownership } states of two groups' coordinators on three.
 review-upgrade-agreed = Old and new brokers agree on every group's coordinator. Each broker has the new behaviour only after its own restart, and a cluster with both kinds was not simulated.
-review-upgrade-disputed = While old and new brokers run side by side, they disagree on the coordinator of { $count } of { $total } groups. Such a group can be accepted by two brokers, or by none.
-review-upgrade-generated = While old and new brokers run side by side, they disagree on the coordinator of { $count } of { $total } groups, and of { $percent } % of the generated ones. Such a group can be accepted by two brokers, or by none.
+review-upgrade-disputed = While old and new brokers run side by side, they disagree on the coordinator of { $count } of { $total } groups. Such a group can be accepted by two brokers, or by none. A pin protects it only until its broker restarts.
+review-upgrade-generated = While old and new brokers run side by side, they disagree on the coordinator of { $count } of { $total } groups, and of { $percent } % of the generated ones. Such a group can be accepted by two brokers, or by none. A pin protects it only until its broker restarts.
 review-limit-reads = The time of the extra reads is not simulated. Each read is assumed to return the latest file, and no other broker writes between a broker's read and its write.
 review-limit-commit-sync = Applications that handle a refused commit are not simulated. On kaas patched with this check, commitSync() threw at every move.
 review-limit-unlisted = A stopped broker is listed as dead here. On real kaas a deleted pod is often not listed at all, and the fallback then plays no part.
 review-limit-repeats = Repeated records are not compared, because other groups move under this design.
 review-limit-timers = The load that the periodic tasks put on brokers and the volume is not simulated.
+review-limit-startup = The start of a cluster is not simulated, so the rule for it was not compared.
 review-limit-snapshot = A snapshot does not show the brokers' memory. Pinned groups are assumed to have members, and a broker may have had any group before.
 review-limit-no-consumers = This cluster has no simulated consumers, so pauses and repeated records are not compared.
 review-limit-pauses = Records also pause while partitions get new leaders and while a pod starts. That is not simulated.

@@ -107,3 +107,7 @@ review-column-measure = 代价（越低越好）
 review-column-guarantee = 保证
 review-column-kaas = kaas
 review-column-design = 你的设计
+# shared
+review-differences = 差别（按重要性排序）
+# shared
+review-no-condition = 设计只能以 "worse" 为失败条件，不能是 { $value }。

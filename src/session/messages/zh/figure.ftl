@@ -665,21 +665,25 @@ review-scope = { $changes ->
 }在 { $groups } 个组和 { $brokers } 个 broker 上模拟。
 review-kaas-loses = 在 kaas 中，迁移可能丢失 Offset，{ $total } 项保证中有 { $broken } 项不成立
 review-kaas-breaks = 在 kaas 中，{ $total } 项保证中有 { $broken } 项不成立
-review-no-difference = 在这些事件和保证中，与 kaas 没有差别
-review-only-gain = { $gain }，且所试的各项都没有变差
-review-only-loss = 没有任何改善，而且{ $loss }
+review-no-difference = 没有发现与 kaas 的差别
+review-only-loss = 采用你的设计后，{ $loss }
 review-gain-but-loss = { $gain }，但{ $loss }
-review-gain-then-loss = { $gain }。此外，{ $loss }
-review-keeps-offsets = 迁移不再丢失已保存的 Offset
-review-keeps-offsets-except = 迁移不再丢失 Offset，但{ $holes }除外
-review-keeps-offsets-once = 第一次崩溃不再丢失 Offset，但第二次仍可能丢失
-review-hole = { $hole ->
-    [assign] 使用 assign() 时
-    [return] 组迁回某个 broker 时
-    [transaction] 事务期间
-   *[late-load] 某个 broker 加载分配较晚时
+review-keeps-offsets = 在搜索过的每种情形下，你的设计都能保住已保存的 Offset
+review-keeps-if = 如果{ $situation }，你的设计能保住 Offset
+review-keeps-if-except = 如果{ $situation }，你的设计能保住 Offset（{ $condition }除外）
+review-loses-if = 如果{ $situation }，kaas 能保住的 Offset 会丢失
+review-still-loses-if = 如果{ $situation }，Offset 仍会丢失
+review-reads-always = 代价是每次提交和获取都多读一次文件，并假定这次读取与写入之间没有其他 broker 写入
+review-reads-once = 代价是 broker 内存中没有 Offset 时要多读一次文件
+review-refusals = 每次迁移后它都会拒绝提交，因此 commitSync() 会抛出异常
+review-newly-kept = 只有你的设计满足这项保证：“{ $guarantee }”
+review-broken-in-both = 两种设计都不满足这项保证：“{ $guarantee }”
+review-with-cause = { $sentence }（{ $cause }）
+review-unplayed = 未能模拟“{ $event }”。{ $problem }
+review-gate = { $count ->
+    [0] 比较过的各项都不比 kaas 差
+   *[other] 有 { $count } 项差别比 kaas 差
 }
-review-list-or = { $first }或{ $second }
 review-list-and = { $first }和{ $second }
 review-gain = { $event ->
     [crash] 崩溃
@@ -723,9 +727,8 @@ review-loss = { $event ->
 }
 review-guarantees-gained = 多 { $count } 项保证成立
 review-guarantees-lost = kaas 满足的保证中有 { $count } 项被破坏
-review-upgrade-loss = 升级期间各 broker 对协调器的判断不一致
-review-still-loses = 迁移仍可能丢失 Offset。
-review-guarantees-still-broken = 有 { $count } 项保证在两种设计中都不成立。
+review-upgrade-loss = 升级期间新旧 broker 对协调器的判断不一致
+review-still-loses = 迁移仍会丢失 Offset，与 kaas 相同
 review-newly-broken = 只有 kaas 满足这项保证：“{ $guarantee }”
 review-no-effect = 单独使用时，“{ $name }”在这些事件和保证中不带来任何变化。
 
@@ -757,13 +760,14 @@ review-measure = { $measure ->
    *[offsets-at-risk] 可能丢失 Offset 的组
 }
 review-at-risk-subscribed = 可能丢失 Offset 的组（消费者使用订阅时）
-review-value = { $own }（{ $percent }%）
+review-value = { $percent }%
 review-generated = 百分比来自 { $count } 个生成的、未固定的组，而不是本集群自己的组。优劣以它为准，因为少数几个组的放置是偶然的。
 review-trend = { $trend ->
     [better] 更好
     [worse] 更差
    *[same] 相同
 }
+review-within-chance = 属于偶然差异
 review-cause = “{ $name }”
 review-caused-by = 由于{ $names }
 review-caused-together = 由多处改动共同造成
@@ -775,13 +779,14 @@ review-searched = { $holding ->
    *[other] 其余 { $holding } 项保证成立。
 }已搜索最多 { $depth } 个事件的所有顺序：一个组在两个 broker 上的 Offset 共 { $offsets } 个状态，两个组在三个 broker 上的协调器共 { $ownership } 个状态。
 review-upgrade-agreed = 新旧 broker 对每个组的协调器判断一致。每个 broker 只有在自己重启后才具有新行为，未模拟新旧 broker 并存的集群。
-review-upgrade-disputed = 新旧 broker 同时运行期间，它们对 { $total } 个组中 { $count } 个的协调器判断不一致。这样的组可能被两个 broker 接受，也可能不被任何 broker 接受。
-review-upgrade-generated = 新旧 broker 同时运行期间，它们对 { $total } 个组中 { $count } 个的协调器判断不一致，在生成的组中占 { $percent }%。这样的组可能被两个 broker 接受，也可能不被任何 broker 接受。
+review-upgrade-disputed = 新旧 broker 同时运行期间，它们对 { $total } 个组中 { $count } 个的协调器判断不一致。这样的组可能被两个 broker 接受，也可能不被任何 broker 接受。固定项只在它的 broker 重启之前起保护作用。
+review-upgrade-generated = 新旧 broker 同时运行期间，它们对 { $total } 个组中 { $count } 个的协调器判断不一致，在生成的组中占 { $percent }%。这样的组可能被两个 broker 接受，也可能不被任何 broker 接受。固定项只在它的 broker 重启之前起保护作用。
 review-limit-reads = 未模拟额外读取所需的时间。假定每次读取都返回最新的文件，且一个 broker 读取与写入之间没有其他 broker 写入。
 review-limit-commit-sync = 未模拟应用如何处理被拒绝的提交。在加入此校验的 kaas 上，commitSync() 在每次迁移时都抛出异常。
 review-limit-unlisted = 这里停止的 broker 被列为已宕机。在真实的 kaas 上，被删除的 Pod 常常根本不被列出，此时后备规则不起作用。
 review-limit-repeats = 未比较重复处理的记录，因为在这个设计下迁移的是另一些组。
 review-limit-timers = 未模拟周期任务给 broker 和卷带来的负载。
+review-limit-startup = 未模拟集群的启动，因此没有比较启动时的规则。
 review-limit-snapshot = 快照不显示 broker 的内存。假定已固定的组都有成员，且任何 broker 之前都可能协调过任何组。
 review-limit-no-consumers = 此集群没有模拟的消费者，因此不比较暂停和重复的记录。
 review-limit-pauses = 分区更换 leader 以及 Pod 启动期间，记录也会暂停。这些未被模拟。

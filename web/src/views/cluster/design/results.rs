@@ -38,13 +38,19 @@ pub fn Results(props: &ResultsProps) -> Html {
     });
     let is_busy = completion.done < completion.total && error.is_none();
     let title = (comparison.conclusion.as_ref()).map_or_else(|| t(keys::DESIGN_COMPARING), tell);
+    let remarks = Vec::from_iter(
+        comparison
+            .reason()
+            .into_iter()
+            .chain(comparison.remarks.clone()),
+    );
     let texts = |texts: &[Message]| Vec::from_iter(texts.iter().map(tell));
     html! {
         <>
             <header class="design-headline" aria-busy={is_busy.to_string()}>
                 <p class="story-action">{ tell(&comparison.scope) }</p>
                 <h1 aria-live="polite">{ title }</h1>
-                if !comparison.remarks.is_empty() { <p class="lead">{ texts(&comparison.remarks).join(" ") }</p> }
+                if !remarks.is_empty() { <p class="lead">{ texts(&remarks).join(" ") }</p> }
                 if let Some(error) = error { <p class="callout err" role="alert">{ error }</p> }
                 if is_busy { <progress aria-label={t(keys::DESIGN_COMPARING)} value={completion.done.to_string()} max={completion.total.to_string()} /> }
             </header>
@@ -53,6 +59,10 @@ pub fn Results(props: &ResultsProps) -> Html {
                 if let Some(searched) = &comparison.searched { { guarantees(props, comparison, searched) } }
                 if comparison.conclusion.is_some() {
                     <section class="card">
+                        if !comparison.differences.is_empty() {
+                            <h2>{ word(core::REVIEW_DIFFERENCES) }</h2>
+                            <ul>for difference in &comparison.differences { <li>{ tell(&difference.with_cause()) }</li> }</ul>
+                        }
                         if let Some((_, upgrade)) = &comparison.upgrade {
                             <h2>{ word(core::REVIEW_UPGRADE) }</h2><p>{ tell(upgrade) }</p>
                         }
