@@ -21,7 +21,7 @@ import {
 import { region } from "./support/panels.mjs";
 import { atStep, goToStep, stepTitle } from "./support/present.mjs";
 
-const AFTER_MOVE = /^At the first request after each move/;
+const AFTER_MOVE = "Read after each move";
 const HOLES = /offsets that kaas keeps are lost if the group moves during a transaction$/;
 
 const headline = (page, name) => page.getByRole("heading", { level: 1, name });
@@ -85,7 +85,7 @@ test("a snapshot is compared with its own groups", async (t) => {
   await openFile(page, snapshot("healthy"));
   await page.getByRole("banner").getByRole("link", { name: "Cluster", exact: true }).click();
   await openDesign(page);
-  await page.getByRole("radio", { name: /^Before every request/ }).click();
+  await page.getByRole("radio", { name: "Read at every request" }).click();
   await headline(page, /^Your design keeps the stored offsets/).waitFor();
   await page.getByText(/^A snapshot does not show the brokers' memory/).waitFor();
   assert.equal(await page.getByText("generated groups").count(), 0);
@@ -108,7 +108,7 @@ test("a proposal changes no plan for a real cluster, also after an edit and in a
   };
   const released = await planned(page);
   assert.match(released, /Stop the consumers of/);
-  await choose(/^Before every request/);
+  await choose("Read at every request");
   assert.equal(await planned(page), released);
   assert.equal(await planned(await openPage(t, { url: await copyLink(page) })), released);
 
@@ -116,6 +116,6 @@ test("a proposal changes no plan for a real cluster, also after an edit and in a
   await button(page, "Back to the cluster").click();
   await button(page, "+ Broker").click();
   const edited = await planned(page);
-  await choose(/^By the highest score/);
+  await choose("Rendezvous hashing");
   assert.equal(await planned(page), edited);
 });

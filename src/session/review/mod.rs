@@ -50,8 +50,6 @@ const BOUNDS: Bounds = Bounds {
 /// The simulations and searches behind a comparison. They run in slices, and each result is kept.
 pub struct Review {
     subject: Subject,
-    /// Further designs to try once the comparison is complete.
-    alternatives: Vec<TimedDesign>,
     /// What the events are on this cluster. It is known once kaas' own trial has started.
     stage: Option<Stage>,
     trials: Vec<Trial>,
@@ -119,7 +117,7 @@ impl Review {
     pub fn new(session: &Session) -> Self {
         Self {
             subject: Subject::of(session),
-            alternatives: Vec::new(),
+
             stage: None,
             trials: Vec::new(),
             reports: Vec::new(),
@@ -128,12 +126,12 @@ impl Review {
     }
 
     /// Turns to another session, and keeps the results that still hold.
-    pub fn update(&mut self, session: &Session, alternatives: Vec<TimedDesign>) {
+    pub fn update(&mut self, session: &Session) {
         let subject = Subject::of(session);
         if !subject.is_same_cluster(&self.subject) {
             (self.stage, self.trials, self.running) = (None, Vec::new(), None);
         }
-        (self.subject, self.alternatives) = (subject, alternatives);
+        self.subject = subject;
     }
 
     /// Does one slice of work, and returns whether more remains.
@@ -199,7 +197,7 @@ impl Review {
         self.next_task().is_some()
     }
 
-    /// The progress of the comparison, without the alternatives.
+    /// The progress of the comparison.
     #[must_use]
     pub fn completion(&self) -> Completion {
         let tasks = self.needed_tasks();
@@ -249,8 +247,7 @@ impl Review {
     }
 
     fn next_task(&self) -> Option<Task> {
-        let alternatives = self.alternatives.chunks(1).flat_map(tasks_of);
-        let mut tasks = self.needed_tasks().into_iter().chain(alternatives);
+        let mut tasks = self.needed_tasks().into_iter();
         tasks.find(|task| !self.is_done(*task))
     }
 

@@ -1,6 +1,6 @@
 //! A comparison as people read it. The page, the command and Markdown only lay it out.
 
-use orrery_analysis::answer::{Amount, Tone, sentence};
+use orrery_analysis::answer::{Amount, Tone};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::protocol::design::{CommitCheck, Design, Fallback, OffsetsLoad};
@@ -147,13 +147,6 @@ impl Review {
             changes_startup: changes_startup(design.design),
             changes,
         }
-    }
-
-    /// What a design does to this cluster, in one sentence, once it has been tried.
-    #[must_use]
-    pub fn main_effect(&self, design: TimedDesign) -> Option<Message> {
-        let facts = self.facts(design);
-        facts.is_complete.then(|| sentence(facts.conclusion().1))
     }
 
     fn scope(&self, changes: usize) -> Message {

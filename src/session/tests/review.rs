@@ -37,7 +37,7 @@ fn redesigned(cluster: &Session, rules: &str) -> Session {
 }
 
 fn compare(review: &mut Review, cluster: &Session, rules: &str) -> Comparison {
-    review.update(&redesigned(cluster, rules), Vec::new());
+    review.update(&redesigned(cluster, rules));
     while review.advance().unwrap() {}
     review.comparison()
 }

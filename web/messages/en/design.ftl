@@ -1,8 +1,23 @@
 design-title = Change the design
-design-lead = Choose other rules, and compare them with kaas on this cluster. They are proposals, and not a release of kaas.
+design-lead = These are proposals, and not a release of kaas.
+design-offsets = Offsets
+design-placement = Where groups go
+design-changes = { $count ->
+    [0] as in kaas
+    [one] 1 change
+   *[other] { $count } changes
+}
+design-description = { $variant ->
+    [offsetsLoad-if-uncached] A broker that has no offsets of the group in memory reads the file before a commit or fetch.
+    [offsetsLoad-after-move] A broker forgets the offsets of each group that it loses, and reads the file if it has none in memory.
+    [offsetsLoad-always] Each commit, fetch and deletion first replaces the group's offsets in memory with those in the file.
+    [commitCheck-member] A coordinator refuses the commit of a member that it does not know. Consumers that use assign() can still commit.
+    [failoverPin-fallback] The controller pins them to the broker that took them over.
+    [fallback-by-id] The hash of the group's id is taken again, over the alive brokers.
+   *[placement-rendezvous] Each alive broker has a score for the group, and the highest one wins.
+}
 design-cluster = Cluster
 design-back = Back to the cluster
-design-changed = changed
 design-timers = Timers
 design-faulty = Known bad rules
 design-example = Worked example
@@ -21,20 +36,6 @@ design-timer = { $timer ->
     [filePollMs] Poll of assignment.json
    *[reaperMs] Transaction reaper
 }
-design-answer = { $variant ->
-    [offsetsLoad-on-join] When the first member joins
-    [offsetsLoad-if-uncached] At a request, if nothing is cached
-    [offsetsLoad-after-move] At the first request after each move
-    [offsetsLoad-always] Before every request
-    [commitCheck-none] Any client
-    [commitCheck-member] Known members, and assign() consumers
-    [failoverPin-none] They move back
-    [failoverPin-fallback] They stay where they are
-    [fallback-by-slot] All to one alive broker
-    [fallback-by-id] To the broker that the group's id selects
-    [placement-modulo] Modulo the number of brokers
-   *[placement-rendezvous] By the highest score (rendezvous)
-}
 design-rule = { $rule ->
     [offsetsLoad] When does a broker read the offsets file?
     [commitCheck] Who may commit?
@@ -51,6 +52,11 @@ design-rule = { $rule ->
    *[bootstrap] Before the first assignment
 }
 design-own-variant = { $rule ->
+    [offsetsLoad] Read when the first member joins
+    [commitCheck] Any client may commit
+    [failoverPin] Groups move back
+    [fallback] All to one broker
+    [placement] Modulo the number of brokers
     [divisor] Hash over all brokers
     [listedBrokers] All brokers listed
     [firstEntry] First pin by the same hash

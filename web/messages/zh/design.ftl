@@ -1,8 +1,22 @@
 design-title = 修改设计
-design-lead = 选择其他规则，并在此集群上与 kaas 比较。它们是提案，不是 kaas 的某个版本。
+design-lead = 这些是提案，不是 kaas 的某个版本。
+design-offsets = Offset 的存储
+design-placement = 组的去向
+design-changes = { $count ->
+    [0] 与 kaas 相同
+   *[other] { $count } 处改动
+}
+design-description = { $variant ->
+    [offsetsLoad-if-uncached] broker 的内存中没有该组的 Offset 时，会在提交或获取前读取文件。
+    [offsetsLoad-after-move] broker 失去一个组时会丢弃它的 Offset，内存中没有时再读取文件。
+    [offsetsLoad-always] 每次提交、获取和删除都先用文件中的 Offset 替换内存中的。
+    [commitCheck-member] 协调器拒绝它不认识的成员的提交。使用 assign() 的消费者仍可提交。
+    [failoverPin-fallback] 控制器把它们固定到接管它们的 broker。
+    [fallback-by-id] 在存活的 broker 上对组 ID 再取一次哈希。
+   *[placement-rendezvous] 每个存活的 broker 对该组有一个得分，最高者胜出。
+}
 design-cluster = 集群
 design-back = 返回集群
-design-changed = 已改动
 design-timers = 定时设置
 design-faulty = 已知的错误规则
 design-example = 完整示例
@@ -21,20 +35,6 @@ design-timer = { $timer ->
     [filePollMs] 轮询 assignment.json
    *[reaperMs] 事务回收
 }
-design-answer = { $variant ->
-    [offsetsLoad-on-join] 第一个成员加入时
-    [offsetsLoad-if-uncached] 收到请求且没有缓存时
-    [offsetsLoad-after-move] 每次迁移后的第一个请求
-    [offsetsLoad-always] 每个请求之前
-    [commitCheck-none] 任何客户端
-    [commitCheck-member] 已知成员和使用 assign() 的消费者
-    [failoverPin-none] 迁回去
-    [failoverPin-fallback] 留在原处
-    [fallback-by-slot] 全部迁到同一个存活的 broker
-    [fallback-by-id] 迁到由组 ID 选出的 broker
-    [placement-modulo] 对 broker 数量取模
-   *[placement-rendezvous] 取得分最高者（rendezvous）
-}
 design-rule = { $rule ->
     [offsetsLoad] broker 何时读取 Offset 文件？
     [commitCheck] 谁可以提交？
@@ -51,6 +51,11 @@ design-rule = { $rule ->
    *[bootstrap] 首次分配之前
 }
 design-own-variant = { $rule ->
+    [offsetsLoad] 第一个成员加入时读取
+    [commitCheck] 任何客户端都可提交
+    [failoverPin] 组迁回原处
+    [fallback] 全部迁到同一个 broker
+    [placement] 对 broker 数量取模
     [divisor] 对所有 broker 取哈希
     [listedBrokers] 列出所有 broker
     [firstEntry] 首次固定使用同一哈希

@@ -22,9 +22,9 @@ variant-overridden = “{ $name }” has no effect on groups together with “{ 
 # shared
 variant-names = { $first }, { $second }
 variant-name = { $variant ->
-    [offsetsLoad-if-uncached] Load offsets if none are cached
-    [offsetsLoad-after-move] Load offsets after each move
-    [offsetsLoad-always] Load offsets at every request
+    [offsetsLoad-if-uncached] Read if memory is empty
+    [offsetsLoad-after-move] Read after each move
+    [offsetsLoad-always] Read at every request
     [commitCheck-member] Check who commits
     [failoverPin-fallback] Groups stay on their fallback
     [fallback-by-id] Fallback by the group's id

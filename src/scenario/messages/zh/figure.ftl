@@ -21,9 +21,9 @@ walkthrough-proposal = 提案：{ $rules }
 variant-overridden = 与“{ $other }”同时使用时，“{ $name }”对消费者组没有作用。
 variant-names = { $first }、{ $second }
 variant-name = { $variant ->
-    [offsetsLoad-if-uncached] 无缓存时加载 Offset
-    [offsetsLoad-after-move] 每次迁移后加载 Offset
-    [offsetsLoad-always] 每个请求都加载 Offset
+    [offsetsLoad-if-uncached] 内存为空时读取
+    [offsetsLoad-after-move] 每次迁移后读取
+    [offsetsLoad-always] 每个请求都读取
     [commitCheck-member] 校验提交者
     [failoverPin-fallback] 组留在后备 broker 上
     [fallback-by-id] 按组 ID 选择后备

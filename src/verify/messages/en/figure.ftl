@@ -110,6 +110,6 @@ situation-qualified = { $word } { $condition }
 situation-heading = What happens to stored offsets if…
 situation-real = Real brokers: failovers with a loss
 situation-real-runs = { $lost } of { $all }
-situation-real-details = The last row is from recorded runs of kaas, patched with each repair. Each run had seven groups of Java consumers, and deleted their coordinator's pod. These were plain failovers, without a transaction, which is why “Load offsets after each move” passed them. With “Check who commits”, only the consumers that use assign() lost offsets.
+situation-real-details = The last row is from recorded runs of kaas, patched with each repair. Each run had seven groups of Java consumers, and deleted their coordinator's pod. These were plain failovers, without a transaction, which is why “Read after each move” passed them. With “Check who commits”, only the consumers that use assign() lost offsets.
 trade = Compared with kaas up to depth { $depth }, this design repairs { $repaired } of { $count } invariants and breaks { $broken } that kaas keeps. Both break { $both }
 trade-of-kaas = kaas breaks { $both } of { $count } invariants

@@ -110,6 +110,6 @@ situation-qualified = { $condition }{ $word }
 situation-heading = 已保存的 Offset 会怎样，如果…
 situation-real = 真实 broker：发生丢失的故障转移
 situation-real-runs = { $all } 次中 { $lost } 次
-situation-real-details = 最后一行来自打上各个修复补丁的 kaas 的运行记录，每次运行都删除七个 Java 消费者组的协调器 Pod。这些是不含事务的普通故障转移，所以“每次迁移后加载 Offset”能够通过。使用“校验提交者”时，只有使用 assign() 的消费者丢失了 Offset。
+situation-real-details = 最后一行来自打上各个修复补丁的 kaas 的运行记录，每次运行都删除七个 Java 消费者组的协调器 Pod。这些是不含事务的普通故障转移，所以“每次迁移后读取”能够通过。使用“校验提交者”时，只有使用 assign() 的消费者丢失了 Offset。
 trade = 在最多 { $depth } 个事件的顺序中与 kaas 相比，此设计修复了 { $count } 个不变式中的 { $repaired } 个，破坏了 kaas 满足的 { $broken } 个。两者都违反的有 { $both } 个
 trade-of-kaas = kaas 违反了 { $count } 个不变式中的 { $both } 个

@@ -1,58 +1,57 @@
 //! The choices of a design: the proposed rules, the timers, and the rules that are known to be bad.
 
-use orrery::protocol::design::PROPOSALS;
-use orrery::protocol::rules::{RULES, Rule};
-use orrery::scenario::variant_name;
-use orrery::session::{DesignChange, Edit, TIMERS, TimedDesign};
+use orrery::protocol::rules::Rule;
+use orrery::session::{Edit, TIMERS, TimedDesign};
 use yew::prelude::*;
 
 use super::labels::{choice_label, reason_for, rule_title};
-use super::review::Known;
+use super::section::Section;
 use crate::app::Open;
 use crate::app::document::{Document, DocumentAction};
-use crate::app::messages::{keys, say, t, tell};
+use crate::app::messages::{keys, say, t};
 use crate::app::route::{Navigation, Route};
 use crate::platform::dom;
 use crate::views::cluster::ClusterViewProps;
 use crate::views::cluster::state::{Comparison, Setting, group_route};
 use crate::widgets::choice::Choice;
-use crate::widgets::fold::Fold;
-use crate::widgets::same::Same;
+use crate::widgets::ui;
 
-/// The walkthrough that compares the repairs of lost offsets.
-const WORKED_EXAMPLE: &str = "design-repairs";
 const INTERVALS_MS: [u64; 7] = [100, 250, 500, 1_000, 2_000, 5_000, 10_000];
 
 #[derive(PartialEq, Properties)]
 pub struct ChoicesProps {
     pub view: ClusterViewProps,
-    pub review: Same<Known>,
-    pub shows_faulty: bool,
-    pub on_faulty: Callback<bool>,
+    pub section: Section,
 }
 
 #[component]
 pub fn Choices(props: &ChoicesProps) -> Html {
     let (view, design) = (&props.view, props.view.document.timed_design());
-    let has_timers = use_state(|| design.intervals != TimedDesign::default().intervals);
     let reset = view.on_action.reform(|_| {
         dom::focus(".design-choices");
         DocumentAction::Redesign(TimedDesign::default())
     });
-    let example = (view.on_navigate).reform(|_| Navigation::Present(Some(WORKED_EXAMPLE)));
+    let section = |section: Section| {
+        let is_open = section == props.section;
+        let changes = say(keys::DESIGN_CHANGES).count("count", section.changes(design));
+        html! {
+            <div class="design-section">
+                <button type="button" class="fold-title" aria-expanded={is_open.to_string()} onclick={view.on_navigate.reform(move |_| section.opening())}>
+                    { ui::icon("chevr") }<span class="grow">{ t(section.title()) }</span><span class="hint">{ changes.text() }</span>
+                </button>
+                if is_open {
+                    for rule in section.rules() { { rule_field(props, rule) } }
+                    if section == Section::Timers {
+                        for (timer, ms) in TIMERS.into_iter().zip(design.intervals) { { timer_field(props, timer, ms) } }
+                    }
+                }
+            </div>
+        }
+    };
     html! {
         <>
-            <p class="row">
-                <button type="button" class="link" onclick={example}>{ t(keys::DESIGN_EXAMPLE) }</button>
-                if !design.is_kaas() { <button type="button" class="link" onclick={reset}>{ t(keys::DESIGN_RESET) }</button> }
-            </p>
-            for rule in PROPOSALS { { rule_field(props, rule, false) } }
-            <Fold title={t(keys::DESIGN_TIMERS)} open={*has_timers}>
-                for (timer, ms) in TIMERS.into_iter().zip(design.intervals) { { timer_field(view, timer, ms) } }
-            </Fold>
-            <Fold title={t(keys::DESIGN_FAULTY)} open={props.shows_faulty} on_toggle={&props.on_faulty}>
-                for rule in RULES { { rule_field(props, rule, true) } }
-            </Fold>
+            <div>{ for Section::ALL.map(section) }</div>
+            if !design.is_kaas() { <button type="button" class="link" onclick={reset}>{ t(keys::DESIGN_RESET) }</button> }
         </>
     }
 }
@@ -70,9 +69,11 @@ pub fn demonstration(rule: &str, variant: &str) -> Open {
 }
 
 /// Sets a rule or a timer. Slides and the cluster then show the design beside kaas.
-fn setter(view: &ClusterViewProps, rule: &'static str) -> Callback<String> {
+fn setter(ChoicesProps { view, section }: &ChoicesProps, rule: &'static str) -> Callback<String> {
+    let section = *section;
     let (on_action, on_navigate) = (view.on_action.clone(), view.on_navigate.clone());
     Callback::from(move |variant| {
+        on_navigate.emit(section.opening());
         on_action.emit(
             Edit::SetRule {
                 rule: rule.to_owned(),
@@ -84,42 +85,36 @@ fn setter(view: &ClusterViewProps, rule: &'static str) -> Callback<String> {
     })
 }
 
-fn rule_field(props: &ChoicesProps, rule: &'static Rule, is_faulty: bool) -> Html {
-    let view = &props.view;
+fn rule_field(props: &ChoicesProps, rule: &'static Rule) -> Html {
+    let (view, is_faulty) = (&props.view, props.section == Section::Faulty);
     let selected = view.document.design().get(rule.id);
     let option = |(index, variant): (usize, &'static str)| {
         let (is_own, is_selected) = (index == 0, selected == Some(variant));
-        let alone = TimedDesign::only(&DesignChange {
-            rule: rule.id,
-            value: variant.to_owned(),
-        });
-        let effect = props
-            .review
-            .effects
-            .iter()
-            .find(|(design, _)| *design == alone);
-        let id = format!("design-{}-{variant}", rule.id);
-        let onchange = setter(view, rule.id).reform(move |_| variant.to_owned());
-        let name = format!(
-            "{}: {}",
-            t(keys::DESIGN_SHOW),
-            tell(&variant_name(rule.id, variant))
+        let (label, id) = (
+            choice_label(rule.id, variant),
+            format!("design-{}", rule.id),
         );
-        let onclick = view
+        let is_changed = is_selected && !is_own;
+        let onchange = setter(props, rule.id).reform(move |_| variant.to_owned());
+        let example = view
             .on_open
             .reform(move |_| demonstration(rule.id, variant));
+        let description =
+            say(keys::DESIGN_DESCRIPTION).arg("variant", format!("{}-{variant}", rule.id));
         html! {
-            <div class={classes!("design-choice", (is_selected && !is_own).then_some("changed"))}>
-                <label title={format!("{}={variant}", rule.id)}>
-                    <input type="radio" name={rule.id} checked={is_selected} aria-describedby={(!is_own).then(|| id.clone())} {onchange} />
-                    <span class="grow">{ choice_label(rule.id, variant) }</span>
-                    if is_own { <span class="hint">{ "kaas" }</span> } else if is_selected { <span class="pill accent">{ t(keys::DESIGN_CHANGED) }</span> }
+            <div class={classes!("design-choice", is_changed.then_some("changed"))}>
+                <label>
+                    <input type="radio" name={rule.id} checked={is_selected} aria-describedby={is_changed.then(|| id.clone())} {onchange} />
+                    <span class="grow">{ label.clone() }</span>
+                    if is_own { <span class="hint">{ "kaas" }</span> }
                 </label>
-                if !is_own {
-                    <p class="hint">
-                        if !is_faulty { <code>{ variant }</code>{ " " } }
-                        <span {id}>{ effect.filter(|_| !is_selected).map(|(_, effect)| tell(effect)) }</span>
-                        if is_faulty { { " " }<button type="button" class="link" aria-label={name} {onclick}>{ t(keys::DESIGN_SHOW) }</button> }
+                if is_faulty && !is_own {
+                    <button type="button" class="link" aria-label={format!("{}: {label}", t(keys::DESIGN_SHOW))} onclick={example}>{ t(keys::DESIGN_SHOW) }</button>
+                }
+                if is_changed {
+                    <p {id} class="hint">
+                        if !is_faulty { { description.text() }{ " " } }
+                        <code>{ format!("{}={variant}", rule.id) }</code>
                     </p>
                 }
             </div>
@@ -135,7 +130,7 @@ fn rule_field(props: &ChoicesProps, rule: &'static Rule, is_faulty: bool) -> Htm
     }
 }
 
-fn timer_field(view: &ClusterViewProps, timer: &'static str, ms: u64) -> Html {
+fn timer_field(props: &ChoicesProps, timer: &'static str, ms: u64) -> Html {
     let own = TimedDesign::default().get(timer);
     let intervals = std::collections::BTreeSet::from_iter(INTERVALS_MS.into_iter().chain([ms]));
     let option = |ms: u64| {
@@ -149,7 +144,7 @@ fn timer_field(view: &ClusterViewProps, timer: &'static str, ms: u64) -> Html {
     html! {
         <label class="design-timer" title={timer}>
             <span class="grow">{ label.clone() }</span>
-            <Choice {label} chosen={ms.to_string()} onchange={setter(view, timer)} options={vec![(String::new(), intervals.into_iter().map(option).collect())]} />
+            <Choice {label} chosen={ms.to_string()} onchange={setter(props, timer)} options={vec![(String::new(), intervals.into_iter().map(option).collect())]} />
         </label>
     }
 }

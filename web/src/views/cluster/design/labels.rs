@@ -1,6 +1,6 @@
 //! The page's words for kaas' rules.
 
-use orrery::protocol::design::{Design, PROPOSALS, find_rule};
+use orrery::protocol::design::{Design, find_rule};
 use orrery::scenario::variant_name;
 use orrery::session::{DesignChange, TIMERS};
 
@@ -21,13 +21,9 @@ pub fn rule_title(rule: &str) -> String {
     say(keys::DESIGN_RULE).arg("rule", rule).text()
 }
 
-/// A proposed rule is put as a question, and each of its variants answers that.
+/// A change has the same name in the form, in verdicts and on slides.
 pub fn choice_label(rule: &str, variant: &str) -> String {
-    if PROPOSALS.iter().any(|own| own.id == rule) {
-        say(keys::DESIGN_ANSWER)
-            .arg("variant", format!("{rule}-{variant}"))
-            .text()
-    } else if Design::default().get(rule) == Some(variant) {
+    if Design::default().get(rule) == Some(variant) {
         say(keys::DESIGN_OWN_VARIANT).arg("rule", rule).text()
     } else {
         tell(&variant_name(rule, variant))

@@ -5,10 +5,8 @@ mod counterexample;
 mod labels;
 mod results;
 mod review;
+mod section;
 
-use orrery::protocol::design::proposed_variants;
-use orrery::protocol::rules::faulty_variants;
-use orrery::session::{DesignChange, TimedDesign};
 use yew::prelude::*;
 
 use self::choices::Choices;
@@ -17,13 +15,17 @@ pub use self::counterexample::PresentCounterexample;
 pub use self::labels::{quoted_labels, rule_labels};
 use self::results::Results;
 use self::review::use_review;
+use self::section::Section;
 use super::ClusterViewProps;
 use super::editors::kaas_only;
-use super::hooks::use_value;
 use super::state::{Comparison, Setting};
 use crate::app::commands::{Command, use_commands};
 use crate::app::messages::{keys, t};
+use crate::app::route::Navigation;
 use crate::platform::{browser, dom};
+
+/// The walkthrough that compares the repairs of lost offsets.
+const WORKED_EXAMPLE: &str = "design-repairs";
 
 #[component]
 pub fn DesignView(props: &ClusterViewProps) -> Html {
@@ -48,25 +50,21 @@ pub fn DesignView(props: &ClusterViewProps) -> Html {
             .iter()
             .for_each(dom::bring_into_view);
     });
-    let (shows_faulty, on_faulty) = use_value(document.rules() != Default::default());
-    let faulty = faulty_variants().filter(|_| *shows_faulty);
-    let only = |(rule, value): (_, &str)| {
-        TimedDesign::only(&DesignChange {
-            rule,
-            value: value.to_owned(),
-        })
-    };
-    let review = use_review(
-        document,
-        proposed_variants().chain(faulty).map(only).collect(),
+    let (review, section) = (
+        use_review(document),
+        Section::open(&props.options, document),
     );
-    let choices = html! { <Choices view={props.clone()} review={review.clone()} shows_faulty={*shows_faulty} {on_faulty} /> };
+    let choices = html! { <Choices view={props.clone()} {section} /> };
+    let example = (props.on_navigate).reform(|_| Navigation::Present(Some(WORKED_EXAMPLE)));
     html! {
         <div class="cluster design">
             <section class="design-choices" aria-labelledby="design-title" tabindex="-1">
                 <button type="button" class="link" aria-label={t(keys::DESIGN_BACK)} onclick={on_close.reform(|_| ())}>{ "‹ " }{ t(keys::DESIGN_CLUSTER) }</button>
                 <h2 id="design-title">{ t(keys::DESIGN_TITLE) }</h2>
-                <p class="lead">{ t(keys::DESIGN_LEAD) }</p>
+                <p class="lead">
+                    { t(keys::DESIGN_LEAD) }{ " " }
+                    if section == Section::Offsets { <button type="button" class="link" onclick={example}>{ t(keys::DESIGN_EXAMPLE) }</button> }
+                </p>
                 { kaas_only(document, &props.on_action, choices) }
             </section>
             <Results {review} on_action={&props.on_action} on_navigate={&props.on_navigate} {on_close} />

@@ -4,9 +4,8 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use js_sys::Date;
-use orrery::base::messages::Message;
+use orrery::session::Session;
 use orrery::session::review::{Comparison, Completion, Event, Review, Script};
-use orrery::session::{Session, TimedDesign};
 use yew::prelude::*;
 
 use crate::app::document::Document;
@@ -30,40 +29,35 @@ pub fn with_review<T>(session: &Session, act: impl FnOnce(&mut Review) -> T) -> 
 pub struct Known {
     pub comparison: Comparison,
     pub completion: Completion,
-    /// The main effect of each alternative that has been tried.
-    pub effects: Vec<(TimedDesign, Message)>,
     pub scripts: Vec<(Event, Rc<Script>)>,
     /// Why the cluster cannot be simulated.
     pub error: Option<String>,
 }
 
 impl Known {
-    fn of(review: &Review, alternatives: &[TimedDesign], error: Option<String>) -> Same<Self> {
-        let effect = |design: &TimedDesign| Some((*design, review.main_effect(*design)?));
+    fn of(review: &Review, error: Option<String>) -> Same<Self> {
         let script = |event| Some((event, Rc::new(review.script(event)?.clone())));
         Same::new(Self {
             comparison: review.comparison(),
             completion: review.completion(),
-            effects: alternatives.iter().filter_map(effect).collect(),
             scripts: Event::ALL.into_iter().filter_map(script).collect(),
             error,
         })
     }
 }
 
-/// Compares the document's design with kaas, and then tries the alternatives. It renders again with each result.
+/// Compares the document's design with kaas. It renders again with each result.
 #[hook]
-pub fn use_review(document: &Document, alternatives: Vec<TimedDesign>) -> Same<Known> {
-    let inputs = (document.clone(), alternatives);
-    let known = use_memo(inputs.clone(), |(document, alternatives)| {
+pub fn use_review(document: &Document) -> Same<Known> {
+    let known = use_memo(document.clone(), |document| {
         RefCell::new(with_review(document, |review| {
-            review.update(document, alternatives.clone());
-            Known::of(review, alternatives, None)
+            review.update(document);
+            Known::of(review, None)
         }))
     });
     let (shared, update) = (known.clone(), use_force_update());
-    use_effect_with(inputs, move |(document, alternatives)| {
-        let (document, alternatives) = (document.clone(), alternatives.clone());
+    use_effect_with(document.clone(), move |document| {
+        let document = document.clone();
         let is_current = Rc::new(Cell::new(true));
         let is_wanted = is_current.clone();
         wasm_bindgen_futures::spawn_local(async move {
@@ -78,7 +72,7 @@ pub fn use_review(document: &Document, alternatives: Vec<TimedDesign>) -> Same<K
                     let outcome = run_slice(review);
                     has_work = outcome == Ok(true);
                     let is_new = outcome.is_err() || review.results() != results;
-                    is_new.then(|| Known::of(review, &alternatives, outcome.err()))
+                    is_new.then(|| Known::of(review, outcome.err()))
                 });
                 if let Some(news) = news {
                     shared.replace(news);

@@ -1,0 +1,80 @@
+//! The sections of the form. One is open, and it decides which figure stands beside the form.
+
+use orrery::protocol::design::{Design, PROPOSALS};
+use orrery::protocol::rules::{RULES, Rule};
+use orrery::session::{TIMERS, TimedDesign};
+
+use crate::app::document::Document;
+use crate::app::messages::{Key, keys};
+use crate::app::route::{Navigation, Options, View};
+
+const OPTION: &str = "section";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Section {
+    Offsets,
+    Placement,
+    Timers,
+    Faulty,
+}
+
+impl Section {
+    pub const ALL: [Self; 4] = [Self::Offsets, Self::Placement, Self::Timers, Self::Faulty];
+
+    /// The one that the user has opened, or else the first with a change.
+    pub fn open(options: &Options, document: &Document) -> Self {
+        let find = |is_it: &dyn Fn(&Self) -> bool| Self::ALL.into_iter().find(is_it);
+        let opened = find(&|own| options.get(OPTION) == Some(own.name()));
+        let changed = || find(&|own| own.changes(document.timed_design()) > 0);
+        opened.or_else(changed).unwrap_or(Self::Offsets)
+    }
+
+    pub fn opening(self) -> Navigation {
+        Navigation::SetOption(View::Cluster, OPTION, Some(self.name().to_owned()))
+    }
+
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Offsets => "offsets",
+            Self::Placement => "placement",
+            Self::Timers => "timers",
+            Self::Faulty => "faulty",
+        }
+    }
+
+    pub const fn title(self) -> Key {
+        match self {
+            Self::Offsets => keys::DESIGN_OFFSETS,
+            Self::Placement => keys::DESIGN_PLACEMENT,
+            Self::Timers => keys::DESIGN_TIMERS,
+            Self::Faulty => keys::DESIGN_FAULTY,
+        }
+    }
+
+    pub fn rules(self) -> Vec<&'static Rule> {
+        let is_about_offsets = |rule: &&Rule| {
+            let mut designs = rule
+                .variants
+                .iter()
+                .filter_map(|own| Design::only(rule.id, own));
+            designs.any(|design| design.changes_offsets())
+        };
+        let (offsets, placement) = PROPOSALS.into_iter().partition(is_about_offsets);
+        match self {
+            Self::Offsets => offsets,
+            Self::Placement => placement,
+            Self::Timers => Vec::new(),
+            Self::Faulty => RULES.into_iter().collect(),
+        }
+    }
+
+    /// The number of a design's changes that belong to it.
+    pub fn changes(self, design: TimedDesign) -> usize {
+        let ids = match self {
+            Self::Timers => TIMERS.to_vec(),
+            _ => self.rules().iter().map(|rule| rule.id).collect(),
+        };
+        let changes = design.changes();
+        changes.iter().filter(|own| ids.contains(&own.rule)).count()
+    }
+}
