@@ -138,7 +138,7 @@ fn situations(table: &Table, locale: Locale) -> Value {
             .columns
             .iter()
             .filter_map(|column| column.outcome(situation));
-        let cells = outcomes.map(|own| json!({"outcome": own.code(), "text": text(own.text())}));
+        let cells = outcomes.map(|own| json!({"outcome": own.code(), "text": text(own.qualified())}));
         json!({"situation": <&str>::from(situation), "text": text(situation.clause()), "cells": Vec::from_iter(cells)})
     };
     let [heading, real] = Table::labels().map(text);

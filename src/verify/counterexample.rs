@@ -12,7 +12,7 @@ use orrery_scenario::{self as scenario, Action, ParseOptions, Scenario, StateQue
 
 use crate::explore::{EVENT_MS, Report, Verdict};
 use crate::keys;
-use crate::offsets::{OffsetsSearch, Order};
+use crate::offsets::{Names, OffsetsSearch, Order};
 use crate::sequence::{Cell, Emphasis, Lane, LaneKind, Row, Run, Sequence};
 
 /// The report of one search, and what it takes to draw its counterexamples.
@@ -69,7 +69,7 @@ impl Searched {
         let verdict = self.broken(id)?;
         let changed = other.filter(|_| self.design.is_kaas()).unwrap_or(self);
         let sequence = match self.orders.get(id) {
-            Some(order) => order.beside_kaas(changed.design).ok(),
+            Some(order) => order.beside_kaas(changed.design, &Names::default()).ok(),
             None => {
                 // Only a search can tell that the same events keep the guarantee under another design.
                 let keeping = other.filter(|other| !other.breaks(id));
@@ -95,8 +95,11 @@ pub struct Trade<'s> {
 impl<'s> Trade<'s> {
     /// `own` and `kaas` have the same searches in the same order.
     #[must_use]
-    pub fn of(own: &'s [Searched], kaas: &'s [Searched]) -> Self {
-        let all = own.iter().zip(kaas).flat_map(|(own, kaas)| {
+    pub fn of(
+        own: impl IntoIterator<Item = &'s Searched>,
+        kaas: impl IntoIterator<Item = &'s Searched>,
+    ) -> Self {
+        let all = own.into_iter().zip(kaas).flat_map(|(own, kaas)| {
             own.report
                 .verdicts
                 .iter()

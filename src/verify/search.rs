@@ -4,8 +4,10 @@ use orrery_model::base::messages::Message;
 use orrery_model::protocol::design::{Design, Proposals};
 use orrery_scenario::RunError;
 
-use crate::explore::{Bounds, Report, TwoSearches};
+use crate::counterexample::Searched;
+use crate::explore::{Bounds, TwoSearches};
 use crate::invariant::INVARIANTS;
+use crate::keys;
 use crate::offsets::{Guarantee, OffsetsSearch};
 
 /// The states that one slice expands. A state of the full simulation costs far more than one of the abstract model.
@@ -20,7 +22,12 @@ pub enum Subject {
     Ownership,
 }
 
-pub enum Search {
+pub struct Search {
+    design: Design,
+    explorer: Explorer,
+}
+
+enum Explorer {
     Offsets(Box<OffsetsSearch>),
     Ownership(Box<TwoSearches>),
 }
@@ -69,10 +76,13 @@ impl Search {
     /// # Errors
     /// More brokers or groups than can be explored.
     pub fn new(subject: Subject, design: Design, bounds: Bounds) -> Result<Self, RunError> {
-        Ok(match subject {
-            Subject::Offsets => Self::Offsets(Box::new(OffsetsSearch::new(design, bounds.depth)?)),
-            Subject::Ownership => Self::Ownership(Box::new(TwoSearches::new(bounds, design)?)),
-        })
+        let explorer = match subject {
+            Subject::Offsets => {
+                Explorer::Offsets(Box::new(OffsetsSearch::new(design, bounds.depth)?))
+            }
+            Subject::Ownership => Explorer::Ownership(Box::new(TwoSearches::new(bounds, design)?)),
+        };
+        Ok(Self { design, explorer })
     }
 
     /// Searches one slice, and returns whether more remain.
@@ -80,27 +90,35 @@ impl Search {
     /// # Errors
     /// As [`OffsetsSearch::search`].
     pub fn advance(&mut self) -> Result<bool, RunError> {
-        match self {
-            Self::Offsets(search) => search.search(OFFSETS_SLICE),
-            Self::Ownership(search) => Ok(search.search(OWNERSHIP_SLICE)),
+        match &mut self.explorer {
+            Explorer::Offsets(search) => search.search(OFFSETS_SLICE),
+            Explorer::Ownership(search) => Ok(search.search(OWNERSHIP_SLICE)),
         }
     }
 
     /// The number of states found so far.
     #[must_use]
     pub fn states(&self) -> u32 {
-        match self {
-            Self::Offsets(search) => search.states(),
-            Self::Ownership(search) => search.states(),
+        match &self.explorer {
+            Explorer::Offsets(search) => search.states(),
+            Explorer::Ownership(search) => search.states(),
         }
     }
 
     /// The results so far, with every counterexample that was found.
     #[must_use]
-    pub fn report(&self) -> Report {
-        match self {
-            Self::Offsets(search) => search.report(),
-            Self::Ownership(search) => search.combined_report(),
+    pub fn searched(&self) -> Searched {
+        match &self.explorer {
+            Explorer::Offsets(search) => Searched::of_offsets(search, self.design),
+            Explorer::Ownership(search) => {
+                Searched::of_ownership(search.combined_report(), self.design)
+            }
         }
     }
+}
+
+/// What can go wrong if the guarantee with this id is broken, as a clause.
+#[must_use]
+pub fn fault(id: &str) -> Message {
+    Message::new(keys::GUARANTEE_FAULT).with("id", id)
 }

@@ -92,6 +92,15 @@ pub fn design_name(design: Design) -> Message {
     }
 }
 
+/// The same for the design that the user has chosen, which says so.
+#[must_use]
+pub fn chosen_name(design: Design) -> Message {
+    match design.changes().count() {
+        1 => Message::new(keys::SITUATION_CHOSEN).with("name", vec![design_name(design)]),
+        _ => design_name(design),
+    }
+}
+
 /// The argument of a message for an offset that may be missing.
 pub(crate) fn offset_text(offset: Option<i64>) -> String {
     offset.map_or("none".to_owned(), |own| own.to_string())

@@ -115,7 +115,7 @@ test("a plan names groups that can lose offsets only if its design loses them", 
     );
   assert.deepEqual(["on-join", "if-uncached", "after-move", "always"].map(stops), [true, true, false, false]);
   const { limits } = plan(files, [{ rule: "offsetsLoad", variant: "after-move" }, { restart: "all" }]).answer;
-  assert.match(limits.join("\n"), /Other orders of events can still lose/);
+  assert.match(limits.join("\n"), /only a commit before the first join was tried/);
 });
 
 const SNAPSHOT = join(tests, "fixtures/stored-d5295ecc/kaas-copy.tar.gz");

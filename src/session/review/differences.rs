@@ -145,11 +145,10 @@ impl Facts<'_> {
             .into_iter()
             .filter_map(|(applies, topic, side)| applies.then_some((topic, side)));
         let guarantees = self.guarantees.iter().filter_map(|both| {
-            let Verdicts([kaas, _]) = both;
             let side = side(both.trend()).or((both.broken() == [true; 2]).then_some(Side::Same))?;
-            Situation::of(kaas.invariant)
+            both.situation()
                 .is_none()
-                .then_some((Topic::Guarantee(kaas.invariant), side))
+                .then_some((Topic::Guarantee(both.id()), side))
         });
         let mut all = self.of_offsets();
         all.extend(guarantees.chain(others).chain(self.of_events()));
@@ -207,8 +206,7 @@ impl Facts<'_> {
 
     /// For kaas, and then for the design. A loss that only the search finds counts in full.
     fn exposures(&self, situation: Situation) -> [Exposure; 2] {
-        let is_own =
-            |Verdicts([kaas, _]): &&Verdicts<'_>| kaas.invariant == situation.guarantee().id();
+        let is_own = |both: &&Verdicts<'_>| both.situation() == Some(situation);
         let [kaas_breaks, own_breaks] = self
             .guarantees
             .iter()

@@ -10,6 +10,7 @@ use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
 use orrery_scenario::value::{string, text_of, with};
 use orrery_scenario::written::{ClusterStep, WrittenStep};
+use orrery_verify::offsets::situation::Situation;
 use serde::Serialize;
 
 use crate::design::TimedDesign;
@@ -41,6 +42,16 @@ impl Event {
         Self::AddBroker,
         Self::RemoveBroker,
     ];
+
+    /// The event that causes a situation. The others need a transaction, or a broker that lags.
+    #[must_use]
+    pub const fn causing(situation: Situation) -> Option<Self> {
+        match situation {
+            Situation::FirstCommit => Some(Self::Crash),
+            Situation::Return => Some(Self::SecondCrash),
+            Situation::BothAccept | Situation::Transaction | Situation::MovedTransaction => None,
+        }
+    }
 }
 
 /// The actions of an event. Every design gets the same ones, at the same times.
@@ -48,8 +59,10 @@ impl Event {
 pub struct Script {
     pub(super) event: Event,
     /// The broker that crashes, joins or leaves.
-    broker: Arc<str>,
+    pub(super) broker: Arc<str>,
     actions: Vec<Arc<Action>>,
+    /// It is simulated at least up to this time.
+    end: Millis,
 }
 
 impl Script {
@@ -80,19 +93,26 @@ impl Script {
             Event::AddBroker => vec![action(Edit::AddBroker(None))?],
             Event::RemoveBroker => vec![action(Edit::RemoveBroker(broker.clone()))?],
         };
-        let actions = Vec::from_iter(actions.iter().map(|action| {
-            let noted = |step: &Json| with(step.clone(), "note", string(WATCHED));
-            Action::new(
-                action.at,
-                &Vec::from_iter(action.steps.iter().map(noted)),
-                true,
-            )
-        }));
+        let actions = Vec::from_iter(
+            actions
+                .iter()
+                .map(|action| watched(action.at, &action.steps)),
+        );
         Ok(Self {
             event,
             broker,
             actions,
+            end: at,
         })
+    }
+
+    pub(super) fn followed_by(&self, at: Millis, steps: &[Json], end: Millis) -> Self {
+        let mut longer = Self {
+            end,
+            ..self.clone()
+        };
+        longer.actions.push(watched(at, steps));
+        longer
     }
 
     pub(super) fn title(&self) -> Message {
@@ -126,17 +146,18 @@ impl Script {
     /// Simulates it after all actions of a session.
     pub(super) fn after(&self, cluster: &Session) -> Result<Job, SessionError> {
         let change = self.insertion(cluster.actions().len());
-        cluster.replay(vec![change], self.start(), Systems::Kaas, cluster)
+        cluster.replay(vec![change], self.end, Systems::Kaas, cluster)
     }
 
     fn insertion(&self, index: usize) -> Change {
         let actions = self.actions.clone();
         Change::Insert { index, actions }
     }
+}
 
-    fn start(&self) -> Millis {
-        self.actions.first().map_or(0, |first| first.at)
-    }
+fn watched(at: Millis, steps: &[Json]) -> Arc<Action> {
+    let noted = |step: &Json| with(step.clone(), "note", string(WATCHED));
+    Action::new(at, &Vec::from_iter(steps.iter().map(noted)), true)
 }
 
 /// The name of an event that has no script.
@@ -250,11 +271,11 @@ impl Session {
                 .sum::<usize>();
         changes.push(script.insertion(first));
         let played = match script.event {
-            Event::SecondCrash => first + script.actions.len() - 1,
+            Event::Crash | Event::SecondCrash => first + script.actions.len() - 1,
             _ => first,
         };
         Ok(self
-            .replay(changes, script.start(), Systems::Kaas, self)?
+            .replay(changes, script.end, Systems::Kaas, self)?
             .playing(played))
     }
 }

@@ -1,7 +1,7 @@
 //! Compares the results of a design with those of kaas.
 
 use orrery_verify::explore::Verdict;
-use orrery_verify::offsets::situation::Column;
+use orrery_verify::offsets::situation::{Column, Situation};
 use serde::Serialize;
 
 use super::upgrade::disputed_groups;
@@ -55,6 +55,11 @@ pub(super) struct Facts<'r> {
     pub(super) offsets: [Option<&'r Column>; 2],
 }
 
+/// Whether chance explains the difference between two counts of groups.
+pub(super) const fn is_within_chance(first: u64, second: u64) -> bool {
+    first.abs_diff(second).pow(2) <= DEVIATIONS.pow(2) * (first + second)
+}
+
 impl Pair {
     pub(super) fn deciding(self) -> [u64; 2] {
         self.generated.unwrap_or(self.own)
@@ -67,7 +72,7 @@ impl Pair {
             100 * gap <= NEGLIGIBLE_PERCENT * kaas.max(design),
             kaas.min(design) == 0,
         );
-        let is_likely = gap.pow(2) <= DEVIATIONS.pow(2) * (kaas + design);
+        let is_likely = is_within_chance(kaas, design);
         let is_chance = match self.measure {
             Measure::LongestPause | Measure::LongestOutage | Measure::RepeatedPerMove => {
                 is_negligible || (self.is_reshuffled && has_zero)
@@ -91,6 +96,16 @@ impl Pair {
 }
 
 impl Verdicts<'_> {
+    pub(super) const fn id(self) -> &'static str {
+        let Self([kaas, _]) = self;
+        kaas.invariant
+    }
+
+    /// Its row in the table of offsets.
+    pub(super) fn situation(self) -> Option<Situation> {
+        Situation::of(self.id())
+    }
+
     pub(super) fn broken(self) -> [bool; 2] {
         self.0.map(|verdict| !verdict.steps.is_empty())
     }
@@ -125,13 +140,13 @@ impl Review {
         }
         pairs.retain(|pair| pair.measure != Measure::RepeatedPerMove || !moves_others(disputed));
         let [kaas, own] = both.map(|own| {
-            let reports = Question::about(own.design).map(|question| self.report(question));
+            let reports = Question::about(own.design).map(|question| self.searched(question));
             let reports = reports.into_iter().collect::<Option<Vec<_>>>();
             Vec::from_iter(
                 reports
                     .into_iter()
                     .flatten()
-                    .flat_map(|report| &report.verdicts),
+                    .flat_map(|searched| &searched.report.verdicts),
             )
         });
         let guarantees = Vec::from_iter(

@@ -98,3 +98,8 @@ pub(super) fn measure(
         ),
     ]))
 }
+
+/// A number of generated groups as a percentage of all.
+pub(super) fn percent(generated: u64) -> u64 {
+    super::shares::share(generated, GENERATED_GROUPS.into(), 100)
+}

@@ -1,13 +1,16 @@
 //! Compares a design with kaas on one cluster: in [`Event`]s, in its guarantees, and during the upgrade.
 //!
 //! Nothing here knows which design is good. [`Review`] runs the model, `facts` compares the results, and `differences`
-//! ranks them. `verdict` and `words` say them.
+//! ranks them. `verdict`, `words` and `lines` say them, and `picture` has what is drawn.
 
 mod differences;
 mod event;
 mod facts;
 mod generated;
+mod lines;
 mod markdown;
+mod picture;
+mod shares;
 mod upgrade;
 mod verdict;
 mod words;
@@ -18,11 +21,11 @@ use std::sync::Arc;
 use orrery_analysis::plan::PlanStart;
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::messages::Message;
-use orrery_model::base::names::shown;
 use orrery_model::kaas::cluster::ASSIGNMENT;
 use orrery_model::protocol::design::Design;
-use orrery_verify::explore::{Bounds, Report, Verdict};
-use orrery_verify::offsets::situation::Column;
+use orrery_verify::counterexample::{Counterexample, Searched};
+use orrery_verify::explore::Bounds;
+use orrery_verify::offsets::situation::{Column, Situation, Table};
 use orrery_verify::search::{self, Search};
 
 pub use self::differences::Side;
@@ -30,12 +33,15 @@ use self::event::Subject;
 pub use self::event::{Event, Script};
 pub use self::facts::Trend;
 use self::generated::{GENERATED_GROUPS, generated_cluster};
+pub use self::lines::{Details, Line};
+pub use self::picture::Picture;
+pub use self::shares::{Bar, Distribution, Population, Shares};
 pub use self::verdict::Difference;
 pub use self::words::{Comparison, EventRows, GuaranteeRow, Row, Value};
 pub use crate::answer::Measure;
 use crate::answer::Measures;
 use crate::design::TimedDesign;
-use crate::{Job, Progress, Session, SessionError, keys};
+use crate::{Edit, Job, Progress, Session, SessionError, keys};
 
 /// The deadlines and events that one slice simulates.
 const SLICE: u64 = 2_000;
@@ -53,7 +59,8 @@ pub struct Review {
     /// What the events are on this cluster. It is known once kaas' own trial has started.
     stage: Option<Stage>,
     trials: Vec<Trial>,
-    reports: Vec<(Question, Arc<Report>)>,
+    searches: Vec<(Question, Searched)>,
+    table: Arc<Table>,
     running: Option<(Task, Work)>,
 }
 
@@ -80,6 +87,8 @@ struct Trial {
 struct Outcome {
     own: Measures,
     generated: Measures,
+    /// The run itself, for the events of kaas in which [`Review::script_of_loss`] places a commit.
+    played: Option<Session>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -115,14 +124,16 @@ impl Review {
     /// Compares the session's design with kaas.
     #[must_use]
     pub fn new(session: &Session) -> Self {
-        Self {
+        let mut review = Self {
             subject: Subject::of(session),
-
             stage: None,
             trials: Vec::new(),
-            reports: Vec::new(),
+            searches: Vec::new(),
+            table: Arc::default(),
             running: None,
-        }
+        };
+        review.update(session);
+        review
     }
 
     /// Turns to another session, and keeps the results that still hold.
@@ -132,6 +143,7 @@ impl Review {
             (self.stage, self.trials, self.running) = (None, Vec::new(), None);
         }
         self.subject = subject;
+        self.table = Arc::new(self.table.choosing(session.design()).unwrap_or_default());
     }
 
     /// Does one slice of work, and returns whether more remains.
@@ -145,22 +157,14 @@ impl Review {
         Ok(self.has_work())
     }
 
-    /// Does one slice of the search for a guarantee under a design. Returns its verdict once that search is done.
-    ///
-    /// # Errors
-    /// The guarantee is unknown.
-    pub fn verdict(&mut self, design: Design, id: &str) -> Result<Option<Verdict>, SessionError> {
-        let unknown = || Message::new(keys::REVIEW_NO_GUARANTEE).with("name", shown(id));
-        let subject = search::Subject::of(id).ok_or_else(unknown)?;
-        let question = Question(subject, subject.noticed(design));
-        if self.report(question).is_none() {
-            self.work_on(Task::Search(question))?;
-        }
-        let mut verdicts = self
-            .report(question)
-            .into_iter()
-            .flat_map(|report| &report.verdicts);
-        Ok(verdicts.find(|verdict| verdict.invariant == id).cloned())
+    /// How kaas, or else the design, breaks a guarantee. `None` if it holds, and until both searches are done.
+    #[must_use]
+    pub fn counterexample(&self, id: &str, is_of_kaas: bool) -> Option<Counterexample> {
+        let subject = search::Subject::of(id)?;
+        let [kaas, own] = [Design::default(), self.design().design]
+            .map(|design| self.searched(Question(subject, subject.noticed(design))));
+        let (breaking, other) = if is_of_kaas { (kaas, own) } else { (own, kaas) };
+        breaking?.counterexample(id, Some(other?))
     }
 
     /// Continues a task, in place of any other that is running.
@@ -186,7 +190,7 @@ impl Review {
             },
             Work::Search(question, mut search) => match search.advance()? {
                 true => return Ok(Some(Work::Search(question, search))),
-                false => self.reports.push((question, Arc::new(search.report()))),
+                false => self.searches.push((question, search.searched())),
             },
         }
         Ok(None)
@@ -214,13 +218,31 @@ impl Review {
             .iter()
             .map(|trial| 1 + trial.outcomes.len())
             .sum::<usize>()
-            + self.reports.len()
+            + self.searches.len()
     }
 
     /// The actions of an event, for [`Session::watch`].
     #[must_use]
     pub fn script(&self, event: Event) -> Option<&Script> {
         self.stage.as_ref()?.scripts.get(&event)?.as_ref().ok()
+    }
+
+    /// The actions that cause a situation on this cluster: its event, and a commit before the first join.
+    /// The commit is left out if no group has two stored offsets, or if the consumers send it themselves.
+    #[must_use]
+    pub fn script_of_loss(&self, situation: Situation) -> Option<Script> {
+        let event = Event::causing(situation)?;
+        let (script, outcome) = self
+            .script(event)
+            .zip(self.outcome(TimedDesign::default(), event))?;
+        let played = outcome.as_ref().ok()?.played.as_ref()?;
+        let commit = played
+            .headline(None)
+            .and_then(|headline| played.early_commit(&headline, None));
+        Some(match commit {
+            Some((at, Edit::Steps(steps))) => script.followed_by(at, &steps, played.end()),
+            _ => script.clone(),
+        })
     }
 
     fn design(&self) -> TimedDesign {
@@ -255,7 +277,7 @@ impl Review {
         match task {
             Task::Start(design) => self.trial(design).is_some(),
             Task::Play(design, event) => self.outcome(design, event).is_some(),
-            Task::Search(question) => self.report(question).is_some(),
+            Task::Search(question) => self.searched(question).is_some(),
         }
     }
 
@@ -267,9 +289,9 @@ impl Review {
         self.trial(design)?.outcomes.get(&event)
     }
 
-    fn report(&self, question: Question) -> Option<&Arc<Report>> {
-        let found = self.reports.iter().find(|(own, _)| *own == question);
-        found.map(|(_, report)| report)
+    fn searched(&self, question: Question) -> Option<&Searched> {
+        let found = self.searches.iter().find(|(own, _)| *own == question);
+        found.map(|(_, searched)| searched)
     }
 
     fn start(&self, task: Task) -> Result<Work, SessionError> {
@@ -309,7 +331,7 @@ impl Review {
                     design,
                     cluster: session,
                     disputed,
-                    offsets: Column::of(design.design)?,
+                    offsets: self.table.column(design.design)?,
                     outcomes: BTreeMap::new(),
                 });
             }
@@ -324,6 +346,9 @@ impl Review {
                 let outcome = Outcome {
                     own: session.measures(),
                     generated: generated.transpose()?.unwrap_or_default(),
+                    played: (design.is_kaas()
+                        && Situation::ALL.map(Event::causing).contains(&Some(event)))
+                    .then_some(session),
                 };
                 self.set_outcome(design, event, Ok(outcome));
             }

@@ -9,7 +9,8 @@ use orrery_model::protocol::design::OffsetsLoad;
 
 use super::differences::{Entry, Side, Topic, headline};
 use super::facts::{Facts, Verdicts};
-use super::{Comparison, Measure};
+use super::words::listed;
+use super::{Comparison, Event, Measure};
 use crate::design::DesignChange;
 use crate::keys;
 
@@ -87,7 +88,7 @@ impl Facts<'_> {
     }
 
     /// A gain begins a sentence, and a loss continues one.
-    fn clause(&self, (topic, side): Entry) -> Message {
+    pub(super) fn clause(&self, (topic, side): Entry) -> Message {
         let either = |gain, loss| Message::new(if side == Side::Better { gain } else { loss });
         match topic {
             Topic::AllOffsets => either(keys::REVIEW_KEEPS_OFFSETS, keys::REVIEW_STILL_LOSES),
@@ -112,9 +113,10 @@ impl Facts<'_> {
                     .with("count", u64_of(alike.count()))
             }
             Topic::Upgrade => keys::REVIEW_UPGRADE_LOSS.into(),
-            Topic::Cost(measure, event) => either(keys::REVIEW_GAIN, keys::REVIEW_LOSS)
-                .with("event", <&str>::from(event))
-                .with("measure", <&str>::from(measure)),
+            Topic::Cost(measure, event) => {
+                let start = either(keys::REVIEW_EVENT_FIRST, keys::REVIEW_EVENT_WITHIN);
+                cost(start, event, measure, side)
+            }
             Topic::ExtraReads => match self.design.design.proposals.offsets_load {
                 OffsetsLoad::Always => keys::REVIEW_READS_ALWAYS.into(),
                 _ => keys::REVIEW_READS_ONCE.into(),
@@ -134,6 +136,26 @@ impl Facts<'_> {
     }
 }
 
+/// A cost as it continues a sentence. `None` for any other difference.
+pub(super) fn cost_clause(entry: Entry) -> Option<Message> {
+    let (Topic::Cost(measure, event), side) = entry else {
+        return None;
+    };
+    Some(cost(keys::REVIEW_EVENT_WITHIN.into(), event, measure, side))
+}
+
+/// `start` names the event.
+fn cost(start: Message, event: Event, measure: Measure, side: Side) -> Message {
+    let key = if side == Side::Better {
+        keys::REVIEW_GAIN
+    } else {
+        keys::REVIEW_LOSS
+    };
+    Message::new(key)
+        .with("event", vec![start.with("event", <&str>::from(event))])
+        .with("measure", <&str>::from(measure))
+}
+
 impl Comparison {
     fn sentences(&self, side: Side) -> impl Iterator<Item = Message> {
         let own = self.differences.iter().filter(move |own| own.side == side);
@@ -145,6 +167,24 @@ impl Comparison {
     pub fn reason(&self) -> Option<Message> {
         self.sentences(Side::Unknown)
             .reduce(orrery_analysis::answer::then)
+    }
+
+    /// What a picture that leaves the page must say about the design.
+    #[must_use]
+    pub fn notice(&self) -> Option<Message> {
+        let names = self
+            .changes
+            .iter()
+            .map(|change| Message::new(keys::REVIEW_CAUSE).with("name", vec![change.name()]));
+        let names = listed(keys::REVIEW_LIST_AND, names.collect())?;
+        Some(Message::new(keys::REVIEW_NOTICE).with("names", vec![names]))
+    }
+
+    /// The sentences below the conclusion.
+    #[must_use]
+    pub fn lead(&self) -> Vec<Message> {
+        let reason = self.reason().or_else(|| self.cause.clone());
+        reason.into_iter().chain(self.remarks.clone()).collect()
     }
 
     /// `None` until the comparison is complete.

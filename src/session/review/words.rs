@@ -1,16 +1,19 @@
 //! A comparison as people read it. The page, the command and Markdown only lay it out.
 
+use std::sync::Arc;
+
 use orrery_analysis::answer::{Amount, Tone};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::protocol::design::{CommitCheck, Design, Fallback, OffsetsLoad};
 use orrery_scenario::overridden_rules;
 use orrery_verify::explore::Verdict;
+use orrery_verify::offsets::situation::Table;
 
-use super::differences::{Entry, Side};
+use super::differences::{Entry, Side, headline};
 use super::facts::{Facts, Pair, Verdicts, moves_others};
-use super::generated::GENERATED_GROUPS;
-use super::{BOUNDS, Difference, Event, Measure, Question, Review, Trend, event};
+use super::generated::{GENERATED_GROUPS, percent};
+use super::{BOUNDS, Difference, Event, Line, Measure, Question, Review, Trend, event};
 use crate::answer::told_time;
 use crate::design::{DesignChange, TimedDesign};
 use crate::keys;
@@ -27,6 +30,14 @@ pub struct Comparison {
     pub tone: Tone,
     /// The most important one comes first.
     pub differences: Vec<Difference>,
+    /// Which of several changes causes the conclusion's cost, or else its gain.
+    pub cause: Option<Message>,
+    /// What happens to stored offsets. It is known from the start.
+    pub table: Arc<Table>,
+    /// The most important thing that the design does to them.
+    pub offsets_verdict: Message,
+    /// What stands below the table of offsets, and below the shares of the brokers.
+    pub lines: [Vec<Line>; 2],
     /// The changes that have no effect.
     pub remarks: Vec<Message>,
     pub events: Vec<EventRows>,
@@ -109,7 +120,12 @@ impl Review {
             .filter(|change| design.design.overriding(change.rule).is_none());
         let alone = effective.map(|change| (change.clone(), self.facts(TimedDesign::only(change))));
         let (bundle, (tone, conclusion)) = (Bundle(alone.collect()), facts.conclusion());
-        let differences = facts.differences().into_iter();
+        let differences = facts.differences();
+        let [gain, cost] = headline(&differences);
+        let cause = |key: Key, entry: Option<Entry>| {
+            let cause = difference(entry?, &facts, &bundle).cause?;
+            Some(Message::new(key).with("cause", vec![cause]))
+        };
         let mut guarantees = Vec::from_iter(
             facts
                 .guarantees
@@ -128,7 +144,13 @@ impl Review {
             scope: self.scope(changes.len()),
             tone,
             conclusion: facts.is_complete.then_some(conclusion),
+            cause: cause(keys::REVIEW_COST_CAUSE, cost)
+                .or_else(|| cause(keys::REVIEW_GAIN_CAUSE, gain)),
+            table: self.table.clone(),
+            offsets_verdict: facts.offsets_verdict(&differences).0,
+            lines: facts.lines(),
             differences: differences
+                .into_iter()
                 .map(|entry| difference(entry, &facts, &bundle))
                 .collect(),
             remarks: remarks(design.design, &bundle),
@@ -139,7 +161,7 @@ impl Review {
             legend: has_generated
                 .then(|| Message::new(keys::REVIEW_GENERATED).with("count", GENERATED_GROUPS)),
             searched: self
-                .searched(guarantees.iter().filter(|row| !row.is_shown()).count())
+                .extent(guarantees.iter().filter(|row| !row.is_shown()).count())
                 .filter(|_| !guarantees.is_empty()),
             guarantees,
             upgrade: self.upgrade(&facts).filter(|_| !changes.is_empty()),
@@ -184,15 +206,15 @@ impl Review {
         })
     }
 
-    fn searched(&self, holding: usize) -> Option<Message> {
-        let reports = Question::about(self.design().design).map(|question| self.report(question));
+    fn extent(&self, holding: usize) -> Option<Message> {
+        let reports = Question::about(self.design().design).map(|question| self.searched(question));
         let [offsets, ownership] = reports;
         let searched = Message::new(keys::REVIEW_SEARCHED).with("depth", BOUNDS.depth);
         let searched = searched.with("holding", u64_of(holding));
         Some(
             searched
-                .with("offsets", offsets?.states)
-                .with("ownership", ownership?.states),
+                .with("offsets", offsets?.report.states)
+                .with("ownership", ownership?.report.states),
         )
     }
 
@@ -358,11 +380,6 @@ fn changes_startup(design: Design) -> bool {
     design.rules.bootstrap != Design::default().rules.bootstrap
 }
 
-fn percent(generated: u64) -> u64 {
-    let all = u64::from(GENERATED_GROUPS);
-    (100 * generated + all / 2) / all
-}
-
 fn guarantee_row(both: Verdicts<'_>, bundle: &Bundle<'_>) -> GuaranteeRow {
     let (Verdicts([kaas, _]), trend) = (both, both.trend());
     let (causes, cause) = bundle.causes(trend != Trend::Same, |alone| {
@@ -418,7 +435,7 @@ fn remarks(design: Design, bundle: &Bundle<'_>) -> Vec<Message> {
 }
 
 /// "a", "a or b", "a, b or c", where `last` has the conjunction.
-fn listed(last: Key, mut items: Vec<Message>) -> Option<Message> {
+pub(super) fn listed(last: Key, mut items: Vec<Message>) -> Option<Message> {
     let join = |key, first, second| {
         Message::new(key)
             .with("first", vec![first])

@@ -156,9 +156,9 @@ fn a_repair_says_which_order_of_events_was_tried() {
     assert_eq!(exposed(&session), []);
     let limits = session.headline(None).unwrap().answer.limits;
     assert!(
-        limits
-            .iter()
-            .any(|limit| limit.text().contains("Other orders of events")),
+        limits.iter().any(|limit| limit
+            .text()
+            .contains("only a commit before the first join was tried")),
         "{limits:?}"
     );
 }

@@ -8,8 +8,11 @@ use orrery_model::base::messages::Locale;
 use orrery_model::protocol::design::proposed_variants;
 use orrery_model::protocol::rules::faulty_variants;
 use orrery_session::TimedDesign;
-use orrery_session::review::{Comparison, Event, Measure, Review, Row, Side, Trend};
+use orrery_session::review::{
+    Comparison, Event, Measure, Picture, Population, Review, Row, Shares, Side, Trend,
+};
 use orrery_testing::golden;
+use orrery_verify::offsets::situation::Situation;
 
 use crate::exposure::before;
 use crate::support::*;
@@ -60,9 +63,25 @@ fn number(comparison: &Comparison, event: Event, measure: Measure) -> u64 {
 
 #[test]
 fn comparisons_of_the_example_match_the_golden_file() {
-    let all = COMPARISONS
-        .iter()
-        .map(|(_, own)| own.markdown(1, Locale::English));
+    let all = COMPARISONS.iter().map(|(_, own)| {
+        let events = Picture::of_outcome(own.table.main_outcome().unwrap()).unwrap();
+        let pictures = [Picture::Repairs(own.table.clone()), events];
+        let lines = own
+            .lines
+            .concat()
+            .into_iter()
+            .map(|line| format!("> {}\n", line.whole().unwrap().text()));
+        own.markdown(
+            1,
+            if own.changes.len() > 1 {
+                &pictures
+            } else {
+                &[]
+            },
+            Locale::English,
+        ) + "\n"
+            + &String::from_iter(lines)
+    });
     golden(
         "snapshots/design-reviews.md",
         &Vec::from_iter(all).join("\n"),
@@ -289,4 +308,112 @@ fn no_known_bad_rule_is_an_unqualified_gain() {
         conclusions += &format!("{rule}={variant}: {conclusion}\n");
     }
     golden("snapshots/design-reviews-of-bad-rules.txt", &conclusions);
+}
+
+/// One line for each design, with its labels at each stage.
+fn labels(shares: &Shares) -> Vec<String> {
+    let stage = |own: &orrery_session::review::Distribution| {
+        let bars = own
+            .bars
+            .iter()
+            .map(|bar| bar.label.text().replace(" %", "") + if bar.is_extreme { "!" } else { "" });
+        Vec::from_iter(bars).join("/")
+    };
+    let row = |(_, stages): &(_, Vec<_>)| Vec::from_iter(stages.iter().map(stage)).join(" ");
+    shares.designs.iter().map(row).collect()
+}
+
+fn shares(rules: &str, population: Population) -> Shares {
+    Shares::of(&redesigned(&example(), rules), population)
+        .unwrap()
+        .unwrap()
+}
+
+/// Real brokers had 24/14/22, 24/0/36 during and after the crash, and 0/22/38 after a rolling restart.
+#[test]
+fn groups_that_stay_on_their_fallback_leave_a_broker_empty() {
+    let all = shares("failoverPin=fallback", Population::Generated);
+    let [kaas, own] = &labels(&all)[..] else {
+        panic!("{all:?}")
+    };
+    assert_eq!(kaas, "33/34/33 33/down/67! 33/34/33 33/34/33");
+    assert_eq!(own, "33/34/33 33/down/67! 33/0!/67! 0!/33/67!");
+    assert!(
+        all.designs[1].1[3]
+            .note
+            .as_ref()
+            .unwrap()
+            .0
+            .text()
+            .ends_with("kaas-0 stays empty")
+    );
+}
+
+#[test]
+fn a_design_that_changes_scaling_most_shows_scaling() {
+    for (rules, last) in [
+        ("placement=rendezvous", "If kaas-2 is removed"),
+        ("fallback=by-id", "After a rolling restart"),
+    ] {
+        assert_eq!(shares(rules, Population::Generated).stages[3].text(), last);
+    }
+}
+
+#[test]
+fn the_bars_of_the_clusters_own_groups_agree_with_its_simulation() {
+    for rules in [
+        "placement=rendezvous",
+        "fallback=by-id",
+        "failoverPin=fallback",
+    ] {
+        let all = shares(rules, Population::Own);
+        let mut stages = vec![(1, Event::Crash)];
+        if all.event == Event::AddBroker {
+            stages.extend([(2, Event::AddBroker), (3, Event::RemoveBroker)]);
+        }
+        for ((index, event), side) in stages
+            .into_iter()
+            .flat_map(|stage| [(stage, 0), (stage, 1)])
+        {
+            let bars = all.designs[side].1[index].bars.iter();
+            let simulated = |measure| row(of(rules), event, measure).values[side].amount.number;
+            assert_eq!(
+                Some(bars.clone().map(|bar| bar.moved).sum()),
+                simulated(Measure::Moves),
+                "{rules} {event:?}"
+            );
+            assert_eq!(
+                bars.filter_map(|bar| bar.groups).max(),
+                simulated(Measure::BusiestAfterwards),
+                "{rules} {event:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_situation_that_is_played_on_the_cluster_loses_offsets_where_its_cell_says() {
+    let mut review = Review::new(&example());
+    for rules in ["", "offsetsLoad=if-uncached", "offsetsLoad=always"] {
+        let (table, cluster) = (
+            compare(&mut review, &example(), rules).table,
+            redesigned(&example(), rules),
+        );
+        for situation in [Situation::FirstCommit, Situation::Return] {
+            let mut played = cluster
+                .watch(&review.script_of_loss(situation).unwrap())
+                .unwrap()
+                .finish()
+                .unwrap();
+            played.seek_time(played.end());
+            let conclusion = played.headline(None).unwrap().answer.conclusion.text();
+            let has_loss = conclusion.contains("committed offsets");
+            let cell = table.columns[table.chosen].outcome(situation).unwrap();
+            assert_eq!(
+                has_loss,
+                cell.loss.is_some(),
+                "{rules} {situation:?}: {conclusion}"
+            );
+        }
+    }
 }

@@ -29,6 +29,7 @@ pub use self::event::GROUP;
 use self::event::{BROKERS, Broker, Event, FIRST_OFFSET, Producer, Sender, TOPIC};
 pub use self::guarantee::Guarantee;
 pub use self::play::{Loss, Order};
+pub use self::rows::Names;
 use self::state::{Offsets, Past, State};
 use crate::explore::{Report, Verdict, failing_scenario, scenario_name};
 use crate::keys;

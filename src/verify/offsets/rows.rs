@@ -16,8 +16,33 @@ use crate::sequence::{Arrow, Cell, Emphasis, Lane, LaneKind, Row, Run, Sequence,
 /// The lane of the clients comes first, and that of the file last.
 const CLIENT_LANE: usize = 0;
 
+/// What a figure calls the group and the two brokers.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Names {
+    pub group: String,
+    /// The group's first coordinator, and the broker to which it moves.
+    pub brokers: [String; 2],
+}
+
+impl Default for Names {
+    fn default() -> Self {
+        Self {
+            group: GROUP.to_owned(),
+            brokers: BROKERS.map(str::to_owned),
+        }
+    }
+}
+
+impl Names {
+    fn broker<'a>(&'a self, id: &'a str) -> &'a str {
+        let name = index_of(id).and_then(|index| self.brokers.get(index));
+        name.map_or(id, String::as_str)
+    }
+}
+
 /// What all runs of one order share.
 struct Outline<'a> {
+    names: &'a Names,
     events: &'a [Event],
     /// The events of each row after the first. The loads of an assignment share the row of its cause.
     rows: Vec<Range<usize>>,
@@ -32,14 +57,14 @@ impl Order {
     ///
     /// # Errors
     /// None in practice, because every event of an order can happen under every design.
-    pub fn beside_kaas(&self, design: Design) -> Result<Sequence, RunError> {
+    pub fn beside_kaas(&self, design: Design, names: &Names) -> Result<Sequence, RunError> {
         let mut designs = vec![Design::default(), design];
         designs.dedup();
         let played = designs
             .iter()
             .map(|design| Player::new(*design)?.play(self));
         let played = played.collect::<Result<Vec<_>, _>>()?;
-        let outline = Outline::of(&self.events, &played);
+        let outline = Outline::of(&self.events, &played, names);
         let runs = designs.iter().zip(&played);
         Ok(Sequence {
             lanes: outline.lanes(),
@@ -52,7 +77,7 @@ impl Order {
 }
 
 impl<'a> Outline<'a> {
-    fn of(events: &'a [Event], played: &[Vec<Moment>]) -> Self {
+    fn of(events: &'a [Event], played: &[Vec<Moment>], names: &'a Names) -> Self {
         let mut rows = Vec::<Range<usize>>::new();
         for (index, event) in events.iter().enumerate() {
             let is_load = matches!(event, Event::Read(_) | Event::Forget(_));
@@ -73,6 +98,7 @@ impl<'a> Outline<'a> {
         let writes = |moments: &Vec<Moment>| matches!(moments[..], [.., before, after] if before.stored != after.stored);
         let is_commit = matches!(events.last(), Some(Event::Commit { .. } | Event::EndTxn(_)));
         Self {
+            names,
             events,
             rows,
             brokers,
@@ -98,7 +124,7 @@ impl<'a> Outline<'a> {
         let memory = |broker| {
             (
                 LaneKind::Memory,
-                Message::new(keys::SEQUENCE_MEMORY).with("broker", broker),
+                Message::new(keys::SEQUENCE_MEMORY).with("broker", self.names.broker(broker)),
             )
         };
         let brokers = self
@@ -107,7 +133,7 @@ impl<'a> Outline<'a> {
             .filter_map(|index| BROKERS.get(*index).copied());
         let file = (
             LaneKind::File,
-            Message::new(keys::SEQUENCE_FILE).with("group", GROUP),
+            Message::new(keys::SEQUENCE_FILE).with("group", self.names.group.as_str()),
         );
         let all = [client]
             .into_iter()
@@ -122,17 +148,22 @@ impl<'a> Outline<'a> {
 
     fn sentences(&self, played: &[Vec<Moment>]) -> Vec<Message> {
         let start = Message::new(keys::SEQUENCE_START)
-            .with("group", GROUP)
+            .with("group", self.names.group.as_str())
             .with("offset", FIRST_OFFSET.to_string());
         let events = self.rows.iter().filter_map(|row| {
             let ends = played
                 .iter()
                 .filter_map(|moments| moments.get(row.start).zip(moments.get(row.end)));
-            Some(sentence(self.events.get(row.start)?, &Vec::from_iter(ends)))
+            Some(sentence(
+                self.events.get(row.start)?,
+                &Vec::from_iter(ends),
+                self.names,
+            ))
         });
         let last = self.events.last().filter(|_| self.has_last_write);
-        let write =
-            last.map(|last| Message::new(keys::SEQUENCE_LAST_WRITE).with("broker", last.broker()));
+        let write = last.map(|last| {
+            Message::new(keys::SEQUENCE_LAST_WRITE).with("broker", self.names.broker(last.broker()))
+        });
         [start].into_iter().chain(events).chain(write).collect()
     }
 
@@ -301,11 +332,11 @@ fn request(event: &Event) -> Option<Message> {
 }
 
 /// `ends` has the moments before and after the row in each run. The sentence says only what holds in all of them.
-fn sentence(event: &Event, ends: &[(&Moment, &Moment)]) -> Message {
+fn sentence(event: &Event, ends: &[(&Moment, &Moment)], names: &Names) -> Message {
     let of = |key| {
         Message::new(key)
-            .with("broker", event.broker())
-            .with("group", GROUP)
+            .with("broker", names.broker(event.broker()))
+            .with("group", names.group.as_str())
     };
     let cause = match *event {
         Event::Kill { .. } => of(keys::SEQUENCE_KILL),
@@ -355,8 +386,8 @@ fn sentence(event: &Event, ends: &[(&Moment, &Moment)]) -> Message {
         .fold(cause, |text, (key, broker)| match broker {
             Some(broker) => Message::new(key)
                 .with("event", vec![text])
-                .with("group", GROUP)
-                .with("broker", broker),
+                .with("group", names.group.as_str())
+                .with("broker", names.broker(broker)),
             None => text,
         })
 }

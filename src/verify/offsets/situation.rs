@@ -7,11 +7,11 @@ use orrery_model::base::messages::Message;
 use orrery_model::protocol::design::Design;
 use orrery_scenario::RunError;
 
-use super::Guarantee;
 use super::event::{BROKERS, Event, Sender};
 use super::play::{Loss, Order, Player, last_loss};
+use super::{Guarantee, Names};
 use crate::keys;
-use crate::sequence::Sequence;
+use crate::sequence::{Sequence, chosen_name, design_name};
 
 /// kaas and its four repairs. The numbers are the failovers of patched real brokers that lost offsets, and all of them.
 const REPAIRS: [(&str, &str, [u32; 2]); 5] = [
@@ -103,6 +103,12 @@ impl Situation {
     #[must_use]
     pub fn title(self) -> Message {
         Message::new(keys::SITUATION_TITLE).with("clause", vec![self.clause()])
+    }
+
+    /// The label of its row where no heading precedes it.
+    #[must_use]
+    pub fn question(self) -> Message {
+        Message::new(keys::SITUATION_QUESTION).with("clause", vec![self.clause()])
     }
 
     /// The most ordinary one comes first.
@@ -251,7 +257,7 @@ impl Outcome {
 
     /// The word with its condition.
     #[must_use]
-    pub fn text(&self) -> Message {
+    pub fn qualified(&self) -> Message {
         self.condition().map_or(self.word(), |condition| {
             Message::new(keys::SITUATION_QUALIFIED)
                 .with("word", vec![self.word()])
@@ -264,7 +270,15 @@ impl Outcome {
     /// # Errors
     /// None in practice, because the same events have been played before.
     pub fn sequence(&self) -> Result<Sequence, RunError> {
-        self.order.beside_kaas(self.design)
+        self.sequence_of(&Names::default())
+    }
+
+    /// The same for another group and its brokers.
+    ///
+    /// # Errors
+    /// As [`Self::sequence`].
+    pub fn sequence_of(&self, names: &Names) -> Result<Sequence, RunError> {
+        self.order.beside_kaas(self.design, names)
     }
 }
 
@@ -285,6 +299,12 @@ impl Column {
         self.outcomes.iter().find(|own| own.situation == situation)
     }
 
+    /// Its first loss, or else its first outcome.
+    #[must_use]
+    pub fn first_loss(&self) -> Option<&Outcome> {
+        self.outcomes.iter().min_by_key(|own| own.loss.is_none())
+    }
+
     /// How many failovers of real brokers with this design lost offsets, if it was tried.
     #[must_use]
     pub fn real_runs(&self) -> Option<Message> {
@@ -303,6 +323,14 @@ impl Table {
     /// # Errors
     /// As [`Column::of`].
     pub fn of(chosen: Design) -> Result<Self, RunError> {
+        Self::default().choosing(chosen)
+    }
+
+    /// The table for another design. It plays only the column that this one lacks.
+    ///
+    /// # Errors
+    /// As [`Column::of`].
+    pub fn choosing(&self, chosen: Design) -> Result<Self, RunError> {
         let repairs = REPAIRS
             .iter()
             .filter_map(|(rule, variant, _)| Design::only(rule, variant));
@@ -317,10 +345,31 @@ impl Table {
         Ok(Self {
             columns: designs
                 .into_iter()
-                .map(Column::of)
+                .map(|design| self.column(design))
                 .collect::<Result<_, _>>()?,
             chosen: index,
         })
+    }
+
+    /// The column of any design.
+    ///
+    /// # Errors
+    /// As [`Column::of`].
+    pub fn column(&self, design: Design) -> Result<Column, RunError> {
+        let known = self.columns.iter().find(|own| own.design == design);
+        known.cloned().map_or_else(|| Column::of(design), Ok)
+    }
+
+    /// The heading of the column with this index. That of a chosen repair says so.
+    #[must_use]
+    pub fn heading(&self, index: usize) -> Message {
+        let design = self.columns.get(index).map(|own| own.design);
+        let name = if index == self.chosen {
+            chosen_name
+        } else {
+            design_name
+        };
+        name(design.unwrap_or_default())
     }
 
     /// The outcome that says most about the chosen design: a loss that kaas does not have, or else its first loss.

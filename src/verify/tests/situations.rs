@@ -50,7 +50,7 @@ fn the_table_has_the_losses_of_real_brokers() {
         let cells = table
             .columns
             .iter()
-            .map(|column| column.outcome(situation).unwrap().text().text());
+            .map(|column| column.outcome(situation).unwrap().qualified().text());
         Vec::from_iter(cells).join(" | ")
     };
     assert_eq!(

@@ -1076,7 +1076,7 @@ plan-unfinished-rollout = Kubernetes has not finished a change of the StatefulSe
 plan-do-await-rollout = Wait until the StatefulSet has finished. Then plan again from a new snapshot.
 plan-do-resolve-hold = Follow the steps that this command prints. Then plan again from a new snapshot.
 # shared
-only-early-commit-tried = Under this proposal, only a commit before the first join was tried for lost offsets. Other orders of events can still lose some, and Verify or the command explore finds them.
+only-early-commit-tried = For lost offsets, only a commit before the first join was tried here. Verify and the command explore try the other orders of events.
 plan-recovery-omits = Times omit pod start-up and DNS. In tests, groups recovered in up to 25 s.
 plan-answer-no-go = No-go: { $rest }
 plan-answer-unknown = Cannot tell whether the restart is safe: { $rest }

@@ -889,13 +889,14 @@ review-gate = { $count ->
    *[other] { $count } differences are
 } worse than in kaas
 review-list-and = { $first } and { $second }
-review-gain = { $event ->
+review-event-first = { $event ->
     [crash] A crash
     [second-crash] A second crash
     [rolling-restart] A rolling restart
     [add-broker] Adding a broker
    *[remove-broker] Removing a broker
-} { $measure ->
+}
+review-gain = { $event } { $measure ->
     [skipped-records] skips fewer records
     [unserved-groups] leaves fewer groups without a coordinator
     [unconsumed-partitions] leaves fewer partitions without a consumer
@@ -909,13 +910,14 @@ review-gain = { $event ->
     [repeated-per-move] repeats fewer records
    *[offsets-at-risk] puts the offsets of fewer groups at risk
 }
-review-loss = { $event ->
+review-event-within = { $event ->
     [crash] a crash
     [second-crash] a second crash
     [rolling-restart] a rolling restart
     [add-broker] adding a broker
    *[remove-broker] removing a broker
-} { $measure ->
+}
+review-loss = { $event } { $measure ->
     [skipped-records] skips more records
     [unserved-groups] leaves groups without a coordinator
     [unconsumed-partitions] leaves partitions without a consumer
@@ -941,6 +943,54 @@ review-upgrade-loss = old and new brokers disagree on coordinators during the up
 review-still-loses = moves still lose offsets, as in kaas
 review-newly-broken = Only kaas keeps this guarantee: “{ $guarantee }”
 review-no-effect = By itself, “{ $name }” changes nothing in these events and guarantees.
+review-notice = Your design is kaas with { $names }. It is simulated, and not a release of kaas.
+review-stored-offsets = Stored offsets
+review-cost-cause = That cost arises { $cause }.
+review-gain-cause = That gain arises { $cause }.
+review-line-newly-broken = Broken only in your design:
+review-line-still-broken = Still broken:
+review-line-also-broken = Also broken:
+review-line-all-hold = All other guarantees hold.
+review-line-upgrade = The upgrade is a risk.
+review-line-upgrade-share = During it, { $percent } % of the groups without a pin can have two coordinators or none.
+review-line-upgrade-count = During it, { $count ->
+    [one] 1 group
+   *[other] { $count } groups
+} can have two coordinators or none.
+review-line-still-loses = Moves still lose offsets, as in kaas
+review-line-loses = A move can lose offsets
+review-line-choose = Change a rule to compare its costs with those of kaas.
+review-line-worse = Also worse:
+review-line-better = Also better:
+review-line-other-costs = The other costs that were compared are as in kaas.
+review-line-same-costs = Moves and pauses are as in kaas.
+review-line-same-moves = Moves are as in kaas.
+review-line-agreed = During the upgrade, all brokers agree on coordinators.
+review-line-more = { $count } more
+review-line-and = { $first }, and { $second }
+review-shares = Share of the groups on each broker
+review-shares-own = Groups on each broker
+review-population-generated = { $count } generated groups
+review-population-own = This cluster's { $count }
+review-stage = { $stage ->
+    [down] { $broker } is down
+    [returned] It has returned
+    [restarted] After a rolling restart
+    [added] If { $broker } is added
+    [removed] If { $broker } is removed
+   *[before] Before
+}
+review-stage-receivers = { $count ->
+    [0] None moves
+    [one] All go to one broker
+   *[other] They go to { $count } brokers
+}
+review-stage-all-back = All move back
+review-stage-none-back = None moves back
+review-stage-moved = Moved: { $amount }
+review-stage-moves = { $moves } moves per group
+review-stage-empty = { $moves }; { $broker } stays empty
+review-stage-down = down
 
 review-event = { $event ->
     [crash] { $broker ->
@@ -952,7 +1002,7 @@ review-event = { $event ->
     [add-broker] A broker is added
    *[remove-broker] A broker is removed
 }
-review-no-guarantee = There is no guarantee { $name }.
+# shared
 review-no-groups = No running broker coordinates a group.
 review-measure = { $measure ->
     [offsets-at-risk-with-assign] The same, if consumers use assign()

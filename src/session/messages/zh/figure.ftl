@@ -685,13 +685,14 @@ review-gate = { $count ->
    *[other] 有 { $count } 项差别比 kaas 差
 }
 review-list-and = { $first }和{ $second }
-review-gain = { $event ->
+review-event-first = { $event ->
     [crash] 崩溃
     [second-crash] 第二次崩溃
     [rolling-restart] 滚动重启
     [add-broker] 扩容
    *[remove-broker] 缩容
-}{ $measure ->
+}
+review-gain = { $event }{ $measure ->
     [skipped-records] 跳过的记录更少
     [unserved-groups] 之后没有协调器的组更少
     [unconsumed-partitions] 之后没有消费者的分区更少
@@ -705,13 +706,14 @@ review-gain = { $event ->
     [repeated-per-move] 重复处理的记录更少
    *[offsets-at-risk] 时可能丢失 Offset 的组更少
 }
-review-loss = { $event ->
+review-event-within = { $event ->
     [crash] 崩溃
     [second-crash] 第二次崩溃
     [rolling-restart] 滚动重启
     [add-broker] 扩容
    *[remove-broker] 缩容
-}{ $measure ->
+}
+review-loss = { $event }{ $measure ->
     [skipped-records] 跳过的记录更多
     [unserved-groups] 之后有组没有协调器
     [unconsumed-partitions] 之后有分区没有消费者
@@ -731,6 +733,51 @@ review-upgrade-loss = 升级期间新旧 broker 对协调器的判断不一致
 review-still-loses = 迁移仍会丢失 Offset，与 kaas 相同
 review-newly-broken = 只有 kaas 满足这项保证：“{ $guarantee }”
 review-no-effect = 单独使用时，“{ $name }”在这些事件和保证中不带来任何变化。
+review-notice = 你的设计是 kaas 加上{ $names }。它是模拟的，不是 kaas 的某个版本。
+review-stored-offsets = 已保存的 Offset
+review-cost-cause = 这一代价的来源：{ $cause }。
+review-gain-cause = 这一收益的来源：{ $cause }。
+review-line-newly-broken = 仅在你的设计中不成立：
+review-line-still-broken = 仍不成立：
+review-line-also-broken = 此外：
+review-line-all-hold = 其他保证全部成立。
+review-line-upgrade = 升级有风险。
+review-line-upgrade-share = 升级期间，{ $percent }% 未固定的组可能有两个协调器或没有协调器。
+review-line-upgrade-count = 升级期间，{ $count } 个组可能有两个协调器或没有协调器。
+review-line-still-loses = 迁移仍会丢失 Offset，与 kaas 相同
+review-line-loses = 迁移可能丢失 Offset
+review-line-choose = 改动一条规则，即可比较它与 kaas 的代价。
+review-line-worse = 其他变差之处：
+review-line-better = 其他改善之处：
+review-line-other-costs = 比较过的其他代价与 kaas 相同。
+review-line-same-costs = 迁移和暂停与 kaas 相同。
+review-line-same-moves = 迁移与 kaas 相同。
+review-line-agreed = 升级期间，所有 broker 对协调器的判断一致。
+review-line-more = 另有 { $count } 项
+review-line-and = { $first }，{ $second }
+review-shares = 每个 broker 上组的占比
+review-shares-own = 每个 broker 上的组数
+review-population-generated = { $count } 个生成的组
+review-population-own = 此集群的 { $count } 个组
+review-stage = { $stage ->
+    [down] { $broker } 宕机
+    [returned] 它已恢复
+    [restarted] 滚动重启之后
+    [added] 若添加 { $broker }
+    [removed] 若移除 { $broker }
+   *[before] 之前
+}
+review-stage-receivers = { $count ->
+    [0] 没有组迁移
+    [1] 全部迁到一个 broker
+   *[other] 分散到 { $count } 个 broker
+}
+review-stage-all-back = 全部迁回
+review-stage-none-back = 没有组迁回
+review-stage-moved = 迁移：{ $amount }
+review-stage-moves = 每个组迁移 { $moves } 次
+review-stage-empty = { $moves }；{ $broker } 没有组
+review-stage-down = 宕机
 
 review-event = { $event ->
     [crash] { $broker ->
@@ -742,7 +789,6 @@ review-event = { $event ->
     [add-broker] 添加一个 broker
    *[remove-broker] 移除一个 broker
 }
-review-no-guarantee = 没有名为 { $name } 的保证。
 review-no-groups = 没有任何运行中的 broker 协调消费者组。
 review-measure = { $measure ->
     [offsets-at-risk-with-assign] 同上，消费者使用 assign() 时

@@ -26,7 +26,7 @@ sequence-request = { $request ->
 sequence-read = read
 sequence-write = write
 sequence-delete = delete
-sequence-start = { $group } has committed { $offset } on partitions 0 and 1
+sequence-start = { $group } has committed { $offset } on both partitions
 sequence-kill = { $broker } crashes
 sequence-restart = { $broker } starts again
 sequence-pin = { $group } is pinned to { $broker }
@@ -96,6 +96,7 @@ situation-clause = { $situation ->
    *[first-commit] a commit arrives before the first join
 }
 situation-title = If { $clause }
+situation-question = Stored offsets, if { $clause }
 situation-outcome = { $outcome ->
     [erased] erased
     [rewound] rewound
@@ -107,9 +108,29 @@ situation-condition = { $condition ->
    *[either] with assign() or lag
 }
 situation-qualified = { $word } { $condition }
-situation-heading = What happens to stored offsets if…
+situation-heading = What happens to stored offsets if:
+situation-chosen = Your design: { $name }
 situation-real = Real brokers: failovers with a loss
 situation-real-runs = { $lost } of { $all }
 situation-real-details = The last row is from recorded runs of kaas, patched with each repair. Each run had seven groups of Java consumers, and deleted their coordinator's pod. These were plain failovers, without a transaction, which is why “Read after each move” passed them. With “Check who commits”, only the consumers that use assign() lost offsets.
-trade = Compared with kaas up to depth { $depth }, this design repairs { $repaired } of { $count } invariants and breaks { $broken } that kaas keeps. Both break { $both }
-trade-of-kaas = kaas breaks { $both } of { $count } invariants
+trade = Compared with kaas up to depth { $depth }, this design repairs { $repaired } of { $count } guarantees and breaks { $broken } that kaas keeps. Both break { $both }
+trade-of-kaas = kaas breaks { $both } of { $count } guarantees
+guarantee-fault = { $id ->
+    [transaction-is-stored] a transaction's offsets can be dropped
+    [fetch-returns-stored-offsets] OffsetFetch can return wrong offsets
+    [deleted-offsets-are-gone] deleted offsets can remain
+    [former-member-cannot-commit] a former member can commit
+    [one-answer-per-version] brokers with the same assignment can both accept a group
+    [narrow-moves] a change of one broker moves the groups of others
+    [first-entry-confirms] a group's first pin can move it
+    [no-move-without-cause] groups move although no broker changes
+    [no-ghosts-after-a-sweep] a sweep leaves stale groups
+    [a-sweep-spares-its-own] a sweep drops groups that the broker coordinates
+    [deleted-stays-deleted] a deleted group can stay listed
+    [one-coordinator] two brokers can accept the same group
+    [entries-outlive-silence] a pin can change while its broker is alive
+    [members-stay] a group with members can leave an alive broker
+    [every-group-is-served] a group can be left without a coordinator
+    [lists-are-filtered] a broker lists groups that it does not coordinate
+   *[offsets] stored offsets can be lost
+}

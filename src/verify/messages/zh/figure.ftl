@@ -96,6 +96,7 @@ situation-clause = { $situation ->
    *[first-commit] 提交先于第一次加入到达
 }
 situation-title = 如果{ $clause }
+situation-question = 已保存的 Offset，如果{ $clause }
 situation-outcome = { $outcome ->
     [erased] 被抹掉
     [rewound] 被回退
@@ -107,9 +108,29 @@ situation-condition = { $condition ->
    *[either] 使用 assign() 或滞后时
 }
 situation-qualified = { $condition }{ $word }
-situation-heading = 已保存的 Offset 会怎样，如果…
+situation-heading = 已保存的 Offset 会怎样，如果：
+situation-chosen = 你的设计：{ $name }
 situation-real = 真实 broker：发生丢失的故障转移
 situation-real-runs = { $all } 次中 { $lost } 次
 situation-real-details = 最后一行来自打上各个修复补丁的 kaas 的运行记录，每次运行都删除七个 Java 消费者组的协调器 Pod。这些是不含事务的普通故障转移，所以“每次迁移后读取”能够通过。使用“校验提交者”时，只有使用 assign() 的消费者丢失了 Offset。
 trade = 在最多 { $depth } 个事件的顺序中与 kaas 相比，此设计修复了 { $count } 个不变式中的 { $repaired } 个，破坏了 kaas 满足的 { $broken } 个。两者都违反的有 { $both } 个
 trade-of-kaas = kaas 违反了 { $count } 个不变式中的 { $both } 个
+guarantee-fault = { $id ->
+    [transaction-is-stored] 事务的 Offset 可能被丢弃
+    [fetch-returns-stored-offsets] OffsetFetch 可能返回错误的 Offset
+    [deleted-offsets-are-gone] 已删除的 Offset 可能仍然存在
+    [former-member-cannot-commit] 前成员仍可提交
+    [one-answer-per-version] 分配相同的两个 broker 可能都接受一个组
+    [narrow-moves] 一个 broker 的变化会迁移其他 broker 的组
+    [first-entry-confirms] 组的首次固定可能使它迁移
+    [no-move-without-cause] broker 没有变化时组也会迁移
+    [no-ghosts-after-a-sweep] 清理后仍有过期组
+    [a-sweep-spares-its-own] 清理会丢弃 broker 自己协调的组
+    [deleted-stays-deleted] 已删除的组可能仍被列出
+    [one-coordinator] 两个 broker 可能接受同一个组
+    [entries-outlive-silence] broker 存活时固定项也可能改变
+    [members-stay] 有成员的组可能离开存活的 broker
+    [every-group-is-served] 组可能没有协调器
+    [lists-are-filtered] broker 会列出不由它协调的组
+   *[offsets] 已保存的 Offset 可能丢失
+}

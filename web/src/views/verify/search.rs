@@ -54,7 +54,7 @@ impl Search {
 
     pub fn stop(&mut self) {
         if let Some(running) = self.running.take() {
-            self.reports.push((running.column, running.search.report()));
+            self.reports.push((running.column, running.search.searched().report));
             self.stopped = Some(running.column);
         }
     }
@@ -103,7 +103,7 @@ impl Search {
                 Ok(true) => {}
                 Ok(false) => {
                     let bounds = running.bounds;
-                    self.reports.push((running.column, running.search.report()));
+                    self.reports.push((running.column, running.search.searched().report));
                     self.running = self.next_column(bounds);
                 }
                 Err(_) => self.stop(),

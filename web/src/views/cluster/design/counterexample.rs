@@ -31,7 +31,10 @@ pub fn PresentCounterexample(props: &CounterexampleProps) -> Html {
     let session = props.document.session().clone();
     let (document, _) = use_background((id.to_owned(), design), async move |(id, design), task| {
         let verdict = loop {
-            match with_review(&session, |review| review.verdict(*design, id)) {
+            match with_review(&session, |review| {
+                let found = review.counterexample(id, design.is_kaas());
+                review.advance().map(|_| found.map(|own| own.verdict))
+            }) {
                 Ok(Some(verdict)) => break verdict,
                 Ok(None) => task.pause().await?,
                 Err(error) => return Err(tell(&error.0).into()),

@@ -34,7 +34,7 @@ pub fn Results(props: &ResultsProps) -> Html {
         ..
     } = &*props.review;
     let write = use_callback(props.review.clone(), |(), known| {
-        known.comparison.markdown(3, locale())
+        known.comparison.markdown(3, &[], locale())
     });
     let is_busy = completion.done < completion.total && error.is_none();
     let title = (comparison.conclusion.as_ref()).map_or_else(|| t(keys::DESIGN_COMPARING), tell);
