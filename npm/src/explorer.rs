@@ -2,10 +2,11 @@
 
 use js_sys::Function;
 use orrery::base::messages::Message;
-use orrery::figure::sequence;
+use orrery::figure::review;
 use orrery::protocol::design::Design;
 use orrery::scenario::{self, overridden_rules};
 use orrery::session::TimedDesign;
+use orrery::session::review::Picture;
 use orrery::verify::counterexample::{Searched, Trade};
 use orrery::verify::explore::{Bounds, Report, TwoSearches};
 use orrery::verify::keys;
@@ -79,9 +80,14 @@ pub fn explore(
     let kaas = kaas.transpose()?;
     let trade = Trade::of(&own, kaas.as_ref().unwrap_or(&own));
     let svg = draws.then(|| {
-        sequence::svg(
+        review::svg(
             &trade.conclusion(design, depth),
-            &trade.sequences(),
+            &Vec::from_iter(
+                trade
+                    .sequences()
+                    .into_iter()
+                    .map(|(title, events)| Picture::Events(title, events)),
+            ),
             locale(),
         )
     });

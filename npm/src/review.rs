@@ -1,12 +1,11 @@
 //! The comparison of a design with kaas. Its type is `DesignComparison` in npm/types.d.ts.
 
 use js_sys::Function;
-use orrery::analysis::gate::Gate;
 use orrery::base::json::quoted;
 use orrery::base::messages::{Locale, Localize as _, Message};
-use orrery::figure::sequence;
+use orrery::figure::review;
 use orrery::scenario::{self, ParseOptions};
-use orrery::session::review::{Comparison, Review, Row};
+use orrery::session::review::{Comparison, Picture, Review, Row};
 use orrery::session::{DesignChange, Session, SessionError, keys};
 use orrery::verify::explore::Verdict;
 use orrery::verify::offsets::situation::{Column, Situation, Table};
@@ -23,7 +22,7 @@ use crate::rules::choose;
 
 /// Compares a design with kaas on a scenario's cluster, or else on that of the files. `rules` changes the scenario's own.
 /// `on_progress` gets the number of simulations and searches that are done, and their total.
-/// With `draws`, the result also has `svg`: the order of events that says most about the design's offsets.
+/// With `draws`, the result also has `svg`: the table of offsets, and the order of events that says most about the design.
 #[wasm_bindgen(js_name = compareDesign)]
 pub fn compare_design(
     text: Option<String>,
@@ -34,13 +33,9 @@ pub fn compare_design(
     draws: bool,
     on_progress: Option<Function>,
 ) -> Result<String, JsValue> {
-    if let Some(other) = fail_on
-        .as_ref()
-        .map(|all| all.join(","))
-        .filter(|text| text != "worse")
-    {
+    if let Some(other) = fail_on.iter().flatten().find(|own| *own != "worse") {
         return Err(in_argument("failOn")(
-            Message::new(keys::REVIEW_NO_CONDITION).with("value", quoted(&other)),
+            Message::new(keys::REVIEW_NO_CONDITION).with("value", quoted(other)),
         ));
     }
     let refused = |error: SessionError| in_argument("cluster")(error.0);
@@ -81,10 +76,7 @@ pub fn compare_design(
     }
     let mut comparison = review.comparison();
     comparison.remarks.splice(..0, remarks);
-    let (locale, table) = (
-        Locale::from_tag(language),
-        Table::of(design.design).map_err(in_argument("rules"))?,
-    );
+    let (locale, table) = (Locale::from_tag(language), &comparison.table);
     let mut result = encode(&comparison, locale);
     let (answer, gate) = match fail_on {
         Some(_) => (comparison.gated_answer(), Some(comparison.gate())),
@@ -95,19 +87,13 @@ pub fn compare_design(
             "answer",
             json!(answer.map(|answer| AnswerJson::new(&answer, language))),
         ),
-        ("situations", situations(&table, locale)),
+        ("situations", situations(table, locale)),
     ];
-    more.extend(gate.map(|gate| ("gate", in_locale(gate, locale))));
-    if let Some((outcome, title)) = table
-        .main_outcome()
-        .zip(comparison.conclusion.as_ref())
-        .filter(|_| draws)
-    {
-        let events = (
-            outcome.situation.title(),
-            outcome.sequence().map_err(in_argument("rules"))?,
-        );
-        more.push(("svg", sequence::svg(title, &[events], locale).into()));
+    more.extend(gate.map(|gate| ("gate", json!(gate.localized(locale)))));
+    if let Some(title) = comparison.conclusion.as_ref().filter(|_| draws) {
+        let events = table.main_outcome().and_then(Picture::of_outcome);
+        let pictures = Vec::from_iter([Picture::Repairs(table.clone())].into_iter().chain(events));
+        more.push(("svg", review::svg(title, &pictures, locale).into()));
     }
     if let Some(fields) = result.as_object_mut() {
         fields.extend(
@@ -116,11 +102,6 @@ pub fn compare_design(
         );
     }
     to_json(&result)
-}
-
-fn in_locale(mut gate: Gate, locale: Locale) -> Value {
-    gate.localize(locale);
-    json!(gate)
 }
 
 fn situations(table: &Table, locale: Locale) -> Value {
@@ -138,7 +119,8 @@ fn situations(table: &Table, locale: Locale) -> Value {
             .columns
             .iter()
             .filter_map(|column| column.outcome(situation));
-        let cells = outcomes.map(|own| json!({"outcome": own.code(), "text": text(own.qualified())}));
+        let cells =
+            outcomes.map(|own| json!({"outcome": own.code(), "text": text(own.qualified())}));
         json!({"situation": <&str>::from(situation), "text": text(situation.clause()), "cells": Vec::from_iter(cells)})
     };
     let [heading, real] = Table::labels().map(text);

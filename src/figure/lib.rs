@@ -35,9 +35,9 @@ pub mod placement;
 pub mod plan;
 pub mod records;
 mod released;
-mod route;
 #[doc(hidden)]
-pub mod sequence;
+pub mod review;
+mod route;
 mod sheet;
 mod standalone;
 #[doc(hidden)]

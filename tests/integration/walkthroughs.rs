@@ -358,16 +358,20 @@ fn a_lesson_has_a_prediction_a_setting_and_real_lines() {
 #[test]
 fn the_slides_of_the_repairs_mark_exactly_the_runs_that_lose_an_offset() {
     let (_, steps) = built_in(BuiltIn::named("design-repairs").unwrap());
-    let losses = steps.iter().map(|step| {
+    let results = steps.iter().skip(1).map(|step| {
         let svg = step.svg(Locale::English);
-        [">gone, was ", ">381, was 662<"].map(|mark| svg.matches(mark).count())
+        [" is erased<", " to 10<", ">Both offsets are kept<"].map(|mark| svg.matches(mark).count())
     });
-    let expected = [[1, 0], [1, 0], [0, 2], [2, 0], [0, 1], [1, 0], [0, 1]];
-    assert_eq!(Vec::from_iter(losses), expected);
-    let first_repair = steps[1].svg(Locale::English);
-    for effect in [">overwrites the file<", ">reads, then updates<"] {
-        assert_eq!(first_repair.matches(effect).count(), 1, "{effect}");
-    }
+    let expected = [
+        [1, 0, 1],
+        [0, 2, 0],
+        [2, 0, 0],
+        [0, 2, 0],
+        [1, 0, 1],
+        [0, 1, 1],
+    ];
+    assert_eq!(Vec::from_iter(results), expected);
+    assert!(steps[0].svg(Locale::English).contains(">4 of 5<"));
 }
 
 /// Each argument has its captions, and the figure of its first comparison.
@@ -385,7 +389,9 @@ fn the_design_document_is_current() {
         );
         let compared = steps
             .iter()
-            .position(|step| step.run_count() > 1)
+            .position(|step| {
+                step.run_count() > 1 || step.step.text.get(Locale::English).contains("{situation ")
+            })
             .unwrap_or_else(|| panic!("{} has no comparison", each.name()));
         let path = format!("design/{}.svg", each.name());
         golden(

@@ -4,16 +4,18 @@
 
 use std::collections::BTreeMap;
 
-use orrery_figure::{Figure, Frame, sequence};
+use orrery_analysis::answer::value;
+use orrery_figure::{Figure, Frame, review};
 use orrery_model::base::messages::Locale;
 use orrery_model::protocol::design::{Design, proposed_variants};
 use orrery_model::protocol::rules::faulty_variants;
 use orrery_scenario::{self as scenario, Action};
+use orrery_session::review::Picture;
 use orrery_verify::counterexample::Searched;
 use orrery_verify::explore::{Bounds, TwoSearches};
 use orrery_verify::offsets::situation::Table;
 use orrery_verify::offsets::{EVENT_MS, FIRST_EVENT_MS, GROUP, OffsetsSearch};
-use orrery_verify::sequence::{Cell, Sequence};
+use orrery_verify::sequence::{Cell, LaneKind, Sequence};
 
 use crate::drawing::{Drawing, text};
 use crate::lettering::collisions;
@@ -27,24 +29,36 @@ fn designs() -> Vec<Design> {
     [Design::default()].into_iter().chain(changed).collect()
 }
 
+/// The figure in English. It is checked in both languages, and also at 1280 px and on a phone.
 fn drawn(sequence: &Sequence) -> Figure {
-    let [english, _] = [Locale::English, Locale::Chinese].map(|locale| {
-        let figure = sequence::draw(
+    let picture = Picture::Events(value::name("Title"), sequence.clone());
+    let draw = |width, locale| {
+        let figure = review::bare(
             Frame {
-                width: 1_100,
+                width,
                 height: 0,
                 locale,
             },
-            sequence,
+            &picture,
         );
         let drawing = Drawing::of(&figure);
-        assert_eq!(collisions(&drawing), [""; 0], "{}", figure.description);
+        assert_eq!(
+            collisions(&drawing),
+            [""; 0],
+            "{width}: {}",
+            figure.description
+        );
         assert!(
             !drawing.texts.iter().any(|text| text.contains('…')),
-            "{:?}",
+            "{width}: {:?}",
             drawing.texts
         );
+        assert!(figure.area.width == width || sequence.lanes[0].kind == LaneKind::State);
         figure
+    };
+    let [_, english] = [Locale::Chinese, Locale::English].map(|locale| {
+        let [.., widest] = [360, 860, 1_100].map(|width| draw(width, locale));
+        widest
     });
     english
 }
@@ -225,12 +239,10 @@ fn each_cell_of_the_table_has_a_figure_that_ends_as_the_cell_says() {
 fn the_figure_of_the_readme_is_current() {
     let table = Table::of(Design::only("offsetsLoad", "always").unwrap()).unwrap();
     let outcome = table.main_outcome().unwrap();
-    let title = orrery_analysis::answer::value::name(
-        "How kaas loses an offset, and a proposal that keeps it",
-    );
-    let svg = sequence::svg(
+    let title = value::name("How kaas loses an offset, and a proposal that keeps it");
+    let svg = review::svg(
         &title,
-        &[(outcome.situation.title(), outcome.sequence().unwrap())],
+        &[Picture::of_outcome(outcome).unwrap()],
         Locale::English,
     );
     orrery_testing::golden("../docs/lost-offset.svg", &svg);

@@ -40,6 +40,7 @@ mod phases;
 mod phrases;
 mod placement;
 mod proportions;
+mod review;
 mod sequences;
 mod slides;
 mod subject;

@@ -15,6 +15,7 @@ use orrery_session::SceneBroker;
 use orrery_session::view::activity::Listing;
 use orrery_session::view::inspect::{self, Activity};
 
+use super::picture::Placeholder;
 use super::{ShownRun, ShownStep};
 use crate::cluster::needless_moves;
 use crate::keys;
@@ -71,25 +72,29 @@ pub(super) fn readable(text: &str) -> String {
     out + &visible(text.get(start..).unwrap_or_default())
 }
 
+/// The texts between braces.
+pub(super) fn placeholders(text: &str) -> impl Iterator<Item = &str> {
+    let pieces = text.split('{').skip(1);
+    pieces.filter_map(|piece| Some(piece.split_once('}')?.0))
+}
+
 /// What has the form of a placeholder, but no value in the run.
 pub(super) fn unfilled<'t>(
     step: &ShownStep,
     text: &'t str,
     run: usize,
 ) -> impl Iterator<Item = &'t str> {
-    let inners = text.split('{').skip(1);
-    inners
-        .filter_map(|piece| Some(piece.split_once('}')?.0))
-        .filter(move |inner| {
-            let name = inner.split([' ', '@']).next().unwrap_or_default();
-            let filled = || value(step, inner, run)?.text(Locale::English);
-            !name.is_empty()
-                && name.chars().all(|ch| ch.is_ascii_alphabetic())
-                && filled().is_none()
-        })
+    placeholders(text).filter(move |inner| {
+        let name = inner.split([' ', '@']).next().unwrap_or_default();
+        let filled = || value(step, inner, run)?.text(Locale::English);
+        !name.is_empty() && name.chars().all(|ch| ch.is_ascii_alphabetic()) && filled().is_none()
+    })
 }
 
 fn value(step: &ShownStep, placeholder: &str, run: usize) -> Option<Value> {
+    if step.picture.is_some() && Placeholder::parse(placeholder).is_some() {
+        return Some(Value::Name(String::new()));
+    }
     let mut words = placeholder.splitn(2, ' ');
     let (name, argument) = (words.next()?, words.next());
     let (name, run) = match name.split_once('@') {

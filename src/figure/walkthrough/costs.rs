@@ -8,6 +8,7 @@ use orrery_scenario::walkthrough::{FigureKind, Step, TEXT_MAX, Text as Caption};
 
 use super::ShownStep;
 use super::draw::is_chart;
+use super::picture::Placeholder;
 use crate::draw::{Area, Colour, LABEL_GAP, NARROW_WIDTH, Shape, TEXT_SIZE, Text, px};
 use crate::{Figure, Frame, Subject, keys};
 
@@ -48,6 +49,10 @@ pub fn figure_of(step: &Step) -> Option<FigureKind> {
 /// Makes a step draw a figure, or with `None` the costs alone. Only a chart keeps the costs below it.
 pub fn set_figure(step: &mut Step, figure: Option<FigureKind>) {
     step.figure = figure.unwrap_or_default();
+    rewrite(step, |text| match Placeholder::find(text) {
+        Some((_, inner)) => text.replace(&format!("{{{inner}}}"), ""),
+        None => text.to_owned(),
+    });
     if figure.is_none() && !are_in(step) {
         add_to(step, false);
     } else if figure.is_some_and(|figure| !is_chart(figure)) {
@@ -73,6 +78,11 @@ pub(super) fn add_to(step: &mut Step, is_of_group: bool) {
     } else {
         PLACEHOLDER
     };
+    append(step, placeholder);
+}
+
+/// Puts a placeholder at the end of a step's text.
+pub(super) fn append(step: &mut Step, placeholder: &str) {
     let room = TEXT_MAX - placeholder.len() - 1;
     rewrite(step, |text| {
         super::slides::shortened(text, room) + " " + placeholder

@@ -13,7 +13,7 @@ use crate::cluster::{self, ClusterOptions, ClusterState};
 use crate::draw::px;
 use crate::group::{self, GroupOptions, GroupState};
 use crate::records::{self, RecordOptions};
-use crate::{Area, Figure, Frame, Parts, offsets, placement};
+use crate::{Area, Figure, Frame, Parts, offsets, placement, review};
 
 const GAP: i32 = 10;
 /// Up to this many groups or partitions need little room.
@@ -29,6 +29,7 @@ const SMALL_CLUSTER_BROKERS_MAX: usize = 3;
 const ONE_ROW_SIZE: (i32, i32) = (500, 320);
 const WIDE_SIZE: (i32, i32) = (890, 370);
 const SMALL_CLUSTER_SIZE: (i32, i32) = (740, 500);
+const PICTURE_SIZE: (i32, i32) = (900, 380);
 const FULL_SIZE: (i32, i32) = (890, 620);
 
 /// The figures of a step.
@@ -90,7 +91,7 @@ impl ShownStep {
     /// The run whose figure has the whole room.
     fn only_run(&self) -> Option<&ShownRun> {
         match self.runs.as_slice() {
-            [only] if !self.has_costs() => Some(only),
+            [only] if !self.has_costs() && self.picture.is_none() => Some(only),
             _ => None,
         }
     }
@@ -103,6 +104,7 @@ impl ShownStep {
         };
         let is_one_line = |run: &ShownRun| self.ownership(run).rows.len() == 1;
         match self.step.figure {
+            _ if self.picture.is_some() => PICTURE_SIZE,
             FigureKind::Records if self.only_run().is_some_and(is_one_line) => ONE_ROW_SIZE,
             _ if self.is_wide() => WIDE_SIZE,
             FigureKind::Cluster if self.only_run().is_some_and(is_small) => SMALL_CLUSTER_SIZE,
@@ -171,8 +173,11 @@ impl ShownStep {
     #[must_use]
     pub fn draw(&self, frame: Frame, indexes: &[usize]) -> Drawn {
         let run = |index: &usize| Some((*index, self.runs.get(*index)?));
-        let runs = Vec::from_iter(indexes.iter().filter_map(run));
+        let mut runs = Vec::from_iter(indexes.iter().filter_map(run));
+        // As on the stage, kaas stands above a changed design.
+        runs.sort_by_key(|(_, run)| !run.session.timed_design().is_kaas());
         let figures = match (self.has_costs(), self.is_chart()) {
+            _ if let Some(picture) = &self.picture => vec![review::draw(frame, picture)],
             (true, false) => vec![self.draw_costs(frame)],
             (true, true) => {
                 let costs = self.draw_costs(Frame { height: 0, ..frame });

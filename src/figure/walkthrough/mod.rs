@@ -23,6 +23,7 @@ mod draw;
 pub mod export;
 mod labels;
 mod made;
+mod picture;
 mod slides;
 
 use std::collections::BTreeSet;
@@ -33,9 +34,11 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names::shown;
 use orrery_scenario::walkthrough::{Comparison, FigureKind, Step, Text};
+use orrery_session::review::Picture;
 use orrery_session::{Contrast, Job, Run, Scene, Session};
 
 pub use self::draw::Drawn;
+use self::picture::Placeholder;
 #[doc(hidden)]
 pub use self::{
     arrange::add_slides,
@@ -43,6 +46,7 @@ pub use self::{
     costs::{figure_of, set_figure, split_costs},
     draw::Fitted,
     made::MadeSlides,
+    picture::review_slides,
     slides::plain,
 };
 use crate::cluster::ClusterState;
@@ -61,6 +65,8 @@ pub struct ShownStep {
     /// The selected group, or else [`ClusterState::notable_group`].
     group: Option<Arc<str>>,
     needs_brokers: bool,
+    /// It takes the place of the runs' figures.
+    picture: Option<Arc<Picture>>,
     contrast: Arc<OnceLock<Contrast>>,
     costs: Arc<OnceLock<(Message, costs::Table)>>,
 }
@@ -153,6 +159,9 @@ impl ShownStep {
             runs: runs.collect(),
             group,
             needs_brokers: draw::needs_brokers(&at_step, step),
+            picture: Placeholder::of(step)
+                .and_then(|own| own.picture(session))
+                .map(Arc::new),
             contrast: Arc::default(),
             costs: Arc::default(),
         };
@@ -224,7 +233,10 @@ impl ShownStep {
 
     /// Goes back to the step's start, from where [`Self::tick`] plays to its time.
     pub fn replay(&mut self, previous: Option<&Step>) {
-        let is_still = self.is_chart() || self.has_costs() || !self.step.code.is_empty();
+        let is_still = self.is_chart()
+            || self.has_costs()
+            || self.picture.is_some()
+            || !self.step.code.is_empty();
         let Some(session) = self.runs.first_mut().map(|run| &mut run.session) else {
             return;
         };

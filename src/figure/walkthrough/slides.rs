@@ -437,7 +437,7 @@ pub fn plain(message: &Message) -> Text {
     Text::translated(|locale| as_caption(std::slice::from_ref(message), locale))
 }
 
-fn as_caption(paragraphs: &[Message], locale: Locale) -> String {
+pub(super) fn as_caption(paragraphs: &[Message], locale: Locale) -> String {
     let texts = Vec::from_iter(paragraphs.iter().map(|message| message.text_in(locale)));
     let text = texts.join("\n\n").replace('{', LITERAL_BRACE);
     shortened(&text.replace('`', ""), TEXT_MAX)

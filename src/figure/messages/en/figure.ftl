@@ -631,3 +631,7 @@ slide-again = { $title } ({ $count ->
    *[other] time { $count }
 })
 sequence-refused = refused
+shares-moved = moved in this step
+shares-sorted = { $count } brokers
+slide-situation = { $design }: stored offsets are { $outcome } if { $clause }
+slide-condition = That happens only { $condition }.

@@ -378,7 +378,7 @@ figure-chart-of = { $group } 的每个分区由谁消费
 
 ## Offsets
 
-offsets-figure = { $group } 各分区的 Offset：消费者的位置、协调器中的 Offset 和已存储的 Offset。
+offsets-figure = { $group } 各分区的 Offset：消费者的位置、协调器中的 Offset 和已保存的 Offset。
 offsets-figure-position = 消费者的位置
 offsets-figure-memory = { $broker } 的内存
 offsets-figure-no-coordinator = 没有协调器
@@ -594,3 +594,7 @@ slide-example-stale = 例如，{ $group } 已由 { $broker } 协调，却仍留�
 slide-system = { $system }：{ $title }
 slide-again = { $title }（第 { $count } 次）
 sequence-refused = 被拒绝
+shares-moved = 在这一步迁移
+shares-sorted = { $count } 个 broker
+slide-situation = { $design }：如果{ $clause }，已保存的 Offset { $outcome }
+slide-condition = 前提：{ $condition }。

@@ -1,30 +1,35 @@
 //! The lanes of one design: their cells and arrows, and the result.
 
 use orrery_verify::keys as words;
-use orrery_verify::sequence::{Arrow, Cell, Emphasis, Lane, LaneKind, Run, design_name};
+use orrery_verify::sequence::{Arrow, Cell, Emphasis, Lane, LaneKind, Row, Run, design_name};
 
 use crate::draw::{
-    Area, CARD_RADIUS, CHIP_RADIUS, Colour, HEADING_SIZE, LINE_HEIGHT, Line, Point, RUN_TITLE_SIZE,
-    Shape, Text, px,
+    Area, CHIP_RADIUS, Colour, HEADING_SIZE, LINE_HEIGHT, Line, Point, RUN_TITLE_SIZE, Shape, Text,
+    px,
 };
 use crate::{Figure, Frame, Subject, keys};
 
 /// The room for the design's name and the lanes' titles.
-pub(super) const HEAD_HEIGHT: i32 = 84;
+pub(super) const HEAD_HEIGHT: i32 = 80;
 /// The room for the result.
-pub(super) const FOOT_HEIGHT: i32 = 48;
-const INSET: i32 = 12;
-const NAME_Y: i32 = 18;
-const CHIP: (i32, i32) = (34, 26);
+pub(super) const FOOT_HEIGHT: i32 = 36;
+const INSET: i32 = 10;
+const NAME_Y: i32 = 16;
+const CHIP: (i32, i32) = (30, 26);
 const WORDS: (i32, i32) = (92, 38);
 const CLIENT_WIDTH: i32 = 12;
 /// The least gaps before a lane: for a request's label, for that of a read or a write, and for none.
-const REQUEST_GAP: i32 = 72;
-const ACCESS_GAP: i32 = 46;
-const PLAIN_GAP: i32 = 8;
+const REQUEST_GAP: i32 = 70;
+const ACCESS_GAP: i32 = 42;
+const PLAIN_GAP: i32 = 12;
 const LABEL_LIFT: i32 = 10;
 /// A read and a write in one row are this far above and below its middle.
 const ARROW_SHIFT: i32 = 5;
+const ROW_HEIGHT: i32 = 32;
+/// The height of a row with two lines of words or labels.
+const TALL_ROW_HEIGHT: i32 = 46;
+/// The room for the name of the file.
+const FILE_TITLE_WIDTH: i32 = 2 * (CHIP.0 + INSET);
 
 pub(super) struct Panel<'a> {
     frame: Frame,
@@ -40,8 +45,8 @@ fn extents(lanes: &[Lane]) -> Vec<(i32, i32)> {
         (LaneKind::Memory, 1) => (REQUEST_GAP, 2 * CHIP.0),
         (LaneKind::Memory, _) => (PLAIN_GAP, 2 * CHIP.0),
         (LaneKind::File, _) => (ACCESS_GAP, 2 * CHIP.0),
-        (LaneKind::State, 0) => (PLAIN_GAP, WORDS.0),
-        (LaneKind::State, _) => (2 * PLAIN_GAP, WORDS.0),
+        (LaneKind::State, 0) => (INSET / 2, WORDS.0),
+        (LaneKind::State, _) => (PLAIN_GAP, WORDS.0),
     };
     lanes.iter().enumerate().map(extent).collect()
 }
@@ -52,6 +57,25 @@ pub(super) fn least_width(lanes: &[Lane]) -> i32 {
             .iter()
             .map(|(gap, width)| gap + width)
             .sum::<i32>()
+}
+
+pub(super) fn row_height(row: &Row) -> i32 {
+    let has_words = row
+        .cells
+        .iter()
+        .any(|(_, cell)| matches!(cell, Cell::Words(..)));
+    let is_doubled = |arrow: &Arrow| arrow.is_refused || has_opposite(row, arrow);
+    if has_words || row.arrows.iter().any(is_doubled) {
+        TALL_ROW_HEIGHT
+    } else {
+        ROW_HEIGHT
+    }
+}
+
+fn has_opposite(row: &Row, arrow: &Arrow) -> bool {
+    row.arrows
+        .iter()
+        .any(|other| (other.from, other.to) == (arrow.to, arrow.from))
 }
 
 /// The colours of a cell's fill and of its text.
@@ -101,10 +125,9 @@ impl<'a> Panel<'a> {
         }
     }
 
-    /// `middles` has the height of each row.
-    pub(super) fn draw(&self, run: &Run, middles: &[i32]) -> Figure {
+    /// `bands` has the top and the height of each row.
+    pub(super) fn draw(&self, run: &Run, bands: &[(i32, i32)]) -> Figure {
         let (area, mut figure) = (self.area, Figure::new(Subject::Picture, self.area));
-        figure.add(Shape::rect(area, CARD_RADIUS).fill(Colour::RAISED));
         let name = Text::new(self.frame.say(design_name(run.design)))
             .size(RUN_TITLE_SIZE)
             .bold();
@@ -120,22 +143,22 @@ impl<'a> Panel<'a> {
         for (lane, left, right) in &self.lanes {
             self.lane(&mut figure, lane, (left + right) / 2);
         }
-        for (row, y) in run.rows.iter().zip(middles) {
+        for (row, &(top, height)) in run.rows.iter().zip(bands) {
+            let y = top + height / 2;
+            for (_, left, right) in &self.lanes {
+                let x = (left + right) / 2;
+                figure.add(
+                    Line::straight((x, top), (x, top + height))
+                        .style(Colour::HATCH, 1)
+                        .shape(),
+                );
+            }
             for arrow in &row.arrows {
-                let has_opposite = row
-                    .arrows
-                    .iter()
-                    .any(|other| (other.from, other.to) == (arrow.to, arrow.from));
-                let shift = if arrow.from < arrow.to {
-                    ARROW_SHIFT
-                } else {
-                    -ARROW_SHIFT
-                };
-                self.arrow(&mut figure, arrow, *y, if has_opposite { shift } else { 0 });
+                self.arrow(&mut figure, row, arrow, y);
             }
             for (lane, cell) in &row.cells {
                 if let Some((_, left, right)) = self.lanes.get(*lane) {
-                    self.cell(&mut figure, cell, ((left + right) / 2, *y));
+                    self.cell(&mut figure, cell, ((left + right) / 2, y));
                 }
             }
         }
@@ -157,11 +180,6 @@ impl<'a> Panel<'a> {
 
     fn lane(&self, figure: &mut Figure, lane: &Lane, x: i32) {
         let top = self.area.y + HEAD_HEIGHT;
-        figure.add(
-            Line::straight((x, top), (x, self.area.bottom() - FOOT_HEIGHT))
-                .style(Colour::HATCH, 1)
-                .shape(),
-        );
         let (title, last_line) = (
             Text::new(self.frame.say(lane.title.clone())).bold().dim(),
             top - LINE_HEIGHT - LABEL_LIFT,
@@ -169,7 +187,12 @@ impl<'a> Panel<'a> {
         figure.add(match lane.kind {
             LaneKind::Client => title.at(self.area.x + INSET, last_line),
             LaneKind::State => title.centred().at(x, last_line + LINE_HEIGHT),
-            LaneKind::File => title.centred().at(x, last_line),
+            LaneKind::File => {
+                // A longer name extends to the left, as far as the lane before it.
+                let title = title.fit(FILE_TITLE_WIDTH + ACCESS_GAP / 2).centred();
+                let x = x.min(self.area.right() - (title.width() + INSET) / 2);
+                title.at(x, last_line)
+            }
             LaneKind::Memory => {
                 let title = title.centred().wrap(2 * CHIP.0 + PLAIN_GAP, 2);
                 let y = last_line + LINE_HEIGHT - title.height();
@@ -188,15 +211,30 @@ impl<'a> Panel<'a> {
         }
     }
 
-    fn arrow(&self, figure: &mut Figure, arrow: &Arrow, middle: i32, shift: i32) {
-        let Some((from, to)) = self.lanes.get(arrow.from).zip(self.lanes.get(arrow.to)) else {
+    /// The left and the right edge of a lane's cell in a row, or twice its line if it has no cell there.
+    fn edges(&self, row: &Row, lane: usize) -> Option<(i32, i32)> {
+        let &(_, left, right) = self.lanes.get(lane)?;
+        let (has_cell, middle) = (
+            row.cells.iter().any(|(own, _)| *own == lane),
+            (left + right) / 2,
+        );
+        Some(if has_cell {
+            (left, right)
+        } else {
+            (middle, middle)
+        })
+    }
+
+    fn arrow(&self, figure: &mut Figure, row: &Row, arrow: &Arrow, middle: i32) {
+        let Some((from, to)) = self.edges(row, arrow.from).zip(self.edges(row, arrow.to)) else {
             return;
         };
-        let ((start, end), colour) = match (arrow.from < arrow.to, arrow.is_refused) {
-            (true, false) => ((from.2, to.1), Colour::DIM),
-            (true, true) => ((from.2, to.1), Colour::WARNING),
-            (false, _) => ((from.1, to.2), Colour::ACCENT),
+        let ((start, end), colour, shift) = match (arrow.from < arrow.to, arrow.is_refused) {
+            (true, false) => ((from.1, to.0), Colour::DIM, ARROW_SHIFT),
+            (true, true) => ((from.1, to.0), Colour::WARNING, ARROW_SHIFT),
+            (false, _) => ((from.0, to.1), Colour::ACCENT, -ARROW_SHIFT),
         };
+        let shift = if has_opposite(row, arrow) { shift } else { 0 };
         let (x, y) = ((start + end) / 2, middle + shift);
         figure.shapes.extend(
             Line::straight((start, y), (end, y))

@@ -1,0 +1,125 @@
+//! The pictures of a design review: the table of repairs, an order of events, and the brokers' shares.
+
+mod panel;
+mod repairs;
+mod sequence;
+mod shares;
+
+use orrery_model::base::messages::{Locale, Message};
+use orrery_session::review::Picture;
+
+use crate::draw::{Area, NARROW_WIDTH, PADDING, RUN_TITLE_HEIGHT, RUN_TITLE_SIZE, Shape, Text};
+use crate::{Figure, Frame, Palette, Sheet, Subject};
+
+const SHEET_WIDTH: i32 = 1_100;
+const TITLE_LINES_MAX: usize = 3;
+
+/// The picture alone, for a page that has its title and its ground.
+#[must_use]
+pub fn bare(frame: Frame, picture: &Picture) -> Figure {
+    content(frame, (0, 0), picture)
+}
+
+/// The picture below its title, on a panel.
+#[must_use]
+pub fn draw(frame: Frame, picture: &Picture) -> Figure {
+    let padding = if frame.width < NARROW_WIDTH {
+        PADDING / 2
+    } else {
+        PADDING
+    };
+    let inner = Frame {
+        width: frame.width - 2 * padding,
+        ..frame
+    };
+    let title = match picture {
+        Picture::Repairs(_) => None,
+        Picture::Events(title, _) => Some(frame.say(title.clone())),
+        Picture::Shares(shares) => {
+            let parts = [&shares.title].into_iter().chain(shares.population_name());
+            Some(Vec::from_iter(parts.map(|part| frame.say(part.clone()))).join(" · "))
+        }
+    };
+    let title = title.map(|text| {
+        Text::new(text)
+            .size(RUN_TITLE_SIZE)
+            .bold()
+            .wrap(inner.width, TITLE_LINES_MAX)
+    });
+    let top = padding
+        + title
+            .as_ref()
+            .map_or(0, |text| text.height() + RUN_TITLE_HEIGHT - RUN_TITLE_SIZE);
+    let mut content = content(
+        Frame {
+            height: (frame.height - top - padding).max(0),
+            ..inner
+        },
+        (padding, top),
+        picture,
+    );
+    let area = Area::new(
+        0,
+        0,
+        content.area.right() + padding,
+        content.area.bottom() + padding,
+    );
+    let mut figure = Figure::new(Subject::Picture, area);
+    figure.add(Shape::panel(area));
+    figure
+        .shapes
+        .extend(title.map(|text| text.at(padding, padding + RUN_TITLE_SIZE / 2)));
+    figure.description = std::mem::take(&mut content.description);
+    figure.parts.push(content);
+    figure
+}
+
+fn content(frame: Frame, corner: (i32, i32), picture: &Picture) -> Figure {
+    match picture {
+        Picture::Repairs(table) => repairs::draw(frame, corner, table),
+        Picture::Events(_, events) => sequence::draw(frame, corner, events),
+        Picture::Shares(all) => shares::draw(frame, corner, all),
+    }
+}
+
+/// What an image of a review has, from the top.
+pub struct Image<'a> {
+    pub title: &'a Message,
+    pub lead: &'a [Message],
+    pub pictures: &'a [Picture],
+    pub notes: &'a [Message],
+}
+
+impl Image<'_> {
+    #[must_use]
+    pub fn svg(&self, palette: Palette, locale: Locale) -> String {
+        let frame = Frame {
+            width: SHEET_WIDTH,
+            height: 0,
+            locale,
+        };
+        let mut sheet = Sheet::new(&self.title.text_in(locale), SHEET_WIDTH, palette);
+        self.lead
+            .iter()
+            .for_each(|text| sheet.note(&text.text_in(locale)));
+        for picture in self.pictures {
+            sheet.figures(&[((0, 0), &draw(frame, picture))]);
+        }
+        self.notes
+            .iter()
+            .for_each(|text| sheet.note(&text.text_in(locale)));
+        sheet.finish()
+    }
+}
+
+/// An SVG file with a title above the pictures.
+#[must_use]
+pub fn svg(title: &Message, pictures: &[Picture], locale: Locale) -> String {
+    Image {
+        title,
+        lead: &[],
+        pictures,
+        notes: &[],
+    }
+    .svg(Palette::Light, locale)
+}

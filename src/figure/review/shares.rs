@@ -1,0 +1,298 @@
+//! Each broker's share of the groups as a bar, at each stage and on one scale.
+
+use orrery_analysis::answer::{Tone, sentence};
+use orrery_model::base::messages::{Locale, Message};
+use orrery_model::base::names::shown;
+use orrery_session::review::{Bar, Distribution, Shares};
+
+use crate::draw::{
+    Area, CARD_RADIUS, Colour, HEADING_SIZE, LABEL_GAP, LINE_HEIGHT, Line, Point, SWATCH_WIDTH,
+    Shape, Text, px, scaled,
+};
+use crate::{Figure, Frame, Subject, keys};
+
+/// In a narrower frame the stages stand one below the other, and the designs side by side.
+const WIDE_MIN: i32 = 720;
+const NAMES_WIDTH: i32 = 108;
+const HEADING_HEIGHT: i32 = 28;
+const GAP: i32 = 10;
+const BAR_HEIGHT_MIN: i32 = 56;
+const BAR_HEIGHT: i32 = 100;
+const BAR_HEIGHT_MAX: i32 = 200;
+/// The room above the highest bar, and below all bars for the brokers and the note.
+const ABOVE: i32 = 32;
+const BELOW: i32 = 58;
+/// Bars with a lesser pitch have no names, and are sorted by their height.
+const NAMED_PITCH_MIN: i32 = 38;
+const PITCH_MAX: i32 = 56;
+
+pub(super) fn draw(frame: Frame, (x, y): Point, shares: &Shares) -> Figure {
+    let bars = shares
+        .designs
+        .iter()
+        .flat_map(|(_, stages)| stages)
+        .flat_map(|own| &own.bars);
+    let most = bars
+        .clone()
+        .filter_map(|bar| bar.groups)
+        .max()
+        .unwrap_or_default();
+    let mut plot = Plot {
+        frame,
+        most,
+        figure: Figure::new(Subject::Picture, Area::new(x, y, frame.width, 0)),
+    };
+    if frame.width >= WIDE_MIN {
+        plot.wide(shares)
+    } else {
+        plot.narrow(shares)
+    }
+    if bars.clone().any(|bar| bar.moved > 0) {
+        plot.legend();
+    }
+    plot.figure.description = description(frame, shares);
+    plot.figure
+}
+
+struct Plot {
+    frame: Frame,
+    /// The groups of the highest bar.
+    most: u64,
+    figure: Figure,
+}
+
+impl Plot {
+    fn heading(&self, text: &Message) -> Text {
+        Text::new(self.frame.say(text.clone()))
+            .size(HEADING_SIZE)
+            .bold()
+    }
+
+    fn name(&self, index: usize, text: &Message) -> Text {
+        self.heading(text).colour(if index > 0 {
+            Colour::ACCENT
+        } else {
+            Colour::INK
+        })
+    }
+
+    /// Takes a strip of this height at the bottom.
+    fn strip(&mut self, height: i32) -> Area {
+        let whole = self.figure.area;
+        self.figure.area.height += height;
+        Area::new(whole.x, whole.bottom(), whole.width, height)
+    }
+
+    fn panel(&mut self, bar_height: i32) -> Area {
+        let area = self.strip(ABOVE + bar_height + BELOW);
+        self.figure
+            .add(Shape::rect(area, CARD_RADIUS).fill(Colour::RAISED));
+        area
+    }
+
+    fn wide(&mut self, shares: &Shares) {
+        let head = self.strip(HEADING_HEIGHT);
+        let width = (head.width - NAMES_WIDTH) / px(shares.stages.len()).max(1);
+        let column = |index: usize, row: Area| Area {
+            x: row.x + NAMES_WIDTH + px(index) * width,
+            width,
+            ..row
+        };
+        for (index, stage) in shares.stages.iter().enumerate() {
+            let text = self.heading(stage).centred().fit(width);
+            self.figure
+                .add(text.at(column(index, head).centre_x(), head.centre_y()));
+        }
+        let fixed = HEADING_HEIGHT + LINE_HEIGHT + px(shares.designs.len()) * (ABOVE + BELOW + GAP);
+        let room = (self.frame.height - fixed) / px(shares.designs.len()).max(1);
+        let bar_height = if self.frame.height > 0 {
+            room.clamp(BAR_HEIGHT_MIN, BAR_HEIGHT_MAX)
+        } else {
+            BAR_HEIGHT
+        };
+        for (index, (name, stages)) in shares.designs.iter().enumerate() {
+            self.strip(if index > 0 { GAP } else { 0 });
+            let row = self.panel(bar_height);
+            self.figure
+                .add(self.name(index, name).at(row.x + GAP, row.centre_y()));
+            for (index, stage) in stages.iter().enumerate() {
+                self.distribution(stage, column(index, row));
+            }
+        }
+    }
+
+    fn narrow(&mut self, shares: &Shares) {
+        let width = self.figure.area.width / px(shares.designs.len()).max(1);
+        for (stage, heading) in shares.stages.iter().enumerate() {
+            let head = self.strip(HEADING_HEIGHT);
+            self.figure.add(
+                self.heading(heading)
+                    .fit(head.width)
+                    .at(head.x, head.centre_y()),
+            );
+            let row = self.panel(LINE_HEIGHT + BAR_HEIGHT_MIN);
+            for (index, (name, stages)) in shares.designs.iter().enumerate() {
+                let cell = Area::new(
+                    row.x + px(index) * width,
+                    row.y + LINE_HEIGHT,
+                    width,
+                    row.height - LINE_HEIGHT,
+                );
+                self.figure
+                    .add(self.name(index, name).centred().at(cell.centre_x(), cell.y));
+                stages
+                    .get(stage)
+                    .into_iter()
+                    .for_each(|own| self.distribution(own, cell));
+            }
+        }
+    }
+
+    fn distribution(&mut self, own: &Distribution, area: Area) {
+        let count = px(own.bars.len()).max(1);
+        let pitch = ((area.width - LABEL_GAP) / count).clamp(1, PITCH_MAX);
+        let (is_named, mut bars) = (pitch >= NAMED_PITCH_MIN, Vec::from_iter(&own.bars));
+        if !is_named {
+            bars.sort_by_key(|bar| std::cmp::Reverse(bar.groups));
+        }
+        let (left, base) = (area.centre_x() - count * pitch / 2, area.bottom() - BELOW);
+        let (room, inset) = (
+            base - area.y - ABOVE,
+            (pitch / 12).max(i32::from(pitch > 2)),
+        );
+        let lowest = bars.iter().rposition(|bar| bar.groups.is_some());
+        for (index, bar) in bars.iter().enumerate() {
+            let height = scaled(bar.groups.unwrap_or_default(), self.most, room).max(1);
+            let whole = Area::new(
+                left + px(index) * pitch + inset,
+                base - height,
+                pitch - inset,
+                height,
+            );
+            self.bar(bar, whole, scaled(bar.moved, self.most, room));
+            let label = Text::new(self.frame.say(bar.label.clone())).bold_if(bar.groups.is_some());
+            let label = label.colour(if bar.is_extreme {
+                Colour::ERROR
+            } else {
+                Colour::INK
+            });
+            let above = whole.y - LINE_HEIGHT / 2 - 2;
+            if is_named {
+                self.figure
+                    .add(label.centred().at(whole.centre_x(), above).class("share"));
+                let name = broker_name(bar, pitch);
+                self.figure
+                    .add(name.at(whole.centre_x(), base + LINE_HEIGHT - 4));
+            } else if index == 0 {
+                self.figure.add(label.at(whole.x, above).class("share"));
+            } else if Some(index) == lowest {
+                self.figure.add(
+                    label
+                        .right()
+                        .at(whole.right(), base + LINE_HEIGHT - 4)
+                        .class("share"),
+                );
+            }
+        }
+        if !is_named {
+            let text = Message::new(keys::SHARES_SORTED).with("count", count.unsigned_abs());
+            self.figure.add(
+                Text::new(self.frame.say(text))
+                    .dim()
+                    .at(left, base + LINE_HEIGHT - 4),
+            );
+        }
+        if let Some((note, tone)) = &own.note {
+            let text = Text::new(self.frame.say(note.clone()))
+                .bold()
+                .centred()
+                .wrap_after(
+                    if self.frame.locale == Locale::Chinese {
+                        "；"
+                    } else {
+                        "; "
+                    },
+                    area.width - 2,
+                    2,
+                );
+            let text = text.colour(match tone {
+                Tone::Ok => Colour::OK,
+                Tone::Error | Tone::Warning => Colour::ERROR,
+                Tone::Neutral => Colour::DIM,
+            });
+            let y = base + (BELOW + 2 * LINE_HEIGHT - text.height()) / 2 + 1;
+            self.figure.add(text.at(area.centre_x(), y));
+        }
+    }
+
+    /// `moved` is the height of its top part.
+    fn bar(&mut self, bar: &Bar, area: Area, moved: i32) {
+        if bar.groups.is_none() {
+            let line = Line::straight((area.x, area.y), (area.right(), area.y));
+            return self
+                .figure
+                .add(line.style(Colour::OUTLINE, 1).shape().dashes(3, 3));
+        }
+        let stayed = Area::new(area.x, area.y + moved, area.width, area.height - moved);
+        self.figure
+            .add(Shape::rect(stayed, 0).fill(Colour::OUTLINE).opacity(65));
+        if moved > 0 {
+            self.figure.add(moved_part(Area {
+                height: moved,
+                ..area
+            }));
+        }
+    }
+
+    fn legend(&mut self) {
+        let strip = self.strip(LINE_HEIGHT + LABEL_GAP);
+        let y = strip.bottom() - LINE_HEIGHT / 2;
+        self.figure
+            .add(moved_part(Area::around((strip.x + SWATCH_WIDTH / 2, y), 5)));
+        let text = Text::new(self.frame.say(keys::SHARES_MOVED)).dim();
+        self.figure.add(text.at(strip.x + SWATCH_WIDTH + 2, y));
+    }
+}
+
+fn moved_part(area: Area) -> Shape {
+    Shape::rect(area, 0)
+        .fill(Colour::MOVE_SOFT)
+        .stroke(Colour::MOVE_LINE, 1)
+}
+
+/// A name that is too wide is reduced to its number.
+fn broker_name(bar: &Bar, width: i32) -> Text {
+    let number = bar.broker.rsplit('-').next().unwrap_or_default();
+    let whole = Some(Text::name(&bar.broker)).filter(|name| name.width() < width);
+    whole
+        .unwrap_or_else(|| Text::name(number).fit(width))
+        .dim()
+        .centred()
+}
+
+fn description(frame: Frame, shares: &Shares) -> String {
+    let stages = shares.designs.iter().flat_map(|(name, all)| {
+        shares
+            .stages
+            .iter()
+            .zip(all)
+            .map(move |stage| (name, stage))
+    });
+    let told = stages.map(|(name, (stage, own))| {
+        let bars = own
+            .bars
+            .iter()
+            .map(|bar| format!("{} {}", shown(&bar.broker), frame.say(bar.label.clone())));
+        let note = own
+            .note
+            .iter()
+            .map(|(note, _)| frame.say(sentence(note.clone())));
+        let [name, stage] = [name, stage].map(|text| frame.say(text.clone()));
+        format!(
+            "{name}, {stage}: {}. {}",
+            Vec::from_iter(bars).join(", "),
+            String::from_iter(note)
+        )
+    });
+    Vec::from_iter(told).join(" ")
+}
