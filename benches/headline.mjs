@@ -1,6 +1,6 @@
 // @ts-check
 // The time from a click on "Rolling restart" to its headline, with 7 brokers and 200 groups in both systems.
-// Beside it, the time in which "Change the design" simulates its first event and all its events on that cluster.
+// Beside it, the time in which "Change the design" shows its first table, and simulates all its events on that cluster.
 //
 // `node benches/headline.mjs [OTHER_ORRERY_HTML]` prints the medians, and their ratios to the restart of another build.
 // `--profile FILE` also saves a CPU profile. Its functions have names in a build with ORRERY_NAMES=1.
@@ -15,7 +15,8 @@ import { executable, FLAGS, singleFile } from "../tests/e2e/support.mjs";
 const PATIENCE_MS = 300_000;
 const { values, positionals } = parseArgs({ allowPositionals: true, options: { profile: { type: "string" } } });
 const ROUNDS = values.profile ? 1 : 5;
-const DESIGN_EVENTS = 5;
+/** The cluster and its five events, under kaas and under the design. The searches follow them. */
+const DESIGN_SIMULATIONS = 12;
 /** All events of both designs may take this many rolling restarts. */
 const DESIGN_RATIO_MAX = 3;
 const CONSUMER = {
@@ -65,7 +66,7 @@ async function open(url, scenario) {
 }
 
 /**
- * The times until the first event and until all events are known for kaas and for a design.
+ * The times until the first table is shown, and until all events are known for kaas and for a design.
  * @param {string} url
  */
 async function measureDesign(url) {
@@ -73,16 +74,19 @@ async function measureDesign(url) {
   await page.getByRole("button", { name: "View", exact: true }).click();
   const times = await page
     .getByRole("menuitem", { name: "Change the design…" })
-    .evaluate(async (/** @type {HTMLElement} */ item, events) => {
+    .evaluate(async (/** @type {HTMLElement} */ item, simulations) => {
       const start = performance.now();
-      const until = async (/** @type {number} */ count) => {
-        while (document.querySelectorAll(".design-events tbody").length < count)
-          await new Promise(requestAnimationFrame);
+      const until = async (/** @type {() => unknown} */ isDone) => {
+        while (!isDone()) await new Promise(requestAnimationFrame);
         return performance.now() - start;
       };
+      const done = () => Number(document.querySelector(".design-headline progress")?.getAttribute("value"));
       item.click();
-      return { first: await until(1), all: await until(events) };
-    }, DESIGN_EVENTS);
+      return {
+        first: await until(() => document.querySelector(".design-results table")),
+        all: await until(() => done() >= simulations),
+      };
+    }, DESIGN_SIMULATIONS);
   await page.context().close();
   return times;
 }
@@ -113,20 +117,24 @@ try {
   const builds = [singleFile, ...positionals.map((path) => pathToFileURL(path).href)].map((url) => ({
     url,
     times: /** @type {number[]} */ ([]),
+    designs: /** @type {{ first: number, all: number }[]} */ ([]),
   }));
-  const designs = [];
   for (let round = 0; round < ROUNDS; round += 1) {
-    for (const { url, times } of builds) times.push(await measure(url));
-    designs.push(await measureDesign(singleFile));
+    for (const { url, times, designs } of builds) {
+      times.push(await measure(url));
+      designs.push(await measureDesign(url));
+    }
   }
   const median = (/** @type {number[]} */ times) => times.sort((a, b) => a - b)[ROUNDS >> 1] ?? Number.NaN;
   const [own = Number.NaN, other] = builds.map(({ times }) => median(times));
   console.log(`This build: ${Math.round(own)} ms`);
   if (other) console.log(`The other: ${Math.round(other)} ms. Ratio: ${(own / other).toFixed(2)}`);
-  const all = median(designs.map(({ all }) => all));
+  const [all = Number.NaN, otherAll] = builds.map(({ designs }) => median(designs.map(({ all }) => all)));
+  const [first = Number.NaN] = builds.map(({ designs }) => median(designs.map(({ first }) => first)));
   const ratio = all / (other ?? own);
-  console.log(`A design's first event: ${Math.round(median(designs.map(({ first }) => first)))} ms`);
+  console.log(`A design's first table: ${Math.round(first)} ms`);
   console.log(`All its events: ${Math.round(all)} ms. Ratio: ${ratio.toFixed(2)}, at most ${DESIGN_RATIO_MAX}`);
+  if (otherAll) console.log(`In the other: ${Math.round(otherAll)} ms. Ratio: ${(all / otherAll).toFixed(2)}`);
   if (ratio > DESIGN_RATIO_MAX) process.exitCode = 1;
 } finally {
   await browser.close();

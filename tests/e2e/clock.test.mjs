@@ -17,7 +17,7 @@ test("a kill rests where its effects end, and an outage of all brokers has its w
   assert.deepEqual((await costs(page))["Records processed twice"], ["246", "984"]);
   assert.equal(await page.getByRole("timer").textContent(), "00:16.0");
   assert.equal(await page.locator(".playhead").count(), 1);
-  assert.equal(await button(page, "Play that case").count(), 1);
+  assert.equal(await button(page, "Show how").count(), 1);
   for (const action of ["Kill kaas-2", "Kill kaas-0", "Start kaas-1"]) {
     await button(page, action).first().click();
     await settled(page);
@@ -42,12 +42,12 @@ test("the followed group stays until only other groups move", async (t) => {
 test("a commit before the join, and a plan, link to the erased offsets", async (t) => {
   const page = await openPage(t);
   await button(page, "Kill kaas-0").click();
-  await assertHeadline(page, /^kaas-0 crashed/, new RegExp(`3 groups can lose offsets.*${ERASURE}`));
+  await assertHeadline(page, /^kaas-0 crashed/, /3 groups can lose offsets.*Show how/);
   assert.match(await notes(page), /Nothing repeats, because a commit/);
   await button(page, "Undo").click();
   await showView(page, "Plan");
   await button(page, ERASURE).click();
-  await page.getByText("the offsets that an early commit loses").waitFor();
+  await page.getByRole("dialog").getByText("The offset of partition 1 is erased", { exact: true }).waitFor();
 });
 
 test("the mark of an instant rebalance opens into its states, and the deck has a slide of it", async (t) => {

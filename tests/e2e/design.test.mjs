@@ -1,15 +1,17 @@
 // Change the design: from the first screen to a link that a maintainer of kaas can send.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
 import { tests } from "../node/support/project.mjs";
-import { openDesign } from "./support/design.mjs";
+import { openDesign, showSection } from "./support/design.mjs";
 import { assertNoHorizontalScroll, PHONE } from "./support/drawer.mjs";
 import {
   assertAccessible,
   assertInViewport,
   button,
+  choose,
   clipboard,
   copyLink,
   idle,
@@ -24,6 +26,7 @@ import { atStep, goToStep, stepTitle } from "./support/present.mjs";
 const AFTER_MOVE = "Read after each move";
 const HOLES = /offsets that kaas keeps are lost if the group moves during a transaction$/;
 
+const choice = (page, name) => page.getByRole("radio", { name, exact: true });
 const headline = (page, name) => page.getByRole("heading", { level: 1, name });
 
 test("a maintainer chooses a repair, reads its side effect, and sends the link", async (t) => {
@@ -31,48 +34,105 @@ test("a maintainer chooses a repair, reads its side effect, and sends the link",
   const offer = page.getByRole("button", { name: /^Change the design/ });
   await assertInViewport(offer);
   await offer.click();
-  await page.getByRole("radio", { name: AFTER_MOVE }).click();
+  await choice(page, AFTER_MOVE).click();
   await assertInViewport(headline(page, HOLES));
   await assertAccessible(page);
-  await button(page, "Copy as Markdown").click();
-  assert.match(await clipboard(page), /`offsetsLoad=after-move`[\s\S]*No release of kaas has it/);
+  await choose(page, "Share", /^Copy .*Markdown/);
+  await idle(page);
+  assert.match(
+    await clipboard(page),
+    /`offsetsLoad=after-move`[\s\S]*Stored offsets[\s\S]*partition 1 is erased[\s\S]*No release of kaas has it/,
+  );
 
   const guest = await openPage(t, { url: await copyLink(page) });
   await headline(guest, HOLES).waitFor();
-  assert.ok(await guest.getByRole("radio", { name: AFTER_MOVE }).isChecked());
-  await guest.getByRole("button", { name: /^Show how your design breaks it: A move during a transaction/ }).click();
-  await atStep(guest, 1);
-  await goToStep(guest, 6);
-  await guest.getByText("gone, was 10", { exact: true }).waitFor();
-  assert.match(await stepTitle(guest).innerText(), /^Violated: A move during a transaction/);
+  assert.ok(await choice(guest, AFTER_MOVE).isChecked());
+  await button(guest, "All guarantees").click();
+  const how = guest.getByRole("button", { name: /^Show how your design breaks it: A move during a transaction/ });
+  await how.click();
+  const dialog = guest.getByRole("dialog", { name: /^A move during a transaction/ });
+  await assertInViewport(dialog.getByText("The offset of partition 1 is erased", { exact: true }));
   await guest.keyboard.press("Escape");
-  await headline(guest, HOLES).waitFor();
+  await guest.waitForFunction(() => document.activeElement.ariaLabel?.startsWith("Show how your design"));
+  await guest.keyboard.press("Escape");
 
-  await button(guest, "Watch: kaas-1 crashes").click();
+  await button(guest, "All costs").click();
+  await button(guest, "Play it: kaas-1 crashes").click();
   await region(guest, "kaas' rules").waitFor();
   await guest.getByRole("region", { name: /^Proposal: / }).waitFor();
 });
 
-test("a focused Watch button keeps its event while the others arrive", async (t) => {
-  const page = await openPage(t);
-  const label = await page.getByRole("button", { name: /^Change the design/ }).evaluate(async (offer) => {
-    const buttons = () => document.querySelectorAll(".design-events button");
-    offer.click();
-    const first = await new Promise((resolve) => {
-      new MutationObserver(() => buttons().length > 0 && resolve(buttons()[0])).observe(document.body, {
-        childList: true,
-        subtree: true,
-      });
+test("the table and its figure come before the conclusion, and stay where they are", async (t) => {
+  const page = await openPage(t, { context: { viewport: { width: 1440, height: 900 } } });
+  await openDesign(page);
+  const places = await page
+    .getByRole("radio", { name: "Read if memory is empty", exact: true })
+    .evaluate(async (choice) => {
+      const frame = () => new Promise(requestAnimationFrame);
+      const isBusy = () => document.querySelector(".design-headline").ariaBusy === "true";
+      choice.click();
+      while (!document.querySelector(".picture").textContent.includes("rewound")) await frame();
+      const all = new Set();
+      while (isBusy()) {
+        await frame();
+        all.add(
+          JSON.stringify(
+            [".design-repairs", ".picture"].map((one) => document.querySelector(one).getBoundingClientRect()),
+          ),
+        );
+      }
+      return all.size;
     });
-    while (buttons().length < 5) await new Promise(requestAnimationFrame);
-    return first.isConnected && first.ariaLabel;
-  });
-  assert.equal(label, "Watch: kaas-1 crashes");
+  assert.equal(places, 1);
+  await assertInViewport(page.getByText("Partition 0 is rewound from 40 to 10").last());
+});
+
+test("the arrow keys select a cell, whose figure has a text equivalent and can be played", async (t) => {
+  const page = await openPage(t, { path: "/#cluster.panel=rules" });
+  await page.locator("input[name=cell]:checked").focus();
+  await page.keyboard.press("ArrowRight");
+  await page
+    .getByRole("group", { name: /Read if memory is empty: .*The broker reads the file\..* Both offsets are kept\.$/ })
+    .waitFor();
+  await page.keyboard.press("ArrowLeft");
+  await button(page, "Play it on this cluster").click();
+  await headline(page, /lost committed offsets/).waitFor();
+});
+
+test("a review is presented, and exported as an image", async (t) => {
+  const page = await openPage(t, { path: "/#cluster.panel=rules" });
+  await choice(page, AFTER_MOVE).click();
+  await headline(page, HOLES).waitFor();
+  const download = page.waitForEvent("download");
+  await choose(page, "Share", /SVG/);
+  assert.match(
+    readFileSync(await (await download).path(), "utf8"),
+    /are lost if[\s\S]*>0 of 5<[\s\S]*>EndTxn<[\s\S]*not a release of kaas/,
+  );
+
+  await button(page, "Present").click();
+  await atStep(page, 1);
+  assert.match(await stepTitle(page).innerText(), HOLES);
+  await assertInViewport(page.getByText("0 of 5", { exact: true }));
+  const guest = await openPage(t, { url: await copyLink(page, page.locator(".present-bar")) });
+  await goToStep(guest, 2);
+  await assertInViewport(guest.getByText("The offset of partition 1 is erased", { exact: true }));
+});
+
+test("a link to the slides of a counterexample opens its figure", async (t) => {
+  const page = await openPage(t, { path: "/#lesson=kaas:one-coordinator&step=2&cluster.panel=rules" });
+  await page
+    .getByRole("dialog", { name: /^Two brokers never accept/ })
+    .getByText("The guarantee is broken")
+    .waitFor();
 });
 
 test("a design is chosen by keyboard on a phone, in Chinese", async (t) => {
   const context = { ...PHONE, locale: "zh-CN", colorScheme: "dark" };
   const page = await openPage(t, { path: "/#cluster.panel=rules", context });
+  await page.getByText("分区 1", { exact: false }).first().waitFor();
+  await assertNoHorizontalScroll(page);
+  await page.getByRole("button", { name: /^组的去向/ }).press("Enter");
   await page.locator("input[name=failoverPin]:checked").focus();
   await page.keyboard.press("ArrowDown");
   await assertInViewport(headline(page, /滚动重启/));
@@ -85,9 +145,13 @@ test("a snapshot is compared with its own groups", async (t) => {
   await openFile(page, snapshot("healthy"));
   await page.getByRole("banner").getByRole("link", { name: "Cluster", exact: true }).click();
   await openDesign(page);
-  await page.getByRole("radio", { name: "Read at every request" }).click();
+  await choice(page, "Read at every request").click();
   await headline(page, /^Your design keeps the stored offsets/).waitFor();
+  await button(page, "Limits").click();
   await page.getByText(/^A snapshot does not show the brokers' memory/).waitFor();
+  await page.keyboard.press("Escape");
+  await showSection(page, "Where groups go");
+  await page.getByText("It has returned").waitFor();
   assert.equal(await page.getByText("generated groups").count(), 0);
 });
 
@@ -100,15 +164,16 @@ test("a proposal changes no plan for a real cluster, also after an edit and in a
     await button(shown, "Copy as Markdown").click();
     return clipboard(shown);
   };
-  const choose = async (name) => {
+  const redesign = async (section, name) => {
     await showView(page, "Cluster");
     await openDesign(page);
-    await page.getByRole("radio", { name }).click();
+    await showSection(page, section);
+    await choice(page, name).click();
     await idle(page);
   };
   const released = await planned(page);
   assert.match(released, /Stop the consumers of/);
-  await choose("Read at every request");
+  await redesign("Offsets", "Read at every request");
   assert.equal(await planned(page), released);
   assert.equal(await planned(await openPage(t, { url: await copyLink(page) })), released);
 
@@ -116,6 +181,6 @@ test("a proposal changes no plan for a real cluster, also after an edit and in a
   await button(page, "Back to the cluster").click();
   await button(page, "+ Broker").click();
   const edited = await planned(page);
-  await choose("Rendezvous hashing");
+  await redesign("Where groups go", "Rendezvous hashing");
   assert.equal(await planned(page), edited);
 });

@@ -114,7 +114,7 @@ test("a kill has a short conclusion and its two worst costs, and Undo brings the
   assert.deepEqual(await page.locator(".story-action, h1, .story-risk").allTextContents(), [
     "kaas-1 crashed",
     "4 of 10 groups moved to kaas-2",
-    "4 groups can lose offsets on real kaas. They lost none in this run. A loss needs a commit before the first JoinGroup. Play that case",
+    "4 groups can lose offsets on real kaas. They lost none in this run. A loss needs a commit before the first JoinGroup. Show how",
   ]);
   assert.equal((await mainCosts(page))[1], "984 records processed twice (246 in billing)");
   assert.equal((await costs(page))["Records skipped"], undefined);

@@ -73,7 +73,9 @@ test("the user can skip to the result, and then play the order of requests that 
     await page.locator(".story-risk").innerText(),
     /^4 groups can lose offsets on real kaas. They lost none/,
   );
-  await button(page, "Play that case").click();
+  await button(page, "Show how").click();
+  await page.getByRole("dialog").getByText("kaas-1 crashes, and billing moves to kaas-2").waitFor();
+  await button(page, "Play it on this cluster").click();
   await button(page, "Skip to the result").click();
   await assertHeadline(page, /billing lost committed offsets$/);
 });

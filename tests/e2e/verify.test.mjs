@@ -5,7 +5,6 @@ import { test } from "node:test";
 
 import { assertNoHorizontalScroll, PHONE } from "./support/drawer.mjs";
 import { assertAccessible, assertInViewport, button, openPage, showView } from "./support/page.mjs";
-import { atStep, explore, goToStep, stepTitle } from "./support/present.mjs";
 
 const claims = ["kaas", "kafka"].flatMap(
   (name) => JSON.parse(readFileSync(new URL(`../../src/content/claims/${name}.json`, import.meta.url), "utf8")).claims,
@@ -15,7 +14,7 @@ const CLAIMS = "/#view=verify&verify.tab=claims&verify.verdict=all";
 const headings = (page) => page.getByRole("heading", { level: 3 }).allTextContents();
 const statements = (list, language = "en") => list.map(({ says }) => says[language].replaceAll("`", ""));
 
-/** One line per invariant: a dot where it holds, else the length of the counterexample. */
+/** One line per invariant: a dot where it holds, else the first letter of the cell. */
 function matrix(page, name = /^Coordinators/) {
   return page
     .getByRole("region", { name })
@@ -29,7 +28,7 @@ function matrix(page, name = /^Coordinators/) {
     );
 }
 
-test("every invariant is checked under every variant, and a counterexample is presented", async (t) => {
+test("every invariant is checked under every variant, and a counterexample is drawn and played", async (t) => {
   const page = await openPage(t, { path: "/#view=verify&verify.depth=2" });
   await assertInViewport(page.getByRole("heading", { level: 1, name: /^kaas breaks \d+ of 21 guarantees$/ }));
   await button(page, "Check").waitFor();
@@ -38,34 +37,29 @@ test("every invariant is checked under every variant, and a counterexample is pr
   await page.getByText("10 of 12 guarantees hold").waitFor();
   await button(page, "Check").waitFor();
   const expected = [
-    "888888.888",
-    "222222.222",
+    "bbbbbb.bbb",
+    "bbbbbb.bbb",
     "..........",
-    ".112......",
-    "...2......",
-    "...26.....",
-    ".......44.",
-    ".....4....",
-    "....3.....",
-    "....6.....",
-    "......1...",
-    ".........3",
+    ".bbb......",
+    "...b......",
+    "...bb.....",
+    ".......bb.",
+    ".....b....",
+    "....b.....",
+    "....b.....",
+    "......b...",
+    ".........b",
   ];
   assert.deepEqual(await matrix(page), expected);
   await assertAccessible(page);
-  const row = page
-    .getByRole("region", { name: /^Coordinators/ })
-    .getByRole("row")
-    .filter({ has: button(page, "1 step") })
-    .first();
-  const invariant = await row.getByRole("rowheader").innerText();
-  await button(row, "1 step").first().click();
-  await atStep(page, 1);
-  assert.equal(await page.locator(".present-title").innerText(), "Counterexample");
-  assert.equal(await page.getByRole("button", { name: /^Step \d+ of/ }).count(), 2);
-  await goToStep(page, 2);
-  assert.equal(await stepTitle(page).innerText(), `Violated: ${invariant}`);
-  await explore(page);
+  const row = page.getByRole("row", { name: /^A group on the alive broker/ });
+  await button(row, "broken").first().click();
+  const dialog = page.getByRole("dialog", { name: await row.getByRole("rowheader").innerText() });
+  assert.deepEqual(await dialog.locator(".result").allTextContents(), [
+    "The guarantee holds",
+    "The guarantee is broken",
+  ]);
+  await button(dialog, "Play it").click();
   await assertInViewport(page.locator("[data-group]").first());
 
   await showView(page, "Verify");
@@ -73,16 +67,23 @@ test("every invariant is checked under every variant, and a counterexample is pr
   assert.deepEqual(await matrix(page), expected);
 });
 
-test("the search finds a hole of after-move without a transaction, and plays it", async (t) => {
-  const page = await openPage(t, { path: "/#view=verify" });
-  const row = page.getByRole("row", { name: /^When a group returns to a broker/ });
-  await page.getByText(/guarantees hold\. Searched: 6 steps for one group .* \([\d,]+ states\)/).waitFor();
-  await row.getByRole("cell").nth(2).getByRole("button", { name: "6 steps" }).click();
-  await atStep(page, 1);
-  const steps = await page.getByRole("button", { name: /^Step \d+ of/ }).count();
-  await goToStep(page, steps);
-  assert.match(await stepTitle(page).innerText(), /^Violated: When a group returns to a broker/);
-  await assertInViewport(page.getByText("10, was 60", { exact: true }).first());
+test("the chosen design is marked, and its cells have the words and the figures of the review", async (t) => {
+  const page = await openPage(t, { path: "/#cluster.panel=rules" });
+  await page.getByRole("radio", { name: "Read after each move", exact: true }).click();
+  await page.getByRole("radio", { name: "Check who commits", exact: true }).click();
+  const cells = await page.locator(".design-repairs tbody td").allTextContents();
+  await showView(page, "Verify");
+  await page.getByRole("heading", { name: /^Your design repairs 1 of the 10 guarantees .* breaks 1 other$/ }).waitFor();
+  const table = page.getByRole("region", { name: /^Committed offsets/ });
+  await table
+    .locator("tbody")
+    .getByText(/^(running|not run)$/)
+    .first()
+    .waitFor({ state: "detached" });
+  assert.deepEqual((await table.locator("tbody td").allTextContents()).slice(0, cells.length), cells);
+  assert.equal(await table.locator("th.chosen").innerText(), "Your design");
+  await button(table, "rewound if a broker lags").first().click();
+  await assertInViewport(page.getByRole("dialog").getByText("Partition 0 is rewound from 40 to 10").last());
 });
 
 test("a stopped search does not claim that an invariant holds", async (t) => {
@@ -90,7 +91,8 @@ test("a stopped search does not claim that an invariant holds", async (t) => {
   await button(page, "Stop").click();
   const lines = await matrix(page, /^Committed offsets/);
   const stopped = lines.find((line) => line.includes("s")).indexOf("s");
-  for (const line of lines) assert.match(line.slice(stopped), /^[s\d]n*$/);
+  // Only a loss, which is erased, rewound or broken, needs no finished search.
+  for (const line of lines) assert.match(line.slice(stopped), /^[serb][ner]*$/);
   await assertNoHorizontalScroll(page);
   await assertAccessible(page);
 });

@@ -2,7 +2,9 @@ import { button, choose } from "./page.mjs";
 
 export const openDesign = (page) => choose(page, "View", "Change the design…");
 
-export const showBadRules = (page) => page.getByText("Known bad rules", { exact: true }).click();
+export const showSection = (page, name) => page.locator(".design-section").getByText(name, { exact: true }).click();
+
+export const showBadRules = (page) => showSection(page, "Known bad rules");
 
 /** Selects a faulty rule in the open view, and returns to the cluster. */
 export async function chooseBadRule(page, name) {

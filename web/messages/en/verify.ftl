@@ -20,17 +20,13 @@ verify-holds = holds
 verify-running = running
 verify-not-run = not run
 verify-stopped = stopped
-verify-steps = { $count ->
-    [one] 1 step
-   *[other] { $count } steps
+verify-violated = broken
+verify-legend = Select a cell to see its order of events. Larger clusters are not covered.
+verify-trade = Your design repairs { $repaired } of the { $broken } guarantees that kaas breaks, and breaks { $more ->
+    [0] no other
+    [one] 1 other
+   *[other] { $more } others
 }
-verify-violated = Violated only with this variant
-verify-violated-in-kaas = Violated even with kaas' rules
-verify-legend = A number of steps is a violation: select it to see the counterexample. A triangle marks one that occurs even with kaas' rules. Larger clusters are not covered.
-verify-counterexample = Counterexample
-verify-shortest = The shortest violation with “{ $rules }”:
-verify-nothing-to-play = This guarantee has no counterexample to play under these rules.
-verify-offsets-start = billing has committed offset 10 for both of its partitions
 verify-no-scenario = This state exists only between a broker's load and its sweep. Use manual mode in Cluster to reproduce it.
 
 # Claims
@@ -63,6 +59,4 @@ verify-broken = { $broken ->
     [0] kaas keeps all { $count } guarantees within these bounds
    *[other] kaas breaks { $broken } of { $count } guarantees
 }
-verify-does-not-hold = Violated: { $invariant }
 verify-show = Show how
-verify-beside = The second figure has the same events under kaas' own rules.

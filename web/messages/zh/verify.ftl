@@ -20,14 +20,9 @@ verify-holds = 成立
 verify-running = 运行中
 verify-not-run = 未运行
 verify-stopped = 已停止
-verify-steps = { $count } 步
-verify-violated = 仅在此变体下违反
-verify-violated-in-kaas = 在 kaas 的规则下也被违反
-verify-legend = 步数表示保证被违反，选择它即可查看反例。三角形表示在 kaas 的规则下也会发生。结论不涵盖更大的集群。
-verify-counterexample = 反例
-verify-shortest = “{ $rules }”下最短的违反过程：
-verify-nothing-to-play = 在这些规则下，此保证没有可播放的反例。
-verify-offsets-start = billing 已为两个分区都提交了 Offset 10
+verify-violated = 不成立
+verify-legend = 选择一个单元格可查看它的事件顺序。不涵盖更大的集群。
+verify-trade = kaas 违反 { $broken } 项保证，你的设计修复了其中 { $repaired } 项，另外违反 { $more } 项
 verify-no-scenario = 此状态只存在于 broker 加载分配与清理之间。可在“集群”的手动模式中复现。
 
 # Claims
@@ -54,6 +49,4 @@ verify-broken = { $broken ->
     [0] 在此范围内，kaas 的 { $count } 条保证全部成立
    *[other] kaas 违反了 { $count } 条保证中的 { $broken } 条
 }
-verify-does-not-hold = 不成立：{ $invariant }
 verify-show = 查看过程
-verify-beside = 第二幅图是同样的事件在 kaas 实际规则下的结果。

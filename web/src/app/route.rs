@@ -8,6 +8,11 @@ use std::sync::Arc;
 use orrery::content::{BuiltIn, TOUR};
 use yew::AttrValue;
 
+/// The name of the slides of a design review. They are made whenever they are presented.
+pub const REVIEW: &str = "review";
+/// The option of the Cluster view that shows a counterexample: `kaas:ID` or `design:ID`.
+pub const COUNTEREXAMPLE: &str = "how";
+
 /// A top-level view of the document.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum View {
@@ -105,7 +110,7 @@ impl Options {
 pub struct Route {
     pub view: View,
     pub selection: Option<Selection>,
-    /// The name of a built-in walkthrough, or of a counterexample.
+    /// The name of a built-in walkthrough, or [`REVIEW`].
     pub lesson: Option<AttrValue>,
     /// The presented step of that walkthrough, or else of the document's, from 1.
     pub step: Option<usize>,
@@ -125,11 +130,6 @@ pub enum Navigation {
     Lesson(Option<AttrValue>),
     /// Presents a built-in walkthrough, or the document's, over the current view.
     Present(Option<&'static str>),
-    /// Presents how kaas, or else the document's design, breaks the guarantee with this id.
-    Counterexample {
-        id: &'static str,
-        is_of_kaas: bool,
-    },
     /// Goes to a step, from 1.
     Step(usize),
     EditStep(bool),
@@ -174,10 +174,6 @@ impl Route {
             Navigation::Present(name) => {
                 (next.lesson, next.step, next.edits_step) = (name.map(Into::into), Some(1), false)
             }
-            Navigation::Counterexample { id, is_of_kaas } => {
-                let name = format!("{}:{id}", if is_of_kaas { "kaas" } else { "design" });
-                (next.lesson, next.step, next.edits_step) = (Some(name.into()), Some(1), false)
-            }
             Navigation::Step(step) => next.step = Some(step),
             Navigation::EditStep(edits) => next.edits_step = edits,
             Navigation::Leave => (next.lesson, next.step, next.edits_step) = (None, None, false),
@@ -206,10 +202,9 @@ impl Route {
         BuiltIn::named(name?)
     }
 
-    /// The guarantee whose counterexample is presented, and whether that is kaas' own.
-    pub fn counterexample(&self) -> Option<(&str, bool)> {
-        let (design, id) = self.step.and(self.lesson.as_deref())?.split_once(':')?;
-        Some((id, design == "kaas"))
+    /// Whether the review of the document's design is presented.
+    pub fn presents_review(&self) -> bool {
+        self.step.is_some() && self.lesson.as_deref() == Some(REVIEW)
     }
 
     /// The route as names and values, without defaults.
@@ -247,6 +242,11 @@ impl Route {
             "view" => self.view = View::from_name(value)?,
             "group" => self.selection = Some(Selection::Group(value.into())),
             "broker" => self.selection = Some(Selection::Broker(value.into())),
+            // Older links present a counterexample as slides.
+            "lesson" if value.contains(':') => {
+                self.set_option(View::Cluster, COUNTEREXAMPLE, Some(value.to_owned()))
+            }
+            "step" if self.options(View::Cluster).has(COUNTEREXAMPLE) => {}
             "lesson" => self.lesson = Some(value.to_owned().into()),
             "step" => self.step = Some(value.parse().ok()?),
             "edit" => self.edits_step = value == "1",

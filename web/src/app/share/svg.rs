@@ -7,7 +7,7 @@ use web_sys::Element;
 
 use crate::app::messages::{keys, locale, t, tell};
 use crate::platform::dom;
-use crate::widgets::{answer, figure};
+use crate::widgets::{answer, figure, picture};
 
 /// What the page says about the figures, beside the answer.
 const MODES: &str = "main :is(.cluster-modes .pill.warn, .plan p.callout.warn)";
@@ -15,6 +15,14 @@ const CAPTION: &str = "main .story-caption";
 
 /// Fails if the view has no figure. Before there is an answer, the image has this title.
 pub fn image(title: &str) -> Result<String, String> {
+    let page = document_element();
+    let palette = match page.get_attribute("data-theme").as_deref() {
+        Some("dark") => Palette::Dark,
+        _ => Palette::Light,
+    };
+    if let Some(image) = picture::image(palette) {
+        return Ok(image);
+    }
     let placed = figure::mounted().into_iter().map(|(element, figure)| {
         let bounds = element.get_bounding_client_rect();
         let is_overlay = dom::is_within(&element, ".figure-overlay");
@@ -41,11 +49,6 @@ pub fn image(title: &str) -> Result<String, String> {
         .map(|((x, _), figure)| x + figure.area.width)
         .max()
         .unwrap_or_default();
-    let page = document_element();
-    let palette = match page.get_attribute("data-theme").as_deref() {
-        Some("dark") => Palette::Dark,
-        _ => Palette::Light,
-    };
     let mut told =
         answer::shown().unwrap_or_else(|| Answer::new(Tone::Neutral, value::name(title)));
     for mode in dom::elements(&page, MODES) {

@@ -10,7 +10,7 @@ use crate::app::route::{Navigation, View};
 use crate::app::state::State;
 use crate::platform::dom;
 use crate::views::cluster::ClusterView;
-use crate::views::cluster::design::PresentCounterexample;
+use crate::views::cluster::design::PresentReview;
 use crate::views::diagnose::DiagnoseView;
 use crate::views::diagnose::logs::LogReport;
 use crate::views::diagnose::pair::PairView;
@@ -32,8 +32,8 @@ pub fn current(state: &State, callbacks: &Callbacks) -> Html {
     if let Some(built_in) = route.built_in() {
         return html! { <PresentBuiltIn key={built_in.name()} {built_in} route={route.clone()} {on_navigate} {on_open} /> };
     }
-    if route.counterexample().is_some() {
-        return html! { <PresentCounterexample {key} {document} route={route.clone()} {on_navigate} {on_open} /> };
+    if route.presents_review() {
+        return html! { <PresentReview {key} {document} route={route.clone()} {on_navigate} {on_open} /> };
     }
     if is_presenting(state) {
         return html! { <Presenter {key} {document} route={route.clone()} on_action={on_action.clone()} {on_navigate} {on_open} /> };
@@ -70,7 +70,7 @@ pub fn current(state: &State, callbacks: &Callbacks) -> Html {
             <LearnView lesson={route.lesson.clone()} {options} {on_navigate} {on_open} />
         },
         View::Verify => html! {
-            <VerifyView {options} {on_navigate} {on_open} />
+            <VerifyView design={document.design()} {options} {on_navigate} {on_open} />
         },
     }
 }
@@ -95,7 +95,7 @@ pub fn is_presenting(
     let is_own =
         route.step.is_some() && route.lesson.is_none() && !document.walkthrough().is_empty();
     route.built_in().is_some()
-        || route.counterexample().is_some()
+        || route.presents_review()
         || (is_own && document.stopped().is_none())
 }
 

@@ -1,12 +1,10 @@
 //! An argument of kaas' design in the list: its conclusion, and the comparison that shows it.
 
-use orrery::analysis::answer::Answer;
 use orrery::content::BuiltIn;
 use yew::prelude::*;
 
 use super::picture::use_picture;
-use crate::app::messages::{keys, locale, t};
-use crate::app::route::Navigation;
+use crate::app::messages::locale;
 
 #[derive(PartialEq, Properties)]
 pub struct ArgumentProps {
@@ -29,10 +27,4 @@ pub fn Argument(ArgumentProps { built_in, onclick }: &ArgumentProps) -> Html {
             { picture }
         </li>
     }
-}
-
-/// Leads to the walkthrough of erased offsets, if the answer concerns them.
-pub fn erasure_link(answer: &Answer, on_navigate: &Callback<Navigation>) -> Html {
-    let onclick = on_navigate.reform(|_| Navigation::Present(Some("design-lazy-takeover")));
-    html! { if answer.can_erase_offsets { <button type="button" class="link" {onclick}>{ t(keys::STORY_ERASURE) }</button> } }
 }

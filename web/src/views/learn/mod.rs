@@ -12,7 +12,6 @@ use orrery::content::{self, BuiltIn, Lesson};
 use yew::prelude::*;
 
 pub use self::answers::Answers;
-pub use self::design::erasure_link;
 use crate::app::Open;
 use crate::app::messages::{Key, keys, say, t};
 use crate::app::route::{Navigation, Options, View};

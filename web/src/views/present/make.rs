@@ -12,10 +12,10 @@ use crate::app::document::{Document, DocumentAction};
 use crate::app::logs::Logs;
 use crate::app::messages::{Key, keys, say, t, tell};
 use crate::app::progress::{self, Task, TaskResult};
-use crate::app::route::{Navigation, Route, Selection, View};
+use crate::app::route::{Navigation, REVIEW, Route, Selection, View};
 use crate::app::{Open, notice, open};
 use crate::views::cluster::complete;
-use crate::views::cluster::state::{Comparison as Compare, ViewOptions};
+use crate::views::cluster::state::{Comparison as Compare, Editor, ViewOptions};
 use crate::views::diagnose::logs::lesson;
 use crate::views::plan;
 
@@ -71,6 +71,10 @@ pub fn start(
             return Ok(());
         }
         let document = open::computed(document, task).await?;
+        if shows_review(&document, &route) {
+            on_navigate.emit(Navigation::Present(Some(REVIEW)));
+            return Ok(());
+        }
         if route.view == View::Plan
             && let released = plan::as_released(&document, task).await?
             && let edits = plan::edits(&released, route.options(View::Plan), task).await?
@@ -110,6 +114,11 @@ pub fn start(
         on_navigate.emit(Navigation::Present(None));
         Ok(())
     });
+}
+
+fn shows_review(document: &Document, route: &Route) -> bool {
+    let editor = ViewOptions::new(&route.options(View::Cluster), document).editor;
+    route.view == View::Verify || (route.view == View::Cluster && editor == Some(Editor::Rules))
 }
 
 /// The options of the Cluster view, and its group if that has consumers.

@@ -4,17 +4,21 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use orrery::base::messages::grouped;
-use orrery::scenario::variant_name;
+use orrery::protocol::design::Design;
+use orrery::session::review::Picture;
+use orrery::verify::counterexample::Trade;
 use orrery::verify::explore::{Bounds, Verdict};
+use orrery::verify::offsets::situation::{Outcome, Situation, Table};
 use orrery::verify::search::Subject;
+use orrery::verify::sequence::{chosen_name, design_name};
 use yew::prelude::*;
 
-use super::search::{Column, Search, columns};
-use super::{VerifyProps, counterexample};
+use super::VerifyProps;
+use super::search::{Column, Search};
 use crate::app::messages::{Key, keys, say, t, tell};
 use crate::widgets::choice::Choice;
-use crate::widgets::panel::Dialog;
-use crate::widgets::ui;
+use crate::widgets::picture::{self, EventsDialog, counterexample_dialog};
+use crate::widgets::same::Same;
 
 /// The URL parameter, label, default and maximum of each bound.
 const BOUNDS: [(&str, Key, u32, u32); 3] = [
@@ -25,8 +29,8 @@ const BOUNDS: [(&str, Key, u32, u32); 3] = [
 /// Each state takes about 60 bytes.
 const STATES_MAX: u32 = 2_000_000;
 
-/// A column and a row of the table.
-pub type Cell = (Column, usize);
+/// The dialog of a cell. It is made once, because the view renders again after each slice of the search.
+pub type Opened = Option<Html>;
 
 fn values(props: &VerifyProps) -> [u32; 3] {
     BOUNDS.map(|(name, _, default, max)| props.options.parse(name).unwrap_or(default).clamp(1, max))
@@ -42,47 +46,66 @@ pub fn bounds(props: &VerifyProps) -> Bounds {
     }
 }
 
-/// Leads with the guarantees that kaas' own rules break.
-pub fn headline(props: &VerifyProps, search: &Search) -> (String, Html) {
-    let Some(reports) = search.of_kaas() else {
-        return (t(keys::VERIFY_TITLE), t(keys::VERIFY_LEAD).into());
+/// How many guarantees kaas breaks, or how the document's design changes that.
+pub fn headline(search: &Search) -> String {
+    let Some([kaas, own]) = search.compared() else {
+        return t(keys::VERIFY_TITLE);
     };
-    let verdicts = reports.into_iter().flat_map(|report| &report.verdicts);
-    let broken = verdicts.clone().filter(|verdict| !verdict.steps.is_empty());
-    let title = say(keys::VERIFY_BROKEN)
-        .count("broken", broken.clone().count())
-        .count("count", verdicts.count())
-        .text();
-    let violations = Vec::from_iter(broken.map(|verdict| html! {
-        <span class="verify-violation">
-            <b>{ say(keys::VERIFY_DOES_NOT_HOLD).arg("invariant", tell(&verdict.sentence)).text() }</b>{ " " }
-            if verdict.scenario.is_some() {
-                <button type="button" class="link" onclick={counterexample::presenter(props, verdict)}>{ t(keys::VERIFY_SHOW) }</button>
-            }
-        </span>
-    }));
-    match violations.is_empty() {
-        true => (title, t(keys::VERIFY_LEAD).into()),
-        false => (title, violations.into_iter().collect()),
-    }
+    let (trade, verdicts) = (
+        Trade::of(own, kaas),
+        kaas.iter().flat_map(|own| &own.report.verdicts),
+    );
+    let is_kaas = Subject::ALL
+        .iter()
+        .all(|subject| search.chosen(*subject).1.is_kaas());
+    say(if is_kaas {
+        keys::VERIFY_BROKEN
+    } else {
+        keys::VERIFY_TRADE
+    })
+    .count(
+        "broken",
+        verdicts
+            .clone()
+            .filter(|verdict| !verdict.steps.is_empty())
+            .count(),
+    )
+    .count("count", verdicts.count())
+    .count("repaired", trade.repaired().len())
+    .count("more", trade.broken().len())
+    .text()
+}
+
+/// What all cells need.
+struct Matrix<'a> {
+    props: &'a VerifyProps,
+    search: &'a Rc<RefCell<Search>>,
+    offsets: &'a Table,
+    on_open: Callback<Opened>,
 }
 
 pub fn invariants(
     props: &VerifyProps,
     (search, update): &(Rc<RefCell<Search>>, UseForceUpdateHandle),
-    opened: &UseStateHandle<Option<Cell>>,
+    offsets: &Table,
+    opened: &UseStateHandle<Opened>,
 ) -> Html {
-    let on_open = Callback::from({
-        let opened = opened.setter();
-        move |cell| opened.set(cell)
-    });
+    let setter = opened.setter();
+    let on_open = Callback::from(move |dialog| setter.set(dialog));
+    let matrix = Matrix {
+        props,
+        search,
+        offsets,
+        on_open,
+    };
     let (values, is_running) = (values(props), search.borrow().progress().is_some());
     let toggle = {
         let (search, update, bounds) = (search.clone(), update.clone(), bounds(props));
+        let chosen = props.design;
         move |_| {
             match is_running {
                 true => search.borrow_mut().stop(),
-                false => drop(search.replace(Search::start(bounds))),
+                false => drop(search.replace(Search::start(bounds, chosen))),
             }
             update.force_update();
         }
@@ -98,29 +121,21 @@ pub fn invariants(
                     </label>
                 }
                 <button type="button" class="btn primary" onclick={toggle}>{ t(if is_running { keys::VERIFY_STOP } else { keys::VERIFY_CHECK }) }</button>
-                <p role="status">{ (search.stopped.is_some() && search.of_kaas().is_none()).then(|| t(keys::VERIFY_STOPPED_EARLY)) }</p>
+                <p role="status">{ (search.stopped.is_some() && search.compared().is_none()).then(|| t(keys::VERIFY_STOPPED_EARLY)) }</p>
             </div>
             for (subject, title) in Subject::ALL.into_iter().zip([keys::VERIFY_OFFSETS, keys::VERIFY_OWNERSHIP]) {
                 <h2>{ t(title) }</h2>
                 <p role="status" class="verify-summary">{ summary(&search, subject) }</p>
-                <div class="card verify-table" tabindex="0" role="region" aria-label={t(title)}>{ table(props, &search, subject, &on_open) }</div>
+                <div class="card verify-table" tabindex="0" role="region" aria-label={t(title)}>{ matrix.table(subject) }</div>
             }
             <p class="hint">{ t(keys::VERIFY_LEGEND) }</p>
-            if let Some((cell, verdict)) = opened.and_then(|cell| Some((cell, verdict(&search, cell)?))) {
-                <Dialog title={t(keys::VERIFY_COUNTEREXAMPLE)} on_close={on_open.reform(|()| None)}>{ listed(cell.0, verdict) }</Dialog>
-            }
+            { Option::clone(opened) }
         </>
     }
 }
 
-fn verdict(search: &Search, (column, row): Cell) -> Option<&Verdict> {
-    search.report(column)?.verdicts.get(row)
-}
-
 fn summary(search: &Search, subject: Subject) -> Option<String> {
-    let report = search
-        .report((subject, None))
-        .filter(|_| search.stopped != Some((subject, None)))?;
+    let report = &search.finished((subject, Design::default()))?.report;
     let key = match subject {
         Subject::Offsets => keys::VERIFY_OFFSETS_SUMMARY,
         Subject::Ownership => keys::VERIFY_SUMMARY,
@@ -140,101 +155,108 @@ fn summary(search: &Search, subject: Subject) -> Option<String> {
     )
 }
 
-/// The heading of a column, and the setting that selects its variant in a scenario.
-fn column_name((_, change): Column) -> (String, Option<String>) {
-    match change {
-        Some((rule, variant)) => (
-            tell(&variant_name(rule, variant)),
-            Some(format!("{rule}: {variant}")),
-        ),
-        None => (t(keys::VERIFY_KAAS), None),
-    }
+fn verdict<'s>(search: &'s Search, column: Column, id: &str) -> Option<&'s Verdict> {
+    let mut verdicts = search.searched(column)?.report.verdicts.iter();
+    verdicts.find(|verdict| verdict.invariant == id)
 }
 
-fn table(
-    props: &VerifyProps,
-    search: &Search,
-    subject: Subject,
-    on_open: &Callback<Option<Cell>>,
-) -> Html {
-    let columns = columns(subject).into_iter();
-    let states = |column| {
-        let running = search.progress().filter(|(own, _)| *own == column);
-        (search.report(column).map(|report| report.states)).or(running.map(|(_, states)| states))
-    };
-    let mut rows: Vec<_> = subject.guarantees().into_iter().enumerate().collect();
-    rows.sort_by_cached_key(|(row, _)| {
-        verdict(search, ((subject, None), *row)).is_none_or(|verdict| verdict.steps.is_empty())
-    });
-    html! {
-        <table class="table">
-            <thead><tr>
-                <th scope="col">{ t(keys::VERIFY_INVARIANT) }</th>
-                for (name, title) in columns.clone().map(column_name) { <th scope="col" {title}>{ name }</th> }
-            </tr></thead>
-            <tbody>
-                for (row, (_, sentence)) in rows {
-                    <tr>
-                        <th scope="row">{ tell(&sentence) }</th>
-                        for column in columns.clone() { <td>{ cell(props, search, (column, row), on_open) }</td> }
-                    </tr>
-                }
-            </tbody>
-            <tfoot><tr>
-                <th scope="row">{ t(keys::VERIFY_STATES) }</th>
-                for column in columns { <td class="dim">{ states(column).map_or_else(|| "–".to_owned(), |count| grouped(count.into())) }</td> }
-            </tr></tfoot>
-        </table>
-    }
-}
-
-fn cell(
-    props: &VerifyProps,
-    search: &Search,
-    (column, row): Cell,
-    on_open: &Callback<Option<Cell>>,
-) -> Html {
-    let steps = |column| verdict(search, (column, row)).map(|verdict| verdict.steps.len());
-    let undecided = |key| html! { <span class="dim">{ t(key) }</span> };
-    match steps(column) {
-        None if search
-            .progress()
-            .is_some_and(|(running, _)| running == column) =>
-        {
-            undecided(keys::VERIFY_RUNNING)
+impl Matrix<'_> {
+    fn table(&self, subject: Subject) -> Html {
+        let search = self.search.borrow();
+        let columns = search.columns(subject).into_iter();
+        let class = |column: Column| {
+            classes!((column == search.chosen(subject) && !column.1.is_kaas()).then_some("chosen"))
+        };
+        let heading = |column @ (_, design): Column| match column == search.chosen(subject) {
+            true => chosen_name(design),
+            false => design_name(design),
+        };
+        let states = |column| {
+            let running = search.progress().filter(|(own, _)| *own == column);
+            (search.searched(column).map(|own| own.report.states))
+                .or(running.map(|(_, states)| states))
+        };
+        let mut rows = subject.guarantees();
+        if subject == Subject::Ownership {
+            let kaas = (subject, Design::default());
+            rows.sort_by_key(|(id, _)| {
+                verdict(&search, kaas, id).is_none_or(|own| own.steps.is_empty())
+            });
         }
-        None => undecided(keys::VERIFY_NOT_RUN),
-        Some(0) if search.stopped == Some(column) => undecided(keys::VERIFY_STOPPED),
-        Some(0) => html! { <span class="verify-holds">{ t(keys::VERIFY_HOLDS) }</span> },
-        Some(count) => {
-            let (class, icon, title) = if steps((column.0, None)).is_some_and(|count| count > 0) {
-                ("warn", "warn", keys::VERIFY_VIOLATED_IN_KAAS)
-            } else {
-                ("err", "x", keys::VERIFY_VIOLATED)
-            };
-            let onclick =
-                match verdict(search, (column, row)).filter(|verdict| verdict.scenario.is_some()) {
-                    Some(verdict) => counterexample::presenter(props, verdict),
-                    None => on_open.reform(move |_| Some((column, row))),
-                };
-            html! {
-                <button type="button" class={classes!("pill", class)} title={t(title)} {onclick}>
-                    { ui::icon(icon) }{ say(keys::VERIFY_STEPS).count("count", count).text() }
-                </button>
+        html! {
+            <table class="table">
+                <thead><tr>
+                    <th scope="col">{ t(keys::VERIFY_INVARIANT) }</th>
+                    for column in columns.clone() { <th scope="col" class={class(column)}>{ tell(&heading(column)) }</th> }
+                </tr></thead>
+                <tbody>
+                    for (id, sentence) in rows {
+                        <tr>
+                            <th scope="row">{ tell(&Situation::of(id).map_or(sentence, Situation::question)) }</th>
+                            for column in columns.clone() { <td class={class(column)}>{ self.cell(column, id) }</td> }
+                        </tr>
+                    }
+                </tbody>
+                <tfoot><tr>
+                    <th scope="row">{ t(keys::VERIFY_STATES) }</th>
+                    for column in columns { <td class={classes!("dim", class(column))}>{ states(column).map_or_else(|| "–".to_owned(), |count| grouped(count.into())) }</td> }
+                </tr></tfoot>
+            </table>
+        }
+    }
+
+    /// A loss in the review's table needs no search, but "kept" waits for it.
+    fn cell(&self, column @ (subject, design): Column, id: &'static str) -> Html {
+        let search = self.search.borrow();
+        let own = self
+            .offsets
+            .columns
+            .iter()
+            .find(|own| subject.noticed(own.design) == design);
+        let outcome = own
+            .zip(Situation::of(id))
+            .and_then(|(own, situation)| own.outcome(situation));
+        let is_broken = verdict(&search, column, id).map(|verdict| !verdict.steps.is_empty());
+        let undecided = |key| html! { <span class="dim">{ t(key) }</span> };
+        match (outcome, is_broken) {
+            (Some(outcome), _) if outcome.loss.is_some() => self.outcome(outcome),
+            (_, Some(true)) => self.broken(column, id),
+            (_, None)
+                if search
+                    .progress()
+                    .is_some_and(|(running, _)| running == column) =>
+            {
+                undecided(keys::VERIFY_RUNNING)
             }
+            (_, None) => undecided(keys::VERIFY_NOT_RUN),
+            _ if search.stopped == Some(column) => undecided(keys::VERIFY_STOPPED),
+            (Some(outcome), _) => self.outcome(outcome),
+            (None, _) => html! { <span class="verify-holds">{ t(keys::VERIFY_HOLDS) }</span> },
         }
     }
-}
 
-/// A counterexample that no scenario can show.
-fn listed(column: Column, verdict: &Verdict) -> Html {
-    let (name, setting) = column_name(column);
-    html! {
-        <>
-            <p><b>{ tell(&verdict.sentence) }</b></p>
-            <p>{ say(keys::VERIFY_SHORTEST).arg("rules", name).text() }{ " " }<code>{ setting }</code></p>
-            <ol class="verify-steps">for step in &verdict.steps { <li>{ tell(step) }</li> }</ol>
-            <p class="hint">{ t(keys::VERIFY_NO_SCENARIO) }</p>
-        </>
+    fn outcome(&self, outcome: &Outcome) -> Html {
+        let (own, on_close) = (outcome.clone(), self.on_open.reform(|()| None));
+        let onclick = self.on_open.reform(move |_| {
+            let picture = Same::new(Picture::of_outcome(&own)?);
+            Some(html! { <EventsDialog {picture} on_close={&on_close} /> })
+        });
+        html! { <button type="button" {onclick}>{ picture::outcome(outcome) }</button> }
+    }
+
+    fn broken(&self, column @ (subject, _): Column, id: &'static str) -> Html {
+        let (search, on_close) = (self.search.clone(), self.on_open.reform(|()| None));
+        let on_play = self.props.open_scenario();
+        let onclick = self.on_open.reform(move |_| {
+            let search = search.borrow();
+            let other = if column.1.is_kaas() { search.chosen(subject) } else { (subject, Design::default()) };
+            let found = search.searched(column)?.counterexample(id, search.finished(other))?;
+            let play = found.verdict.scenario.clone().map(|text| {
+                let onclick = on_play.reform(move |_| text.clone().into());
+                html! { <button type="button" class="link" {onclick}>{ t(keys::DESIGN_PLAY) }</button> }
+            });
+            Some(counterexample_dialog(&found, play.unwrap_or_default(), on_close.clone()))
+        });
+        html! { <button type="button" {onclick}><span class="outcome lost">{ t(keys::VERIFY_VIOLATED) }</span></button> }
     }
 }

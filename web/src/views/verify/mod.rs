@@ -1,23 +1,29 @@
 //! The Verify view: invariants under each rule variant, and documented claims.
 
 mod claims;
-pub mod counterexample;
 mod invariants;
 mod search;
 
 use std::cell::Cell;
+use std::sync::Arc;
 
 use gloo::utils::document_element;
+use orrery::analysis::answer::value;
+use orrery::figure::review::Image;
+use orrery::protocol::design::Design;
 use orrery::scenario;
+use orrery::session::review::Picture;
+use orrery::verify::offsets::situation::Table;
 use web_sys::Element;
 use yew::prelude::*;
 
 use crate::app::document::Document;
-use crate::app::messages::{keys, t};
+use crate::app::messages::{keys, locale, t};
 use crate::app::route::{Navigation, Options, Route, View};
 use crate::app::{Open, notice};
 use crate::platform::{browser, dom};
 use crate::widgets::callback::filter_map;
+use crate::widgets::picture::use_image;
 use crate::widgets::tabs::Segmented;
 
 thread_local! {
@@ -27,6 +33,8 @@ thread_local! {
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct VerifyProps {
+    /// The design of the document, whose column is marked.
+    pub design: Design,
     pub options: Options,
     pub on_navigate: Callback<Navigation>,
     pub on_open: Callback<Open>,
@@ -90,11 +98,31 @@ pub fn VerifyView(props: &VerifyProps) -> Html {
     });
     let opened = use_state(|| None);
     let shows_claims = props.options.get("tab") == Some("claims");
-    let search = search::use_search(invariants::bounds(props), !shows_claims);
+    let search = search::use_search(invariants::bounds(props), props.design, !shows_claims);
+    let offsets = use_memo(props.design, |design| {
+        Arc::new(Table::of(*design).unwrap_or_default())
+    });
     let (title, lead) = match shows_claims {
-        true => (claims::headline(), t(keys::VERIFY_CLAIMS_LEAD).into()),
-        false => invariants::headline(props, &search.0.borrow()),
+        true => (claims::headline(), t(keys::VERIFY_CLAIMS_LEAD)),
+        false => (
+            invariants::headline(&search.0.borrow()),
+            t(keys::VERIFY_LEAD),
+        ),
     };
+    let image = use_callback(
+        (title.clone(), Arc::clone(&offsets)),
+        |palette, (title, table)| {
+            let pictures = [Picture::Repairs(table.clone())];
+            Image {
+                title: &value::name(title),
+                lead: &[],
+                pictures: &pictures,
+                notes: &[],
+            }
+            .svg(palette, locale())
+        },
+    );
+    use_image((!shows_claims).then_some(image));
     html! {
         <div class="page verify">
             <div class="row">
@@ -102,7 +130,7 @@ pub fn VerifyView(props: &VerifyProps) -> Html {
                 <Segmented label={t(keys::VERIFY_SUBJECT)} options={vec![t(keys::VERIFY_INVARIANTS), t(keys::VERIFY_CLAIMS)]}
                     selected={usize::from(shows_claims)} on_select={props.set("tab").reform(|index: usize| ["", "claims"][index].to_owned())} />
             </div>
-            if shows_claims { <claims::Claims ..props.clone() /> } else { { invariants::invariants(props, &search, &opened) } }
+            if shows_claims { <claims::Claims ..props.clone() /> } else { { invariants::invariants(props, &search, &offsets, &opened) } }
         </div>
     }
 }

@@ -5,8 +5,9 @@ use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
 use js_sys::Date;
-use orrery::protocol::design::{Choice, Design, proposed_variants};
-use orrery::verify::explore::{Bounds, Report, variants};
+use orrery::protocol::design::{Design, proposed_variants};
+use orrery::verify::counterexample::Searched;
+use orrery::verify::explore::{Bounds, variants};
 use orrery::verify::search::{self, Subject};
 use yew::prelude::*;
 
@@ -14,97 +15,119 @@ use crate::platform::browser;
 
 const SLICE_MS: f64 = 20.0;
 
-/// A column of one of the two tables: kaas, or kaas with one change.
-pub type Column = (Subject, Option<Choice>);
-
-/// kaas, and then the variants that bear on the subject: the proposed repairs of lost offsets, or the faulty variants.
-pub fn columns(subject: Subject) -> Vec<Column> {
-    let is_about_offsets = |(rule, variant): &Choice| {
-        Design::only(rule, variant)
-            .is_some_and(|design| Subject::Ownership.noticed(design).is_kaas())
-    };
-    let changes = match subject {
-        Subject::Offsets => Vec::from_iter(proposed_variants().filter(is_about_offsets)),
-        Subject::Ownership => variants().collect(),
-    };
-    let all = [None].into_iter().chain(changes.into_iter().map(Some));
-    all.map(|change| (subject, change)).collect()
-}
+/// A column of one of the two tables. Its design has only the changes that bear on the subject.
+pub type Column = (Subject, Design);
 
 #[derive(Default)]
 pub struct Search {
-    running: Option<Running>,
-    reports: Vec<(Column, Report)>,
+    /// `None` before the first search.
+    bounds: Option<Bounds>,
+    chosen: Design,
+    running: Option<(Column, search::Search)>,
+    searched: Vec<(Column, Searched)>,
     /// The column whose report is incomplete because the search was stopped.
     pub stopped: Option<Column>,
 }
 
-struct Running {
-    bounds: Bounds,
-    column: Column,
-    search: search::Search,
-}
-
 impl Search {
-    pub fn start(bounds: Bounds) -> Self {
-        let mut search = Self::default();
-        search.running = search.next_column(bounds);
+    pub fn start(bounds: Bounds, chosen: Design) -> Self {
+        let mut search = Self {
+            bounds: Some(bounds),
+            chosen,
+            ..Self::default()
+        };
+        search.running = search.next_column();
         search
     }
 
     pub fn stop(&mut self) {
-        if let Some(running) = self.running.take() {
-            self.reports.push((running.column, running.search.searched().report));
-            self.stopped = Some(running.column);
+        if let Some((column, search)) = self.running.take() {
+            self.searched.push((column, search.searched()));
+            self.stopped = Some(column);
         }
     }
 
-    pub fn report(&self, column: Column) -> Option<&Report> {
-        let found = self.reports.iter().find(|(own, _)| *own == column);
-        found.map(|(_, report)| report)
+    /// The column of the document's design.
+    pub fn chosen(&self, subject: Subject) -> Column {
+        (subject, subject.noticed(self.chosen))
     }
 
-    /// The complete reports on kaas' own rules, in the order of [`Subject::ALL`].
-    pub fn of_kaas(&self) -> Option<[&Report; 2]> {
-        let complete = |subject| {
-            self.report((subject, None))
-                .filter(|_| self.stopped != Some((subject, None)))
+    /// kaas, the repairs of lost offsets or else the faulty variants, and the document's design if it is none of them.
+    pub fn columns(&self, subject: Subject) -> Vec<Column> {
+        let only = |(rule, variant)| Design::only(rule, variant);
+        let changed = match subject {
+            Subject::Offsets => Vec::from_iter(
+                proposed_variants()
+                    .filter_map(only)
+                    .filter(|own| own.changes_offsets()),
+            ),
+            Subject::Ownership => variants().filter_map(only).collect(),
         };
-        let [offsets, ownership] = Subject::ALL.map(complete);
-        Some([offsets?, ownership?])
+        let all = [Design::default()].into_iter().chain(changed);
+        let mut all = Vec::from_iter(all.map(|design| (subject, design)));
+        if !all.contains(&self.chosen(subject)) {
+            all.push(self.chosen(subject));
+        }
+        all
+    }
+
+    pub fn searched(&self, column: Column) -> Option<&Searched> {
+        let found = self.searched.iter().find(|(own, _)| *own == column);
+        found.map(|(_, searched)| searched)
+    }
+
+    /// The same, unless that search was stopped.
+    pub fn finished(&self, column: Column) -> Option<&Searched> {
+        self.searched(column)
+            .filter(|_| self.stopped != Some(column))
+    }
+
+    /// Both finished searches under kaas, and both under the document's design.
+    pub fn compared(&self) -> Option<[[&Searched; 2]; 2]> {
+        let [kaas, own] = [Design::default(), self.chosen].map(|design| {
+            let [offsets, ownership] =
+                Subject::ALL.map(|own| self.finished((own, own.noticed(design))));
+            Some([offsets?, ownership?])
+        });
+        Some([kaas?, own?])
     }
 
     /// The column that is being searched, and the number of its states so far.
     pub fn progress(&self) -> Option<(Column, u32)> {
-        let running = self.running.as_ref()?;
-        Some((running.column, running.search.states()))
+        let (column, search) = self.running.as_ref()?;
+        Some((*column, search.states()))
     }
 
-    /// kaas' own rules come first in both tables, because the headline waits for them.
-    fn next_column(&self, bounds: Bounds) -> Option<Running> {
-        let mut all = Subject::ALL.map(columns).concat();
-        all.sort_by_key(|(_, change)| change.is_some());
-        let column @ (subject, change) = *all.get(self.reports.len())?;
-        let design = change.map_or(Some(Design::default()), |(rule, variant)| {
-            Design::only(rule, variant)
-        })?;
-        let search = search::Search::new(subject, design, bounds).ok()?;
-        Some(Running {
-            bounds,
+    /// kaas and the document's design come first, because the headline waits for them.
+    fn next_column(&self) -> Option<(Column, search::Search)> {
+        let all = Subject::ALL.map(|subject| self.columns(subject)).concat();
+        let open = all
+            .into_iter()
+            .filter(|column| self.searched(*column).is_none());
+        let column @ (subject, design) =
+            open.min_by_key(|own| (!own.1.is_kaas(), *own != self.chosen(own.0)))?;
+        Some((
             column,
-            search,
-        })
+            search::Search::new(subject, design, self.bounds?).ok()?,
+        ))
+    }
+
+    /// Turns to the document's design, and searches its column unless the user has stopped.
+    fn choose(&mut self, chosen: Design) {
+        if std::mem::replace(&mut self.chosen, chosen) != chosen && self.stopped.is_none() {
+            self.running = self.next_column();
+        }
     }
 
     fn run_slice(&mut self) {
         let deadline = Date::now() + SLICE_MS;
-        while let Some(running) = self.running.as_mut().filter(|_| Date::now() < deadline) {
-            match running.search.advance() {
+        while let Some((column, search)) = self.running.as_mut().filter(|_| Date::now() < deadline)
+        {
+            match search.advance() {
                 Ok(true) => {}
                 Ok(false) => {
-                    let bounds = running.bounds;
-                    self.reports.push((running.column, running.search.searched().report));
-                    self.running = self.next_column(bounds);
+                    self.searched.push((*column, search.searched()));
+                    self.running = self.next_column();
                 }
                 Err(_) => self.stop(),
             }
@@ -116,14 +139,19 @@ impl Search {
 ///
 /// It runs one slice after each render, so it pauses while it is not shown.
 #[hook]
-pub fn use_search(bounds: Bounds, is_shown: bool) -> (Rc<RefCell<Search>>, UseForceUpdateHandle) {
+pub fn use_search(
+    bounds: Bounds,
+    chosen: Design,
+    is_shown: bool,
+) -> (Rc<RefCell<Search>>, UseForceUpdateHandle) {
     thread_local! {
         static SEARCH: Rc<RefCell<Search>> = Rc::default();
     }
     let (search, handle) = (SEARCH.with(Rc::clone), use_force_update());
-    if is_shown && search.borrow().reports.is_empty() && search.borrow().running.is_none() {
-        search.replace(Search::start(bounds));
+    if is_shown && search.borrow().bounds.is_none() {
+        search.replace(Search::start(bounds, chosen));
     }
+    search.borrow_mut().choose(chosen);
     let update = handle.clone();
     use_effect(move || {
         let search = SEARCH.with(Rc::clone);

@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use super::labels::{choice_label, reason_for, rule_title};
 use super::section::Section;
+use super::selection::select_cell;
 use crate::app::Open;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{keys, say, t};
@@ -74,6 +75,7 @@ fn setter(ChoicesProps { view, section }: &ChoicesProps, rule: &'static str) -> 
     let (on_action, on_navigate) = (view.on_action.clone(), view.on_navigate.clone());
     Callback::from(move |variant| {
         on_navigate.emit(section.opening());
+        on_navigate.emit(select_cell(None));
         on_action.emit(
             Edit::SetRule {
                 rule: rule.to_owned(),

@@ -1,21 +1,24 @@
 //! Change the design: the choices in the column, and their comparison with kaas beside it.
 
 mod choices;
-mod counterexample;
+mod details;
 mod labels;
+mod offsets;
 mod results;
 mod review;
 mod section;
+mod selection;
+mod slides;
 
 use yew::prelude::*;
 
 use self::choices::Choices;
 pub use self::choices::demonstration;
-pub use self::counterexample::PresentCounterexample;
 pub use self::labels::{quoted_labels, rule_labels};
 use self::results::Results;
 use self::review::use_review;
 use self::section::Section;
+pub use self::slides::PresentReview;
 use super::ClusterViewProps;
 use super::editors::kaas_only;
 use super::state::{Comparison, Setting};
@@ -67,7 +70,7 @@ pub fn DesignView(props: &ClusterViewProps) -> Html {
                 </p>
                 { kaas_only(document, &props.on_action, choices) }
             </section>
-            <Results {review} on_action={&props.on_action} on_navigate={&props.on_navigate} {on_close} />
+            <Results view={props.clone()} {review} {on_close} />
         </div>
     }
 }

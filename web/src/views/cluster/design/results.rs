@@ -1,219 +1,221 @@
-//! The comparison of a design with kaas: its conclusion, the events, the guarantees, the upgrade and the limits.
+//! The comparison of a design with kaas: its conclusion, one figure, and a few lines that lead to the details.
 
-use orrery::base::messages::Message;
+use orrery::analysis::answer::Tone;
+use orrery::figure::review::Image;
 use orrery::session::keys as core;
-use orrery::session::review::{Comparison, EventRows, GuaranteeRow, Row, Trend};
+use orrery::session::review::{Comparison, Details, Line, Picture, Review, Script, Shares};
 use yew::prelude::*;
 
-use super::review::Known;
+use super::details::{Opened, counterexample, dialog};
+use super::offsets;
+use super::review::{Known, with_review};
+use super::section::Section;
+use super::selection::{Selection, select_population};
 use crate::app::document::DocumentAction;
-use crate::app::messages::{keys, locale, say, t, tell};
+use crate::app::messages::{keys, locale, t, tell};
 use crate::app::route::Navigation;
+use crate::platform::dom;
+use crate::views::background::use_background;
+use crate::views::cluster::ClusterViewProps;
 use crate::views::cluster::state::{self, Setting};
+use crate::widgets::picture::{DrawnPicture, use_image};
 use crate::widgets::same::Same;
-use crate::widgets::ticket::CopyMarkdown;
+use crate::widgets::tabs::Segmented;
+use crate::widgets::ticket::use_markdown;
 
-#[derive(PartialEq, Properties)]
+/// A conclusion with more bytes is set smaller, so that two lines take the room of one.
+const LARGE_TITLE_MAX: usize = 84;
+
+#[derive(Clone, PartialEq, Properties)]
 pub struct ResultsProps {
+    pub view: ClusterViewProps,
     pub review: Same<Known>,
-    pub on_action: Callback<DocumentAction>,
-    pub on_navigate: Callback<Navigation>,
     pub on_close: Callback<()>,
 }
 
-fn word(key: orrery::base::messages::Key) -> String {
-    tell(&key.into())
+impl ResultsProps {
+    /// Leaves the review, and plays a script in the cluster.
+    pub fn play(
+        &self,
+        script: impl Fn(&Review) -> Option<Script> + 'static,
+    ) -> Callback<MouseEvent> {
+        let Self { view, on_close, .. } = self.clone();
+        Callback::from(move |_| {
+            let Some(script) = with_review(&view.document, |review| script(review)) else {
+                return;
+            };
+            let is_changed = !view.document.timed_design().is_kaas();
+            view.on_action.emit(DocumentAction::Watch(script.into()));
+            view.on_navigate.emit(Navigation::Select(None));
+            view.on_navigate
+                .emit(Setting::Comparison(is_changed.then_some(state::Comparison::Rules)).into());
+            on_close.emit(());
+        })
+    }
+}
+
+/// A link that leads on.
+pub fn link(text: String, label: Option<String>, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" class="link" aria-label={label} {onclick}>{ text }<span aria-hidden="true">{ " ›" }</span></button> }
 }
 
 #[component]
 pub fn Results(props: &ResultsProps) -> Html {
-    let Known {
-        comparison,
-        completion,
-        error,
-        ..
-    } = &*props.review;
-    let write = use_callback(props.review.clone(), |(), known| {
-        known.comparison.markdown(3, &[], locale())
-    });
-    let is_busy = completion.done < completion.total && error.is_none();
-    let title = (comparison.conclusion.as_ref()).map_or_else(|| t(keys::DESIGN_COMPARING), tell);
-    let remarks = Vec::from_iter(
-        comparison
-            .reason()
-            .into_iter()
-            .chain(comparison.remarks.clone()),
+    let (view, review) = (&props.view, &props.review);
+    let (comparison, selection) = (
+        &review.comparison,
+        Selection::of(&view.options, &view.document),
     );
-    let texts = |texts: &[Message]| Vec::from_iter(texts.iter().map(tell));
+    let opened = use_state_eq(|| None);
+    let on_open = use_callback(opened.setter(), |details, opened| opened.set(details));
+    let outcome = selection.outcome(&comparison.table).cloned();
+    let events = use_memo(outcome.clone(), |outcome| {
+        Picture::of_outcome(outcome.as_ref()?).map(Same::new)
+    });
+    let population = selection.shares().filter(|_| review.has_clusters);
+    let (shares, is_pending) = use_background(
+        (view.document.clone(), population),
+        async |(document, population), _| {
+            let shares =
+                population.and_then(|wanted| with_review(document, |review| review.shares(wanted)));
+            Ok(shares.map(|shares| Same::new(Picture::Shares(shares))))
+        },
+    );
+    let shares = shares.and_then(|shares| Option::clone(&*shares.ok()?));
+    let is_of_offsets = selection.section == Section::Offsets;
+    use_exports(
+        review,
+        if is_of_offsets {
+            (*events).clone()
+        } else {
+            shares.clone()
+        },
+        is_of_offsets,
+    );
+    let title = (comparison.conclusion.as_ref()).map_or_else(|| t(keys::DESIGN_COMPARING), tell);
+    let is_busy = !review.is_complete() && review.error.is_none();
+    let lines = lines_of(comparison, is_of_offsets);
     html! {
         <>
             <header class="design-headline" aria-busy={is_busy.to_string()}>
-                <p class="story-action">{ tell(&comparison.scope) }</p>
-                <h1 aria-live="polite">{ title }</h1>
-                if !remarks.is_empty() { <p class="lead">{ texts(&remarks).join(" ") }</p> }
-                if let Some(error) = error { <p class="callout err" role="alert">{ error }</p> }
-                if is_busy { <progress aria-label={t(keys::DESIGN_COMPARING)} value={completion.done.to_string()} max={completion.total.to_string()} /> }
+                <h1 class={classes!((title.len() > LARGE_TITLE_MAX).then_some("long"))} aria-live="polite">{ title }</h1>
+                <p class="lead">{ Vec::from_iter(comparison.lead().iter().map(tell)).join(" ") }</p>
+                if let Some(error) = &review.error { <p class="callout err" role="alert">{ error }</p> }
+                if is_busy { { review.progress() } }
             </header>
             <div class="design-results" tabindex="0" role="region" aria-label={t(keys::DESIGN_RESULTS)}>
-                if !comparison.events.is_empty() { { events(props, comparison) } }
-                if let Some(searched) = &comparison.searched { { guarantees(props, comparison, searched) } }
-                if comparison.conclusion.is_some() {
-                    <section class="card">
-                        if !comparison.differences.is_empty() {
-                            <h2>{ word(core::REVIEW_DIFFERENCES) }</h2>
-                            <ul>for difference in &comparison.differences { <li>{ tell(&difference.with_cause()) }</li> }</ul>
-                        }
-                        if let Some((_, upgrade)) = &comparison.upgrade {
-                            <h2>{ word(core::REVIEW_UPGRADE) }</h2><p>{ tell(upgrade) }</p>
-                        }
-                        <h2>{ word(core::REVIEW_LIMITS) }</h2>
-                        <ul>for limit in texts(&comparison.limits) { <li>{ limit }</li> }</ul>
-                        <div><CopyMarkdown {write} /></div>
-                    </section>
+                if let Some(outcome) = outcome.filter(|_| is_of_offsets) {
+                    { offsets::table(props, &outcome, &on_open) }
+                    if let Some(events) = &*events { { offsets::events(props, &outcome, events) } }
+                } else if let Some(picture) = shares {
+                    { placement(props, &picture, is_pending || !review.has_clusters) }
+                } else if population.is_some() && !is_pending {
+                    <p class="card">{ tell(&core::REVIEW_NO_GROUPS.into()) }</p>
                 }
+                if !lines.is_empty() { <ul class="card design-lines">for own in lines { { line(props, own, &on_open) } }</ul> }
             </div>
+            if let Some(opened) = *opened { { dialog(props, opened, on_open.reform(|()| None)) } }
+            if let Some(dialog) = counterexample(props) { { dialog } }
         </>
     }
 }
 
-fn events(props: &ResultsProps, comparison: &Comparison) -> Html {
-    let is_changed = !comparison.changes.is_empty();
-    html! {
-        <section class="card">
-            <div class="row">
-                <h2 class="grow">{ word(core::REVIEW_EVENTS) }</h2>
-                if is_changed {
-                    <p class="row hint" aria-hidden="true">
-                        <span class="design-key" />{ word(core::REVIEW_COLUMN_KAAS) }
-                        <span class="design-key own" />{ word(core::REVIEW_COLUMN_DESIGN) }
-                    </p>
-                }
-            </div>
-            if let Some(legend) = &comparison.legend { <p class="hint">{ tell(legend) }</p> }
-            <table class="table design-events">
-                <thead><tr>
-                    <th scope="col">{ word(core::REVIEW_COLUMN_EVENT) }</th>
-                    <th scope="col" colspan={if is_changed { "3" } else { "2" }}>{ word(core::REVIEW_COLUMN_MEASURE) }</th>
-                </tr></thead>
-                // A list of its own, so that the keys keep each button with its event.
-                { comparison.events.iter().map(|event| event_rows(props, event, is_changed)).collect::<Html>() }
-            </table>
-        </section>
+fn lines_of(comparison: &Comparison, is_of_offsets: bool) -> &[Line] {
+    let [of_offsets, of_placement] = &comparison.lines;
+    if is_of_offsets {
+        of_offsets
+    } else {
+        of_placement
     }
 }
 
-fn event_rows(props: &ResultsProps, event: &EventRows, is_changed: bool) -> Html {
-    let rows = Vec::from_iter(event.rows.iter().filter(|row| row.is_shown));
-    let script = props
-        .review
-        .scripts
-        .iter()
-        .find(|(own, _)| *own == event.event);
-    let title = tell(&event.title);
-    let watch = script.filter(|_| event.problem.is_none()).map(|(_, script)| {
-        let (script, on_action) = (script.clone(), props.on_action.clone());
-        let (on_navigate, on_close) = (props.on_navigate.clone(), props.on_close.clone());
-        let onclick = move |_| {
-            on_action.emit(DocumentAction::Watch(script.clone()));
-            on_navigate.emit(Navigation::Select(None));
-            on_navigate.emit(Setting::Comparison(is_changed.then_some(state::Comparison::Rules)).into());
-            on_close.emit(());
-        };
-        let label = say(keys::DESIGN_WATCH_EVENT).arg("event", title.clone()).text();
-        html! { <button type="button" class="link" aria-label={label} {onclick}>{ t(keys::DESIGN_WATCH) }{ " ›" }</button> }
+/// Offers what is on screen to Share, as an image and as Markdown.
+#[hook]
+fn use_exports(review: &Same<Known>, picture: Option<Same<Picture>>, is_of_offsets: bool) {
+    let shown = use_memo(
+        (review.clone(), picture, is_of_offsets),
+        |(review, picture, is_of_offsets)| {
+            let table = is_of_offsets.then(|| Picture::Repairs(review.comparison.table.clone()));
+            let pictures = Vec::from_iter(table.into_iter().chain(picture.as_deref().cloned()));
+            (review.clone(), pictures, *is_of_offsets)
+        },
+    );
+    let markdown = use_callback(Same(shown.clone()), |(), shown| {
+        let (review, pictures, _) = &**shown;
+        review.comparison.markdown(3, pictures, locale())
     });
-    let heading = html! { <th scope="rowgroup" rowspan={rows.len().max(1).to_string()}><span>{ title }</span>{ " " }{ watch }</th> };
-    let mut heading = Some(heading);
-    html! {
-        <tbody key={<&str>::from(event.event)}>
-            if let Some(problem) = &event.problem { <tr>{ heading.take() }<td colspan="3" class="dim">{ tell(problem) }</td></tr> }
-            { for rows.into_iter().map(|row| html! { <tr>{ heading.take() }{ measure(row, is_changed) }</tr> }) }
-        </tbody>
-    }
+    use_markdown(Some(markdown));
+    let image = use_callback(Same(shown), |palette, shown| {
+        let (review, pictures, is_of_offsets) = &**shown;
+        let comparison = &review.comparison;
+        let lines = lines_of(comparison, *is_of_offsets)
+            .iter()
+            .filter_map(Line::whole);
+        let image = Image {
+            title: comparison.conclusion.as_ref().unwrap_or(&comparison.scope),
+            lead: &comparison.lead(),
+            pictures,
+            notes: &Vec::from_iter(lines.chain(comparison.notice())),
+        };
+        image.svg(palette, locale())
+    });
+    use_image(Some(image));
 }
 
-fn measure(row: &Row, is_changed: bool) -> Html {
-    let lengths = (row.values.each_ref())
-        .map(|value| value.percent.or(value.amount.number).unwrap_or_default());
-    let longest = lengths.into_iter().max().unwrap_or_default().max(1);
-    let names = [core::REVIEW_COLUMN_KAAS, core::REVIEW_COLUMN_DESIGN];
-    let bar = |index: usize| {
-        // A bar of 0 is a hairline.
-        let width = format!("{}%", (100 * lengths[index] / longest).max(1));
-        html! {
-            <p class={classes!("design-bar", (index == 1).then_some("own"))}>
-                if is_changed {
-                    <span class="visually-hidden">{ word(names[index]) }{ ": " }</span>
-                    <svg aria-hidden="true"><rect {width} height="100%" rx="2" /></svg>
-                }
-                { tell(&row.values[index].text) }
-            </p>
-        }
+fn placement(props: &ResultsProps, picture: &Same<Picture>, is_outdated: bool) -> Option<Html> {
+    let Picture::Shares(Shares {
+        title,
+        population,
+        populations,
+        event,
+        ..
+    }) = &**picture
+    else {
+        return None;
     };
-    html! {
-        <>
-            <th scope="row">{ tell(&row.label) }</th>
-            <td>{ bar(0) }if is_changed { { bar(1) } }</td>
-            if is_changed { <td>{ judged(row.trend, &row.verdict, row.cause.as_ref()) }</td> }
-        </>
-    }
-}
-
-fn judged(trend: Trend, verdict: &Message, cause: Option<&Message>) -> Html {
-    html! {
-        <>
-            <b class={classes!("design-trend", <&str>::from(trend))}>{ tell(verdict) }</b>
-            if let Some(cause) = cause { { " " }<span class="hint">{ tell(cause) }</span> }
-        </>
-    }
-}
-
-fn guarantees(props: &ResultsProps, comparison: &Comparison, searched: &Message) -> Html {
-    let sides = if comparison.changes.is_empty() { 1 } else { 2 };
-    let names = [core::REVIEW_COLUMN_KAAS, core::REVIEW_COLUMN_DESIGN];
-    html! {
-        <section class="card">
-            <h2>{ word(core::REVIEW_GUARANTEES) }</h2>
-            <table class="table design-guarantees">
-                <thead><tr>
-                    <th scope="col">{ word(core::REVIEW_COLUMN_GUARANTEE) }</th>
-                    for name in names.into_iter().take(sides) { <th scope="col">{ word(name) }</th> }
-                </tr></thead>
-                <tbody>
-                    for row in comparison.guarantees.iter().filter(|row| row.is_shown()) {
-                        <tr>
-                            <th scope="row">{ tell(&row.verdicts[0].sentence) }</th>
-                            for side in 0..sides { <td>{ guarantee(props, row, side) }</td> }
-                        </tr>
-                    }
-                </tbody>
-            </table>
-            <p class="hint">{ tell(searched) }</p>
+    let (all, names): (Vec<_>, Vec<_>) = populations
+        .iter()
+        .map(|(own, name)| (*own, tell(name)))
+        .unzip();
+    let (selected, event) = (all.iter().position(|own| own == population)?, *event);
+    let on_select = props
+        .view
+        .on_navigate
+        .reform(move |index: usize| select_population(all[index]));
+    Some(html! {
+        <section class="card design-figure" aria-busy={is_outdated.to_string()}>
+            <div class="row">
+                <h2 class="grow">{ tell(title) }</h2>
+                if names.len() > 1 { <Segmented label={t(keys::DESIGN_POPULATION)} options={names} {selected} {on_select} /> }
+                { link(t(keys::DESIGN_PLAY), None, props.play(move |review| review.script(event).cloned())) }
+            </div>
+            <DrawnPicture picture={picture.clone()} />
         </section>
-    }
+    })
 }
 
-/// Side 0 is kaas.
-fn guarantee(props: &ResultsProps, row: &GuaranteeRow, side: usize) -> Html {
-    let (verdict, is_of_kaas) = (&row.verdicts[side], side == 0);
-    let id = verdict.invariant;
-    let onclick =
-        (props.on_navigate).reform(move |_| Navigation::Counterexample { id, is_of_kaas });
-    let key = if is_of_kaas {
-        keys::DESIGN_HOW_KAAS
-    } else {
-        keys::DESIGN_HOW_OWN
-    };
-    let label = say(key).arg("guarantee", tell(&verdict.sentence)).text();
-    let trend = if verdict.steps.is_empty() {
-        Trend::Better
-    } else {
-        Trend::Worse
+fn line(props: &ResultsProps, line: &Line, on_open: &Callback<Option<Opened>>) -> Html {
+    let opener = |text, opened| link(t(text), None, on_open.reform(move |_| Some(opened)));
+    let class = match line.tone {
+        Tone::Ok => "better",
+        Tone::Error | Tone::Warning => "worse",
+        Tone::Neutral => "same",
     };
     html! {
-        <>
-            { judged(trend, &row.states[side], row.cause.as_ref().filter(|_| !is_of_kaas)) }
-            if verdict.scenario.is_some() { { " " }<button type="button" class="link" aria-label={label} {onclick}>{ t(keys::VERIFY_SHOW) }{ " ›" }</button> }
-        </>
+        <li>
+            <p class="grow">
+                if let Some(lead) = &line.lead { <b class={classes!("design-trend", class)}>{ tell(lead) }</b>{ " " } }
+                { for line.text.iter().map(tell) }
+            </p>
+            { match line.details {
+                Details::Guarantees => opener(keys::DESIGN_ALL_GUARANTEES, Opened::Guarantees),
+                Details::Upgrade => opener(keys::DESIGN_DETAILS, Opened::Upgrade),
+                Details::Offsets => link(t(keys::VERIFY_SHOW), None, props.view.on_navigate.reform(|_| {
+                    dom::focus(".design-results");
+                    Section::Offsets.opening()
+                })),
+                Details::Costs => html! { <>{ opener(keys::DESIGN_ALL_COSTS, Opened::Costs) }{ opener(keys::DESIGN_LIMITS, Opened::Limits) }</> },
+            } }
+        </li>
     }
 }

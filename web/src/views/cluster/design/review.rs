@@ -5,18 +5,18 @@ use std::rc::Rc;
 
 use js_sys::Date;
 use orrery::session::Session;
-use orrery::session::review::{Comparison, Completion, Event, Review, Script};
+use orrery::session::review::{Comparison, Completion, Review};
 use yew::prelude::*;
 
 use crate::app::document::Document;
-use crate::app::messages::tell;
+use crate::app::messages::{keys, t, tell};
 use crate::platform::browser;
 use crate::widgets::same::Same;
 
 const SLICE_MS: f64 = 30.0;
 
 thread_local! {
-    /// It outlives the view, so that the results are there at once when the user returns from an event or a counterexample.
+    /// It outlives the view, so that the results are there at once when the user returns from an event or from slides.
     static REVIEW: RefCell<Option<Review>> = const { RefCell::new(None) };
 }
 
@@ -29,18 +29,26 @@ pub fn with_review<T>(session: &Session, act: impl FnOnce(&mut Review) -> T) -> 
 pub struct Known {
     pub comparison: Comparison,
     pub completion: Completion,
-    pub scripts: Vec<(Event, Rc<Script>)>,
+    pub has_clusters: bool,
     /// Why the cluster cannot be simulated.
     pub error: Option<String>,
 }
 
 impl Known {
+    pub const fn is_complete(&self) -> bool {
+        self.completion.done == self.completion.total
+    }
+
+    pub fn progress(&self) -> Html {
+        let Completion { done, total } = self.completion;
+        html! { <progress aria-label={t(keys::DESIGN_COMPARING)} value={done.to_string()} max={total.to_string()} /> }
+    }
+
     fn of(review: &Review, error: Option<String>) -> Same<Self> {
-        let script = |event| Some((event, Rc::new(review.script(event)?.clone())));
         Same::new(Self {
             comparison: review.comparison(),
             completion: review.completion(),
-            scripts: Event::ALL.into_iter().filter_map(script).collect(),
+            has_clusters: review.has_clusters(),
             error,
         })
     }

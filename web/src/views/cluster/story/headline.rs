@@ -13,9 +13,9 @@ use crate::app::document::{Document, DocumentAction};
 use crate::app::examples::Example;
 use crate::app::messages::{keys, locale, say, t};
 use crate::app::route::Navigation;
-use crate::platform::dom;
+use crate::platform::{browser, dom};
 use crate::views::cluster::selection::SelectionChange;
-use crate::views::learn::erasure_link;
+use crate::widgets::loss::{LossLink, erasure_link};
 use crate::widgets::same::Same;
 use crate::widgets::ticket::use_markdown;
 
@@ -58,16 +58,16 @@ pub fn Headline(props: &HeadlineProps) -> Html {
             let offer = (props.on_reveal.iter())
                 .filter(|_| matches!(compared.worse, Some(Worse::Neither | Worse::Unknown)));
             let offer = offer.map(|on_reveal| link(t(keys::STORY_REVEAL), on_reveal));
-            let links = html! { <>{ for offer }{ erasure_link(compared, &props.on_navigate) }</> };
+            let links = html! { <>{ for offer }{ erasure_link(compared) }</> };
             laid_out(compared, None, (links, Html::default()), &has_notes)
         }
         (_, Some(opening), _) => opening,
         (.., Some(told)) => {
-            let lesson = erasure_link(&told.answer, &props.on_navigate);
+            let lesson = erasure_link(&told.answer);
             let is_at_risk =
                 (told.brief.as_ref()).is_some_and(|brief| brief.offsets_risk.is_some());
             let links = match is_at_risk {
-                true => (links(props), early_commit(props).unwrap_or(lesson)),
+                true => (links(props), loss_link(props)),
                 false => (html! { <>{ lesson }{ links(props) }</> }, Html::default()),
             };
             laid_out(&told.answer, told.brief.as_ref(), links, &has_notes)
@@ -141,16 +141,19 @@ pub(super) fn links(props: &HeadlineProps) -> Html {
     }
 }
 
-/// Sends the commit that loses offsets at its time, as an edit that Undo takes back.
-fn early_commit(props: &HeadlineProps) -> Option<Html> {
-    let ((at, edit), on_action) = (props.result.early_commit.clone()?, props.on_action.clone());
-    let play = Callback::from(move |()| {
-        dom::focus(".cluster-figures");
-        on_action.emit(DocumentAction::SeekTime(at));
-        on_action.emit(edit.clone().into());
-        on_action.emit(DocumentAction::Play);
+/// Shows the loss for a group at risk. Its dialog can send the commit at its time, as an edit that Undo takes back.
+fn loss_link(props: &HeadlineProps) -> Html {
+    let (session, on_action) = (&props.result.session, props.on_action.clone());
+    let on_play = props.result.early_commit.clone().map(|(at, edit)| {
+        Callback::from(move |()| {
+            browser::after_paint(|| dom::focus(".cluster-figures"));
+            on_action.emit(DocumentAction::SeekTime(at));
+            on_action.emit(edit.clone().into());
+            on_action.emit(DocumentAction::Play);
+        })
     });
-    Some(link(t(keys::STORY_PLAY_LOSS), &play))
+    let names = props.result.exposed.clone().unwrap_or_default();
+    html! { <LossLink label={t(keys::VERIFY_SHOW)} design={session.design()} {names} {on_play} /> }
 }
 
 pub(super) fn link(label: String, on_click: &Callback<()>) -> Html {

@@ -14,6 +14,7 @@ use std::sync::Arc;
 use orrery::analysis::overview::Diagnosed;
 use orrery::figure::cluster::ClusterState;
 use orrery::session::{self, Edit, Session};
+use orrery::verify::offsets::Names;
 use yew::prelude::*;
 
 pub use self::controls::Controls;
@@ -39,6 +40,8 @@ pub struct ActionResult {
     pub diagnosed: Option<Same<Diagnosed>>,
     /// The commit with which a group at risk loses offsets, and its time.
     pub early_commit: Option<(u64, Edit)>,
+    /// A group that can lose offsets, and the brokers of its move.
+    pub exposed: Option<Names>,
 }
 
 #[derive(PartialEq, Properties)]
@@ -126,6 +129,8 @@ pub fn use_action_result(
                 .and_then(|told| session.early_commit(told, followed.as_deref()));
             ActionResult {
                 early_commit,
+                exposed: (headline.as_ref())
+                    .and_then(|told| session.exposed_names(told, followed.as_deref())),
                 session,
                 headline,
                 followed,

@@ -24,9 +24,9 @@ use crate::app::shell::pickers;
 use crate::app::storage::{Loaded, autosave};
 use crate::platform::browser;
 use crate::views::background::use_background;
-use crate::views::learn::erasure_link;
 use crate::widgets::answer::Additions;
 use crate::widgets::focus::use_kept_focus;
+use crate::widgets::loss::erasure_link;
 use crate::widgets::report::report;
 use crate::widgets::same::Same;
 use crate::widgets::summary::{Line, summary};
@@ -116,7 +116,7 @@ pub fn PairView(props: &PairProps) -> Html {
     };
     let additions = Additions {
         figure,
-        link: erasure_link(&overview.answer, &props.on_navigate),
+        link: erasure_link(&overview.answer),
         controls: Some(&controls),
     };
     let details = summary(

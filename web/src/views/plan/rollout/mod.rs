@@ -27,8 +27,8 @@ use crate::app::volume::OpenedVolume;
 use crate::views::background::{StepCounter, use_background};
 use crate::views::cluster::design::quoted_labels;
 use crate::views::diagnose::{Verdict, how_to_copy, pair};
-use crate::views::learn::erasure_link;
 use crate::widgets::answer::Additions;
+use crate::widgets::loss::erasure_link;
 use crate::widgets::report::report;
 use crate::widgets::same::Same;
 use crate::widgets::summary::Line;
@@ -202,7 +202,7 @@ fn Planner(props: &PlannerProps) -> Html {
                     "h1",
                     Additions {
                         figure: figure(props, forecast),
-                        link: erasure_link(answer, &props.on_navigate),
+                        link: erasure_link(answer),
                         controls: Some(&show_findings),
                     },
                 ),

@@ -1,0 +1,50 @@
+//! The link from a risk to offsets to the order of events that loses them.
+
+use orrery::analysis::answer::Answer;
+use orrery::protocol::design::Design;
+use orrery::session::review::Picture;
+use orrery::verify::offsets::Names;
+use yew::prelude::*;
+
+use crate::app::messages::{keys, t};
+use crate::widgets::picture::EventsDialog;
+use crate::widgets::same::Same;
+
+#[derive(PartialEq, Properties)]
+pub struct LossLinkProps {
+    pub label: AttrValue,
+    #[prop_or_default]
+    pub design: Design,
+    #[prop_or_default]
+    pub names: Names,
+    /// Plays the loss on the user's own cluster.
+    #[prop_or_default]
+    pub on_play: Option<Callback<()>>,
+}
+
+#[component]
+pub fn LossLink(props: &LossLinkProps) -> Html {
+    let opened = use_state(|| None);
+    let (setter, design, names) = (opened.setter(), props.design, props.names.clone());
+    let onclick = move |_| setter.set(Picture::of_loss(design, &names).map(Same::new));
+    let on_close = use_callback(opened.setter(), |(), opened| opened.set(None));
+    let actions = props.on_play.clone().map(|on_play| {
+        let onclick = on_close.reform(move |_| on_play.emit(()));
+        html! { <button type="button" class="link" {onclick}>{ t(keys::DESIGN_PLAY_HERE) }</button> }
+    });
+    html! {
+        <>
+            <button type="button" class="link" {onclick}>{ &props.label }</button>
+            if let Some(picture) = (*opened).clone() {
+                <EventsDialog {picture} {on_close}>
+                    <div class="row"><p class="grow hint">{ t(keys::STORY_LOSS_EXAMPLE) }</p>{ actions }</div>
+                </EventsDialog>
+            }
+        </>
+    }
+}
+
+/// The link for kaas as released, if the answer concerns lost offsets.
+pub fn erasure_link(answer: &Answer) -> Html {
+    html! { if answer.can_erase_offsets { <LossLink label={t(keys::STORY_ERASURE)} /> } }
+}

@@ -1,0 +1,104 @@
+//! The pictures of a design review in the page, and the cells of its table of offsets.
+
+use std::cell::RefCell;
+
+use orrery::figure::{Palette, review};
+use orrery::session::review::Picture;
+use orrery::verify::counterexample::Counterexample;
+use orrery::verify::offsets::situation::Outcome;
+use yew::prelude::*;
+
+use crate::app::messages::{keys, t, tell};
+use crate::widgets::figure::use_drawing;
+use crate::widgets::panel::Dialog;
+use crate::widgets::same::Same;
+
+thread_local! {
+    static IMAGE: RefCell<Option<Callback<Palette, String>>> = const { RefCell::new(None) };
+}
+
+/// The SVG file that the view offers in place of its mounted figures.
+pub fn image(palette: Palette) -> Option<String> {
+    IMAGE.with_borrow(|write| Some(write.as_ref()?.emit(palette)))
+}
+
+/// Offers an image to Share for as long as the component is mounted.
+#[hook]
+pub fn use_image(write: Option<Callback<Palette, String>>) {
+    use_effect_with(write, |write| {
+        IMAGE.set(write.clone());
+        let write = write.clone();
+        move || drop(IMAGE.with_borrow_mut(|own| own.take_if(|own| Some(&*own) == write.as_ref())))
+    });
+}
+
+#[derive(PartialEq, Properties)]
+pub struct PictureProps {
+    pub picture: Same<Picture>,
+}
+
+#[component]
+pub fn DrawnPicture(props: &PictureProps) -> Html {
+    let drawn = use_drawing(
+        props.picture.clone(),
+        |frame, picture| review::bare(frame, picture),
+        &|_, _| None,
+    );
+    html! { <div class="picture">{ drawn }</div> }
+}
+
+/// The content of a cell: its word, and below that its condition.
+pub fn outcome(outcome: &Outcome) -> Html {
+    html! {
+        <>
+            <span class={classes!("outcome", outcome.loss.map(|_| "lost"))}>{ tell(&outcome.word()) }</span>
+            if let Some(condition) = outcome.condition() { { " " }<span class="outcome-condition">{ tell(&condition) }</span> }
+        </>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct EventsProps {
+    /// It is an order of events.
+    pub picture: Same<Picture>,
+    pub on_close: Callback<()>,
+    #[prop_or_default]
+    pub actions: Html,
+    /// What stands above the figure.
+    #[prop_or_default]
+    pub children: Html,
+}
+
+#[component]
+pub fn EventsDialog(props: &EventsProps) -> Html {
+    let Picture::Events(title, events) = &*props.picture else {
+        return Html::default();
+    };
+    let class = classes!("picture-dialog", (events.runs.len() > 1).then_some("wide"));
+    html! {
+        <Dialog title={tell(title)} {class} on_close={&props.on_close} actions={props.actions.clone()}>
+            { props.children.clone() }
+            <DrawnPicture picture={props.picture.clone()} />
+        </Dialog>
+    }
+}
+
+/// A counterexample as a figure, or as a list if the simulation cannot stop in its last state.
+pub fn counterexample_dialog(
+    found: &Counterexample,
+    actions: Html,
+    on_close: Callback<()>,
+) -> Html {
+    let title = found.verdict.sentence.clone();
+    match found.sequence.clone() {
+        Some(events) => {
+            html! { <EventsDialog picture={Same::new(Picture::Events(title, events))} {actions} {on_close} /> }
+        }
+        None => html! {
+            <Dialog title={tell(&title)} {on_close}>
+                <ol class="verify-steps">for step in &found.verdict.steps { <li>{ tell(step) }</li> }</ol>
+                <p class="hint">{ t(keys::VERIFY_NO_SCENARIO) }</p>
+            </Dialog>
+        },
+    }
+}
