@@ -949,7 +949,7 @@ export interface Move {
  * @param changes One change or several, in order. Brokers can be named by id or by pod.
  * @throws OrreryError if brokers would reject assignment.json, or a change or option is invalid.
  */
-export function plan(files: Volume, changes: PlanChange | ProposedChange | readonly (PlanChange | ProposedChange)[], options: PlanOptions & { failOn: List }): Plan & { gate: Gate };
+export function plan(files: Volume, changes: PlanChange | ProposedChange | readonly (PlanChange | ProposedChange)[], options: PlanOptions & { failOn: string | readonly [string, ...string[]] }): Plan & { gate: Gate };
 /** The same, with or without a gate. An empty `failOn` sets no limit, and gives none. */
 export function plan(files: Volume, changes: PlanChange | ProposedChange | readonly (PlanChange | ProposedChange)[], options?: PlanOptions): Plan;
 

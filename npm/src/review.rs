@@ -1,5 +1,7 @@
 //! The comparison of a design with kaas. Its type is `DesignComparison` in npm/types.d.ts.
 
+use std::collections::BTreeSet;
+
 use js_sys::Function;
 use orrery::base::json::quoted;
 use orrery::base::messages::{Locale, Localize as _, Message};
@@ -33,9 +35,12 @@ pub fn compare_design(
     draws: bool,
     on_progress: Option<Function>,
 ) -> Result<String, JsValue> {
-    if let Some(other) = fail_on.iter().flatten().find(|own| *own != "worse") {
+    let conditions = fail_on
+        .as_ref()
+        .map(|all| Vec::from_iter(BTreeSet::from_iter(all.iter().map(String::as_str))).join(","));
+    if let Some(other) = conditions.filter(|text| text != "worse") {
         return Err(in_argument("failOn")(
-            Message::new(keys::REVIEW_NO_CONDITION).with("value", quoted(other)),
+            Message::new(keys::REVIEW_NO_CONDITION).with("value", quoted(&other)),
         ));
     }
     let refused = |error: SessionError| in_argument("cluster")(error.0);

@@ -151,7 +151,7 @@ test("a snapshot is compared with its own groups", async (t) => {
   await page.getByText(/^A snapshot does not show the brokers' memory/).waitFor();
   await page.keyboard.press("Escape");
   await showSection(page, "Where groups go");
-  await page.getByText("It has returned").waitFor();
+  await page.getByText(/has returned$/).waitFor();
   assert.equal(await page.getByText("generated groups").count(), 0);
 });
 

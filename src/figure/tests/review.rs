@@ -86,7 +86,7 @@ fn the_slides_of_a_review_have_its_verdict_its_table_and_the_selected_figure() {
     let selected = &comparison.table.columns[1].outcomes[1];
     for (shares, first) in [
         (None, ">0 of 3<"),
-        (Some(Population::Generated), ">It has returned<"),
+        (Some(Population::Generated), " has returned<"),
     ] {
         let mut session = session.clone();
         session.set_walkthrough(review_slides(&comparison, selected, shares));

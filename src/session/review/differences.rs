@@ -180,7 +180,7 @@ impl Facts<'_> {
         }
     }
 
-    fn of_offsets(&self) -> Vec<Entry> {
+    pub(super) fn of_offsets(&self) -> Vec<Entry> {
         let exposures = Situation::ALL.map(|situation| self.exposures(situation));
         if exposures.iter().all(|[_, own]| *own == Exposure::Never) {
             return vec![(Topic::AllOffsets, Side::Better)];

@@ -7,11 +7,11 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
 use orrery_verify::search::fault;
 
-use super::Measure;
 use super::differences::{Entry, Side, Topic, headline};
 use super::facts::Facts;
 use super::verdict::cost_clause;
-use super::words::listed;
+use super::words::{changes_startup, listed};
+use super::{Event, Measure};
 use crate::keys;
 
 /// A line names this many guarantees or costs, and counts the others.
@@ -80,12 +80,7 @@ impl Facts<'_> {
             upgrade.clone(),
             Some(costs.clone()),
         ];
-        let of_placement = [
-            broken,
-            upgrade,
-            Some(self.offsets_line(&differences)),
-            Some(costs),
-        ];
+        let of_placement = [broken, upgrade, Some(self.offsets_line()), Some(costs)];
         [
             of_offsets.into_iter().flatten().collect(),
             of_placement.into_iter().flatten().collect(),
@@ -122,8 +117,8 @@ impl Facts<'_> {
         ))
     }
 
-    fn offsets_line(&self, differences: &[Entry]) -> Line {
-        let (verdict, tone) = self.offsets_verdict(differences);
+    fn offsets_line(&self) -> Line {
+        let (verdict, tone) = self.offsets_verdict();
         Line {
             lead: Some(sentence(verdict)),
             tone,
@@ -133,11 +128,14 @@ impl Facts<'_> {
     }
 
     /// A loss if the design has one, and else its gain.
-    pub(super) fn offsets_verdict(&self, differences: &[Entry]) -> (Message, Tone) {
-        let about_offsets = differences
-            .iter()
-            .filter(|(topic, _)| topic.is_about_offsets());
-        match about_offsets.min_by_key(|(_, side)| *side == Side::Better) {
+    pub(super) fn offsets_verdict(&self) -> (Message, Tone) {
+        let all = self.of_offsets();
+        let main = all.iter().min_by_key(|(_, side)| {
+            [Side::Worse, Side::Same, Side::Better]
+                .iter()
+                .position(|own| own == side)
+        });
+        match main.filter(|_| !self.design.is_kaas()) {
             Some(entry @ (_, Side::Better)) => (self.clause(*entry), Tone::Ok),
             Some((Topic::AllOffsets, _)) => (keys::REVIEW_LINE_STILL_LOSES.into(), Tone::Error),
             Some(entry) => (
@@ -146,6 +144,12 @@ impl Facts<'_> {
             ),
             None => (keys::REVIEW_LINE_LOSES.into(), Tone::Error),
         }
+    }
+
+    /// Whether an event or a changed rule was not simulated.
+    fn has_gaps(&self) -> bool {
+        let is_compared = |event| self.pairs.iter().any(|pair| pair.event == event);
+        changes_startup(self.design.design) || !Event::ALL.into_iter().all(is_compared)
     }
 
     /// The costs that the conclusion does not have. Those that get worse come first.
@@ -183,6 +187,7 @@ impl Facts<'_> {
                 )
             }
             (None, Some(better)) => (Some(keys::REVIEW_LINE_BETTER), Tone::Ok, better),
+            (None, None) if self.has_gaps() => (None, Tone::Warning, keys::REVIEW_LINE_GAPS.into()),
             (None, None) if costs.count() > 0 => {
                 (None, Tone::Neutral, keys::REVIEW_LINE_OTHER_COSTS.into())
             }

@@ -147,7 +147,7 @@ impl Review {
             cause: cause(keys::REVIEW_COST_CAUSE, cost)
                 .or_else(|| cause(keys::REVIEW_GAIN_CAUSE, gain)),
             table: self.table.clone(),
-            offsets_verdict: facts.offsets_verdict(&differences).0,
+            offsets_verdict: facts.offsets_verdict().0,
             lines: facts.lines(),
             differences: differences
                 .into_iter()
@@ -376,7 +376,7 @@ fn value_of(measure: Measure, own: u64, generated: Option<u64>) -> Value {
     }
 }
 
-fn changes_startup(design: Design) -> bool {
+pub(super) fn changes_startup(design: Design) -> bool {
     design.rules.bootstrap != Design::default().rules.bootstrap
 }
 

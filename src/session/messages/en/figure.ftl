@@ -950,7 +950,7 @@ review-gain-cause = That gain arises { $cause }.
 review-line-newly-broken = Broken only in your design:
 review-line-still-broken = Still broken:
 review-line-also-broken = Also broken:
-review-line-all-hold = All other guarantees hold.
+review-line-all-hold = All other guarantees held in the search.
 review-line-upgrade = The upgrade is a risk.
 review-line-upgrade-share = During it, { $percent } % of the groups without a pin can have two coordinators or none.
 review-line-upgrade-count = During it, { $count ->
@@ -962,7 +962,8 @@ review-line-loses = A move can lose offsets
 review-line-choose = Change a rule to compare its costs with those of kaas.
 review-line-worse = Also worse:
 review-line-better = Also better:
-review-line-other-costs = The other costs that were compared are as in kaas.
+review-line-gaps = Not all costs could be compared.
+review-line-other-costs = No other kind of cost was found to differ.
 review-line-same-costs = Moves and pauses are as in kaas.
 review-line-same-moves = Moves are as in kaas.
 review-line-agreed = During the upgrade, all brokers agree on coordinators.
@@ -971,22 +972,25 @@ review-line-and = { $first }, and { $second }
 review-shares = Share of the groups on each broker
 review-shares-own = Groups on each broker
 review-population-generated = { $count } generated groups
-review-population-own = This cluster's { $count }
+review-population-own = This cluster's { $count ->
+    [one] group
+   *[other] { $count } groups
+}
 review-stage = { $stage ->
     [down] { $broker } is down
-    [returned] It has returned
+    [returned] { $broker } has returned
     [restarted] After a rolling restart
     [added] If { $broker } is added
     [removed] If { $broker } is removed
    *[before] Before
 }
 review-stage-receivers = { $count ->
-    [0] None moves
-    [one] All go to one broker
-   *[other] They go to { $count } brokers
+    [0] No group moves
+    [one] Its groups go to one broker
+   *[other] Its groups go to { $count } brokers
 }
-review-stage-all-back = All move back
-review-stage-none-back = None moves back
+review-stage-all-back = All groups move back
+review-stage-none-back = No group moves back
 review-stage-moved = Moved: { $amount }
 review-stage-moves = { $moves } moves per group
 review-stage-empty = { $moves }; { $broker } stays empty

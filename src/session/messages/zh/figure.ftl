@@ -740,7 +740,7 @@ review-gain-cause = 这一收益的来源：{ $cause }。
 review-line-newly-broken = 仅在你的设计中不成立：
 review-line-still-broken = 仍不成立：
 review-line-also-broken = 此外：
-review-line-all-hold = 其他保证全部成立。
+review-line-all-hold = 在搜索范围内，其他保证全部成立。
 review-line-upgrade = 升级有风险。
 review-line-upgrade-share = 升级期间，{ $percent }% 未固定的组可能有两个协调器或没有协调器。
 review-line-upgrade-count = 升级期间，{ $count } 个组可能有两个协调器或没有协调器。
@@ -749,7 +749,8 @@ review-line-loses = 迁移可能丢失 Offset
 review-line-choose = 改动一条规则，即可比较它与 kaas 的代价。
 review-line-worse = 其他变差之处：
 review-line-better = 其他改善之处：
-review-line-other-costs = 比较过的其他代价与 kaas 相同。
+review-line-gaps = 并非所有代价都能比较。
+review-line-other-costs = 没有发现其他种类的代价有差别。
 review-line-same-costs = 迁移和暂停与 kaas 相同。
 review-line-same-moves = 迁移与 kaas 相同。
 review-line-agreed = 升级期间，所有 broker 对协调器的判断一致。
@@ -761,7 +762,7 @@ review-population-generated = { $count } 个生成的组
 review-population-own = 此集群的 { $count } 个组
 review-stage = { $stage ->
     [down] { $broker } 宕机
-    [returned] 它已恢复
+    [returned] { $broker } 已恢复
     [restarted] 滚动重启之后
     [added] 若添加 { $broker }
     [removed] 若移除 { $broker }
@@ -772,7 +773,7 @@ review-stage-receivers = { $count ->
     [1] 全部迁到一个 broker
    *[other] 分散到 { $count } 个 broker
 }
-review-stage-all-back = 全部迁回
+review-stage-all-back = 所有组都迁回
 review-stage-none-back = 没有组迁回
 review-stage-moved = 迁移：{ $amount }
 review-stage-moves = 每个组迁移 { $moves } 次

@@ -118,7 +118,8 @@ pub fn start(
 
 fn shows_review(document: &Document, route: &Route) -> bool {
     let editor = ViewOptions::new(&route.options(View::Cluster), document).editor;
-    route.view == View::Verify || (route.view == View::Cluster && editor == Some(Editor::Rules))
+    (route.view == View::Verify && document.walkthrough().is_empty())
+        || (route.view == View::Cluster && editor == Some(Editor::Rules))
 }
 
 /// The options of the Cluster view, and its group if that has consumers.

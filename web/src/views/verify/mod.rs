@@ -122,7 +122,7 @@ pub fn VerifyView(props: &VerifyProps) -> Html {
             .svg(palette, locale())
         },
     );
-    use_image((!shows_claims).then_some(image));
+    use_image((!shows_claims && search.0.borrow().is_finished()).then_some(image));
     html! {
         <div class="page verify">
             <div class="row">

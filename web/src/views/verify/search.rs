@@ -47,6 +47,11 @@ impl Search {
         }
     }
 
+    /// Whether every column has been searched to its end.
+    pub const fn is_finished(&self) -> bool {
+        self.running.is_none() && self.stopped.is_none()
+    }
+
     /// The column of the document's design.
     pub fn chosen(&self, subject: Subject) -> Column {
         (subject, subject.noticed(self.chosen))

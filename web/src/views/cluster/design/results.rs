@@ -88,7 +88,7 @@ pub fn Results(props: &ResultsProps) -> Html {
         if is_of_offsets {
             (*events).clone()
         } else {
-            shares.clone()
+            shares.clone().filter(|_| !is_pending)
         },
         is_of_offsets,
     );
@@ -129,9 +129,10 @@ fn lines_of(comparison: &Comparison, is_of_offsets: bool) -> &[Line] {
     }
 }
 
-/// Offers what is on screen to Share, as an image and as Markdown.
+/// Offers what is on screen to Share, as an image and as Markdown, once all of it is known.
 #[hook]
 fn use_exports(review: &Same<Known>, picture: Option<Same<Picture>>, is_of_offsets: bool) {
+    let is_whole = review.is_complete() && picture.is_some();
     let shown = use_memo(
         (review.clone(), picture, is_of_offsets),
         |(review, picture, is_of_offsets)| {
@@ -144,7 +145,7 @@ fn use_exports(review: &Same<Known>, picture: Option<Same<Picture>>, is_of_offse
         let (review, pictures, _) = &**shown;
         review.comparison.markdown(3, pictures, locale())
     });
-    use_markdown(Some(markdown));
+    use_markdown(is_whole.then_some(markdown));
     let image = use_callback(Same(shown), |palette, shown| {
         let (review, pictures, is_of_offsets) = &**shown;
         let comparison = &review.comparison;
@@ -159,7 +160,7 @@ fn use_exports(review: &Same<Known>, picture: Option<Same<Picture>>, is_of_offse
         };
         image.svg(palette, locale())
     });
-    use_image(Some(image));
+    use_image(is_whole.then_some(image));
 }
 
 fn placement(props: &ResultsProps, picture: &Same<Picture>, is_outdated: bool) -> Option<Html> {
