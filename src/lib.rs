@@ -14,6 +14,15 @@
 //! # Ok::<(), orrery::error::ModelError>(())
 //! ```
 //!
+//! # How kaas coordinates
+//!
+//! | Mechanism | What it decides | Code |
+//! |---|---|---|
+//! | Routing | A hash of the group id selects a broker from the full broker set. If that one is down, another is its fallback. | [`routing`] |
+//! | The two tiers | A pin in `assignment.json` overrides the hash. | [`ownership`] |
+//! | The state machine | Joins, syncs and removals move a group between four states. | [`kaas::group::State`] |
+//! | The sweep | A broker that loads an assignment drops the groups that it no longer coordinates. | [`kaas::takeover`] |
+//!
 //! # Entry points
 //!
 //! | To | Use |

@@ -1,5 +1,6 @@
 //! The actions that show what a rule variant, a protocol or a kind of membership changes.
 
+use orrery_model::protocol::design::DesignRule;
 use orrery_scenario::Variation;
 use orrery_scenario::value::with;
 use serde_json::json;
@@ -28,9 +29,9 @@ impl Session {
             partitions: 1,
         };
         let mut head = healthy_brokers("kaas", 3)?.source;
-        let edits = match rule {
-            "firstEntry" => vec![new_topic],
-            "retireEntry" => {
+        let edits = match DesignRule::of(rule) {
+            Some(DesignRule::FirstEntry) => vec![new_topic],
+            Some(DesignRule::RetireEntry) => {
                 let quiet = json!({"cluster": "quiet", "broker": "kaas-2", "groups": ["billing"]});
                 vec![
                     pin("kaas-2"),
@@ -39,10 +40,12 @@ impl Session {
                     new_topic,
                 ]
             }
-            "sweep" => vec![Edit::Kill(broker()), Edit::Start(broker())],
-            "ownershipCheck" => vec![pin("kaas-1")],
-            "readFilter" => vec![Edit::SetManual(true), pin("kaas-0"), Edit::Read(None)],
-            "bootstrap" => {
+            Some(DesignRule::Sweep) => vec![Edit::Kill(broker()), Edit::Start(broker())],
+            Some(DesignRule::OwnershipCheck) => vec![pin("kaas-1")],
+            Some(DesignRule::ReadFilter) => {
+                vec![Edit::SetManual(true), pin("kaas-0"), Edit::Read(None)]
+            }
+            Some(DesignRule::Bootstrap) => {
                 head = with(head, "start", json!("bootstrap").into());
                 head = with(head, "elections", json!("manual").into());
                 Vec::new()

@@ -1,6 +1,7 @@
 //! The group's state machine, with the last transition and its cause.
 
 use orrery_model::base::messages::Message;
+use orrery_model::kaas;
 use orrery_model::protocol::api::ApiKey;
 use orrery_model::protocol::api::consumer_group::GroupType;
 use orrery_model::protocol::group::GroupState::{
@@ -56,11 +57,17 @@ const fn states(group_type: GroupType) -> [State; 5] {
     }
 }
 
-/// The transitions besides the usual ones, as indexes of [`states`].
-fn shortcuts(state: &GroupState) -> &'static [(i32, i32)] {
+/// All transitions that the group can make, as indexes of [`states`]. The usual ones may be left out.
+fn transitions(state: &GroupState) -> Vec<(i32, i32)> {
+    let index = |wanted: State| {
+        (0..)
+            .zip(states(state.group_type))
+            .find(|(_, own)| *own == wanted)
+            .map(|(index, _)| index)
+    };
     match (state.group_type, &state.source) {
         // The state follows from the members' epochs, so one heartbeat can lead to any other.
-        (GroupType::Consumer, _) => &[
+        (GroupType::Consumer, _) => vec![
             (3, 1),
             (2, 1),
             (3, 0),
@@ -70,11 +77,13 @@ fn shortcuts(state: &GroupState) -> &'static [(i32, i32)] {
             (0, 3),
             (1, 3),
         ],
-        // kaas needs no rebalance to remove the last member.
         (_, Source::Simulated(now, _)) if now.system().kaas().is_ok() => {
-            &[(3, 1), (2, 1), (3, 0), (2, 0)]
+            let moves = kaas::group::State::MOVES.into_iter();
+            moves
+                .filter_map(|(from, to)| index(from.into()).zip(index(to.into())))
+                .collect()
         }
-        _ => &[(3, 1), (2, 1)],
+        _ => vec![(3, 1), (2, 1)],
     }
 }
 
@@ -108,7 +117,10 @@ pub(super) fn draw(state: &GroupState, pen: Pen, area: Area) -> Figure {
     let mut arrows = vec![(0, 4), (0, 1), (1, 0), (1, 2), (2, 3)];
     arrows.push(taken.filter(is_far).unwrap_or((3, 1)));
     arrows.extend(taken.filter(|(from, to)| from - to == 1 && *to > 0 && *from < DEAD_INDEX));
-    for shortcut in shortcuts(state).iter().filter(|one| !arrows.contains(one)) {
+    for shortcut in transitions(state)
+        .iter()
+        .filter(|one| !arrows.contains(one))
+    {
         figure.shapes.extend(diagram.rail(*shortcut, false));
     }
     for (from, to) in arrows.iter().copied() {

@@ -3,6 +3,7 @@
 use orrery_analysis::answer::sentence;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
+use orrery_model::protocol::design::DesignRule;
 use orrery_model::protocol::design::all_rules;
 use orrery_scenario::walkthrough::FigureKind;
 use orrery_session::{Caption, Contrast, Session};
@@ -39,11 +40,13 @@ impl ShownStep {
     pub(super) fn compared_rule(&self) -> Option<Message> {
         let [own, other] = self.pair()?.map(Session::design);
         let rule = all_rules().find(|rule| own.get(rule.id) != other.get(rule.id))?;
-        Some(Message::new(match rule.id {
-            "sweep" | "ownershipCheck" | "readFilter" => keys::SLIDE_SWEEP,
-            "offsetsLoad" | "commitCheck" => keys::SLIDE_OFFSETS,
-            "bootstrap" => return None,
-            _ => keys::SLIDE_HASH,
+        use DesignRule::*;
+        Some(Message::new(match DesignRule::of(rule.id)? {
+            Sweep | OwnershipCheck | ReadFilter => keys::SLIDE_SWEEP,
+            OffsetsLoad | CommitCheck => keys::SLIDE_OFFSETS,
+            Bootstrap => return None,
+            Divisor | ListedBrokers | FirstEntry | RetireEntry | FailoverPin | Fallback
+            | Placement => keys::SLIDE_HASH,
         }))
     }
 

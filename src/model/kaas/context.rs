@@ -134,10 +134,11 @@ impl GroupContext<'_, '_> {
             .respond(to, Some(self.id), response, rule, inputs);
     }
 
-    /// Changes the group state and emits the event. All transitions go through here.
+    /// Changes the group state and emits the event. All transitions go through here, and are among [`State::MOVES`].
     pub(crate) fn transition(&mut self, next: State, rule: &'static RuleRef) {
         let from = std::mem::replace(&mut self.group.state, next);
         if from != next {
+            debug_assert!(State::MOVES.contains(&(from, next)), "{from:?} to {next:?}");
             let what = EventKind::StateChanged {
                 from: from.into(),
                 to: next.into(),

@@ -26,6 +26,29 @@ pub enum State {
     Stable,
 }
 
+impl State {
+    /// Every change of state, as the old and the new one. Unlike Apache Kafka, kaas needs no rebalance to become Empty.
+    #[doc(hidden)]
+    pub const MOVES: [(Self, Self); 9] = [
+        // A member joins.
+        (Self::Empty, Self::PreparingRebalance),
+        // All members have joined, or the time for that has run out.
+        (Self::PreparingRebalance, Self::CompletingRebalance),
+        // The leader sends the assignments.
+        (Self::CompletingRebalance, Self::Stable),
+        // A member joins or is removed.
+        (Self::Stable, Self::PreparingRebalance),
+        // A member joins.
+        (Self::CompletingRebalance, Self::PreparingRebalance),
+        // The last member is removed.
+        (Self::Stable, Self::Empty),
+        (Self::CompletingRebalance, Self::Empty),
+        (Self::PreparingRebalance, Self::Empty),
+        // The JoinGroup of a removed member was still pending when its join phase ended.
+        (Self::Empty, Self::CompletingRebalance),
+    ];
+}
+
 /// A group in memory.
 #[derive(Clone, Debug, Default, BorshSerialize, BorshDeserialize)]
 #[doc(hidden)]

@@ -90,6 +90,35 @@ pub struct Design {
 /// The id of a rule, and one of its variants.
 pub type Choice = (&'static str, &'static str);
 
+/// A rule of a design, for code that depends on which one it is.
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, strum::EnumString, strum::IntoStaticStr, strum::VariantArray,
+)]
+#[strum(serialize_all = "camelCase")]
+pub enum DesignRule {
+    Divisor,
+    ListedBrokers,
+    FirstEntry,
+    RetireEntry,
+    OwnershipCheck,
+    Sweep,
+    ReadFilter,
+    Bootstrap,
+    OffsetsLoad,
+    CommitCheck,
+    FailoverPin,
+    Fallback,
+    Placement,
+}
+
+impl DesignRule {
+    /// The rule with this id in a scenario.
+    #[must_use]
+    pub fn of(id: &str) -> Option<Self> {
+        id.parse().ok()
+    }
+}
+
 /// Every rule of a design, in the order of the scenario format.
 pub fn all_rules() -> impl Iterator<Item = &'static Rule> + Clone {
     RULES.iter().chain(PROPOSALS)
@@ -159,13 +188,21 @@ impl Design {
     #[must_use]
     pub fn overriding(self, id: &str) -> Option<Choice> {
         let is_rendezvous = self.proposals.placement == Placement::Rendezvous;
-        let by = match id {
-            "fallback" | "divisor" | "firstEntry" if is_rendezvous => "placement",
-            "fallback" if self.rules.divisor == Divisor::AliveCount => "divisor",
-            "fallback" if self.rules.listed_brokers == ListedBrokers::AliveOnly => "listedBrokers",
+        let by = match DesignRule::of(id)? {
+            DesignRule::Fallback | DesignRule::Divisor | DesignRule::FirstEntry
+                if is_rendezvous =>
+            {
+                DesignRule::Placement
+            }
+            DesignRule::Fallback if self.rules.divisor == Divisor::AliveCount => {
+                DesignRule::Divisor
+            }
+            DesignRule::Fallback if self.rules.listed_brokers == ListedBrokers::AliveOnly => {
+                DesignRule::ListedBrokers
+            }
             _ => return None,
         };
-        Some((by, self.get(by)?))
+        Some((by.into(), self.get(by.into())?))
     }
 
     /// Whether a group's slots, for any number of brokers, are all that its placement takes from its id.
@@ -183,5 +220,17 @@ impl From<Rules> for Design {
             rules,
             proposals: Proposals::default(),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_enum_of_rules_has_those_of_the_scenario_format() {
+        use strum::VariantArray;
+        let ids = DesignRule::VARIANTS.iter().map(<&str>::from);
+        assert!(ids.eq(all_rules().map(|rule| rule.id)));
     }
 }

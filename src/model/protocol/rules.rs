@@ -3,6 +3,7 @@
 //! The first variant of each design rule is the behaviour of kaas-rs/kaas 44f5471. The others show
 //! what would happen without the rule, for lessons and verification.
 
+use super::design::DesignRule;
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Serialize, Serializer};
 
@@ -238,7 +239,7 @@ pub fn faulty_variants() -> impl Iterator<Item = (&'static str, &'static str)> {
 
 /// The faulty variants that the explorer and comparisons offer. Neither has a broker's bootstrap.
 pub fn explored_variants() -> impl Iterator<Item = (&'static str, &'static str)> {
-    faulty_variants().filter(|(rule, _)| *rule != "bootstrap")
+    faulty_variants().filter(|(rule, _)| DesignRule::of(rule) != Some(DesignRule::Bootstrap))
 }
 
 /// Defines a struct of variants and the list of its rules, from each rule's field, scenario id and source.

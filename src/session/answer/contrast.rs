@@ -3,6 +3,7 @@
 use orrery_analysis::answer::{Amount, Answer, Metric, Tone, Worse};
 use orrery_model::base::messages::Message;
 use orrery_model::client::State;
+use orrery_model::protocol::design::DesignRule;
 use orrery_scenario::variant_name;
 
 use super::harm::Harm;
@@ -52,14 +53,16 @@ enum Symptom {
 }
 
 impl Symptom {
-    fn of_rule(rule: &str) -> &'static [Self] {
+    const fn of_rule(rule: DesignRule) -> &'static [Self] {
+        use DesignRule::*;
         match rule {
-            "sweep" => &[Self::StaleCopies],
-            "ownershipCheck" => &[Self::Dropped, Self::NotJoined],
-            "readFilter" => &[Self::Listed],
-            "bootstrap" => &[Self::NotJoined],
-            "offsetsLoad" | "commitCheck" => &[Self::OffsetsAtRisk],
-            _ => &[Self::Moves],
+            Sweep => &[Self::StaleCopies],
+            OwnershipCheck => &[Self::Dropped, Self::NotJoined],
+            ReadFilter => &[Self::Listed],
+            Bootstrap => &[Self::NotJoined],
+            OffsetsLoad | CommitCheck => &[Self::OffsetsAtRisk],
+            Divisor | ListedBrokers | FirstEntry | RetireEntry | FailoverPin | Fallback
+            | Placement => &[Self::Moves],
         }
     }
 
@@ -100,7 +103,9 @@ impl Session {
         let both @ [own, other] = run_summaries.each_ref();
         let variants = self.variants_against(baseline);
         let expected = variants.iter().flat_map(|variant| {
-            let symptoms = Symptom::of_rule(variant.0).iter();
+            let symptoms = DesignRule::of(variant.0)
+                .map_or(&[][..], Symptom::of_rule)
+                .iter();
             symptoms.map(move |symptom| (*symptom, Some(*variant)))
         });
         let mut rows = differing_rows(both);

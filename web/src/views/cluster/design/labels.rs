@@ -1,6 +1,6 @@
 //! The page's words for kaas' rules.
 
-use orrery::protocol::design::{Design, find_rule};
+use orrery::protocol::design::{Design, DesignRule, find_rule};
 use orrery::scenario::variant_name;
 use orrery::session::{DesignChange, TIMERS};
 
@@ -8,11 +8,11 @@ use crate::app::messages::{keys, say, t, tell};
 
 /// The walkthrough that explains why kaas has a rule whose other variants are faulty.
 pub fn reason_for(rule: &str) -> &'static str {
-    match rule {
-        "divisor" | "listedBrokers" => "design-stable-divisor",
-        "firstEntry" => "design-first-pin",
-        "sweep" => "design-sweep",
-        "readFilter" => "design-read-filter",
+    match DesignRule::of(rule) {
+        Some(DesignRule::Divisor | DesignRule::ListedBrokers) => "design-stable-divisor",
+        Some(DesignRule::FirstEntry) => "design-first-pin",
+        Some(DesignRule::Sweep) => "design-sweep",
+        Some(DesignRule::ReadFilter) => "design-read-filter",
         _ => "design-two-tiers",
     }
 }

@@ -1,6 +1,6 @@
 //! The sections of the form. One is open, and it decides which figure stands beside the form.
 
-use orrery::protocol::design::{Design, PROPOSALS};
+use orrery::protocol::design::{Design, DesignRule, PROPOSALS};
 use orrery::protocol::rules::{RULES, Rule};
 use orrery::session::{TIMERS, TimedDesign};
 
@@ -59,12 +59,15 @@ impl Section {
                 .filter_map(|own| Design::only(rule.id, own));
             designs.any(|design| design.changes_offsets())
         };
-        let (offsets, placement) = PROPOSALS.into_iter().partition(is_about_offsets);
+        let (offsets, mut placement): (Vec<&Rule>, _) =
+            PROPOSALS.iter().partition(is_about_offsets);
+        // Groups leave a dead broker before they return to it.
+        placement.sort_by_key(|rule| DesignRule::of(rule.id) != Some(DesignRule::Fallback));
         match self {
             Self::Offsets => offsets,
             Self::Placement => placement,
             Self::Timers => Vec::new(),
-            Self::Faulty => RULES.into_iter().collect(),
+            Self::Faulty => RULES.iter().collect(),
         }
     }
 
