@@ -13,7 +13,7 @@ use crate::{Figure, Frame, Subject, keys};
 pub(super) const HEAD_HEIGHT: i32 = 80;
 /// The room for the result.
 pub(super) const FOOT_HEIGHT: i32 = 36;
-const INSET: i32 = 10;
+const INSET: i32 = 8;
 const NAME_Y: i32 = 16;
 const CHIP: (i32, i32) = (30, 26);
 const WORDS: (i32, i32) = (92, 38);
@@ -22,6 +22,8 @@ const CLIENT_WIDTH: i32 = 12;
 const REQUEST_GAP: i32 = 70;
 const ACCESS_GAP: i32 = 42;
 const PLAIN_GAP: i32 = 12;
+/// It keeps the titles of two brokers apart.
+const MEMORY_GAP: i32 = 14;
 const LABEL_LIFT: i32 = 10;
 /// A read and a write in one row are this far above and below its middle.
 const ARROW_SHIFT: i32 = 5;
@@ -43,7 +45,7 @@ fn extents(lanes: &[Lane]) -> Vec<(i32, i32)> {
     let extent = |(index, lane): (usize, &Lane)| match (lane.kind, index) {
         (LaneKind::Client, _) => (0, CLIENT_WIDTH),
         (LaneKind::Memory, 1) => (REQUEST_GAP, 2 * CHIP.0),
-        (LaneKind::Memory, _) => (PLAIN_GAP, 2 * CHIP.0),
+        (LaneKind::Memory, _) => (MEMORY_GAP, 2 * CHIP.0),
         (LaneKind::File, _) => (ACCESS_GAP, 2 * CHIP.0),
         (LaneKind::State, 0) => (INSET / 2, WORDS.0),
         (LaneKind::State, _) => (PLAIN_GAP, WORDS.0),

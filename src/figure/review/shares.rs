@@ -150,7 +150,7 @@ impl Plot {
 
     fn distribution(&mut self, own: &Distribution, area: Area) {
         let count = px(own.bars.len()).max(1);
-        let pitch = ((area.width - LABEL_GAP) / count).clamp(1, PITCH_MAX);
+        let pitch = ((area.width - 2 * LABEL_GAP) / count).clamp(1, PITCH_MAX);
         let (is_named, mut bars) = (pitch >= NAMED_PITCH_MIN, Vec::from_iter(&own.bars));
         if !is_named {
             bars.sort_by_key(|bar| std::cmp::Reverse(bar.groups));
@@ -160,6 +160,9 @@ impl Plot {
             base - area.y - ABOVE,
             (pitch / 12).max(i32::from(pitch > 2)),
         );
+        let has_whole_names = bars
+            .iter()
+            .all(|bar| Text::name(&bar.broker).width() < pitch);
         let lowest = bars.iter().rposition(|bar| bar.groups.is_some());
         for (index, bar) in bars.iter().enumerate() {
             let height = scaled(bar.groups.unwrap_or_default(), self.most, room).max(1);
@@ -180,7 +183,7 @@ impl Plot {
             if is_named {
                 self.figure
                     .add(label.centred().at(whole.centre_x(), above).class("share"));
-                let name = broker_name(bar, pitch);
+                let name = broker_name(bar, pitch, has_whole_names);
                 self.figure
                     .add(name.at(whole.centre_x(), base + LINE_HEIGHT - 4));
             } else if index == 0 {
@@ -195,7 +198,7 @@ impl Plot {
             }
         }
         if !is_named {
-            let text = Message::new(keys::SHARES_SORTED).with("count", count.unsigned_abs());
+            let text = keys::SHARES_SORTED;
             self.figure.add(
                 Text::new(self.frame.say(text))
                     .dim()
@@ -260,12 +263,11 @@ fn moved_part(area: Area) -> Shape {
         .stroke(Colour::MOVE_LINE, 1)
 }
 
-/// A name that is too wide is reduced to its number.
-fn broker_name(bar: &Bar, width: i32) -> Text {
-    let number = bar.broker.rsplit('-').next().unwrap_or_default();
-    let whole = Some(Text::name(&bar.broker)).filter(|name| name.width() < width);
-    whole
-        .unwrap_or_else(|| Text::name(number).fit(width))
+/// The broker's name, or else only its number.
+fn broker_name(bar: &Bar, width: i32, is_whole: bool) -> Text {
+    let number = bar.broker.rsplit('-').next().filter(|_| !is_whole);
+    Text::name(number.unwrap_or(&bar.broker))
+        .fit(width)
         .dim()
         .centred()
 }

@@ -152,7 +152,7 @@ impl Facts<'_> {
         changes_startup(self.design.design) || !Event::ALL.into_iter().all(is_compared)
     }
 
-    /// The costs that the conclusion does not have. Those that get worse come first.
+    /// The costs that the conclusion does not have. Gains are named only if no other cost gets worse.
     fn costs_line(&self, differences: &[Entry]) -> Line {
         if self.design.is_kaas() {
             return Line::new(
@@ -178,14 +178,7 @@ impl Facts<'_> {
             .iter()
             .any(|pair| pair.measure == Measure::LongestPause);
         let (lead, tone, text) = match (others(Side::Worse), others(Side::Better)) {
-            (Some(worse), better) => {
-                let better = better.map(|text| then(keys::REVIEW_LINE_BETTER.into(), text));
-                (
-                    Some(keys::REVIEW_LINE_WORSE),
-                    Tone::Error,
-                    better.into_iter().fold(worse, then),
-                )
-            }
+            (Some(worse), _) => (Some(keys::REVIEW_LINE_WORSE), Tone::Error, worse),
             (None, Some(better)) => (Some(keys::REVIEW_LINE_BETTER), Tone::Ok, better),
             (None, None) if self.has_gaps() => (None, Tone::Warning, keys::REVIEW_LINE_GAPS.into()),
             (None, None) if costs.count() > 0 => {

@@ -374,11 +374,14 @@ fn sentence(event: &Event, ends: &[(&Moment, &Moment)], names: &Names) -> Messag
         after.coordinator == Some(index) && before.coordinator != Some(index)
     });
     let behind = broker_where(&|index, _, after| after.is_behind.get(index) == Some(&true));
+    let moved = moved.filter(|_| !matches!(event, Event::Pin(_)));
+    let stale = broker_where(&|index, _, after| {
+        let cached = after.memory.get(index).copied().flatten().flatten();
+        cached.is_some_and(|cached| cached != after.stored)
+    });
     let additions = [
-        (
-            keys::SEQUENCE_MOVES,
-            moved.filter(|_| !matches!(event, Event::Pin(_))),
-        ),
+        (keys::SEQUENCE_MOVES, moved),
+        (keys::SEQUENCE_STALE, moved.filter(|_| moved == stale)),
         (keys::SEQUENCE_LAGS, behind),
     ];
     additions

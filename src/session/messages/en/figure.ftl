@@ -215,7 +215,7 @@ offsets-file-invalid = { $group }.json is invalid
 offsets-file-lost = { $group }.json: { $count ->
     [one] 1 offset
    *[other] { $count } offsets
-} lost, overwritten before it was loaded
+} lost, overwritten without being loaded
 
 ## The ranking of variations
 
@@ -683,7 +683,7 @@ outcome-in-group = in { $name }, { $effect }
 
 ## Answers: their causes
 
-outcome-why-lost = A commit reached the coordinator before a JoinGroup had loaded the offsets, and replaced their file.
+outcome-why-lost = A commit reached a coordinator that had not loaded the stored offsets, and replaced their file.
 outcome-why-no-broker = Consumers can neither fetch nor commit while no broker runs.
 outcome-why-missed = A new partition has no committed offset, so with auto.offset.reset=latest its first owner starts at its end.
 outcome-read-from-start = Set auto.offset.reset=earliest before you add partitions or create the topic. The group then also rereads any partition whose offset it loses.
@@ -726,6 +726,7 @@ outcome-why-waited = { $wait ->
     [rebuild] { $origin }, with an initial delay of 3 s.
     [coordinator] { $origin }, so the group had no coordinator to assign partitions.
     [polltimeout] { $origin }, so the group waited for max.poll.interval.ms ({ $seconds } s).
+    [pollandsession] { $origin }, so the group waited for max.poll.interval.ms ({ $poll } s). A static member does not leave then, so it also waited for { $prefix }session.timeout.ms ({ $seconds } s).
     [session] { $origin } without leaving, so the coordinator waited for { $prefix }session.timeout.ms ({ $seconds } s) from the last contact.
     [rebalancetimeout] { $origin }, so the coordinator waited for the rebalance timeout (the members' max.poll.interval.ms).
     [expiry] { $origin }, and kaas kept the rebalance open until a waiting member's session expired.
@@ -778,6 +779,12 @@ outcome-switched-off = Nothing will move the groups of the stopped broker, becau
    *[both] periodic tasks and elections
 } are off in this scenario.
 outcome-waited = Groups waited for their broker to return, because failover is off. { outcome-switch-on }
+outcome-refused = The broker refused the { $api } with { $error }.
+outcome-topic-missing = consumers subscribe to a topic that does not exist
+outcome-missing-topics = { $count ->
+    [one] The topic { $names } does not exist, so its
+   *[other] The topics { $names } do not exist, so their
+} subscribers have nothing to read or to lose there.
 outcome-switch-on = To simulate the failover, start with "failover": "auto", and without "clock" and "elections".
 
 ## Answers: what a run leaves out
@@ -876,7 +883,7 @@ review-keeps-if = Your design keeps the offsets even if { $situation }
 review-keeps-if-except = Your design keeps the offsets even if { $situation } (except { $condition })
 review-loses-if = offsets that kaas keeps are lost if { $situation }
 review-still-loses-if = offsets are still lost if { $situation }
-review-reads-always = Your design costs one more read of the file for each commit and fetch, and assumes that no other broker writes between that read and the write
+review-reads-always = Your design costs one more read of the file for each commit and OffsetFetch, and assumes that no other broker writes between that read and the write
 review-reads-once = Your design costs one more read of the file whenever a broker has no offsets in memory
 review-refusals = Your design refuses commits after each move, so commitSync() throws
 review-newly-kept = Only your design keeps this guarantee: “{ $guarantee }”
@@ -945,15 +952,15 @@ review-newly-broken = Only kaas keeps this guarantee: “{ $guarantee }”
 review-no-effect = By itself, “{ $name }” changes nothing in these events and guarantees.
 review-notice = Your design is kaas with { $names }. It is simulated, and not a release of kaas.
 review-stored-offsets = Stored offsets
-review-cost-cause = That cost arises { $cause }.
-review-gain-cause = That gain arises { $cause }.
+review-cost-cause = Your design has that cost { $cause }.
+review-gain-cause = Your design has that gain { $cause }.
 review-line-newly-broken = Broken only in your design:
 review-line-still-broken = Still broken:
 review-line-also-broken = Also broken:
 review-line-all-hold = All other guarantees held in the search.
-review-line-upgrade = The upgrade is a risk.
-review-line-upgrade-share = During it, { $percent } % of the groups without a pin can have two coordinators or none.
-review-line-upgrade-count = During it, { $count ->
+review-line-upgrade = A rolling upgrade to it is a risk.
+review-line-upgrade-share = At some step, { $percent } % of the groups without a pin can have two coordinators or none.
+review-line-upgrade-count = At some step, { $count ->
     [one] 1 group
    *[other] { $count } groups
 } can have two coordinators or none.

@@ -194,7 +194,7 @@ offsets-file = { $group }.json：{ $count } 个 Offset{ $fence ->
 }
 offsets-file-none = { $group }.json：本次运行没有提交
 offsets-file-invalid = { $group }.json 无效
-offsets-file-lost = { $group }.json：加载前被覆盖，丢失 { $count } 个 Offset
+offsets-file-lost = { $group }.json：未经加载就被覆盖，丢失 { $count } 个 Offset
 
 ## The ranking of variations
 
@@ -521,7 +521,7 @@ outcome-in-group = 在 { $name } 中，{ $effect }
 
 ## Answers: their causes
 
-outcome-why-lost = 协调器尚未通过 JoinGroup 加载 Offset 就收到了提交，Offset 文件因此被覆盖。
+outcome-why-lost = 协调器尚未加载已存储的 Offset 就收到了提交，Offset 文件因此被覆盖。
 outcome-why-no-broker = 没有 broker 运行时，消费者既不能拉取也不能提交。
 outcome-why-missed = 新分区没有已提交的 Offset，因此在 auto.offset.reset=latest 下，它的第一个所有者从末尾开始读取。
 outcome-read-from-start = 在添加分区或创建主题之前设置 auto.offset.reset=earliest。此后，消费者组若丢失某个分区的 Offset，也会从头重读该分区。
@@ -554,6 +554,7 @@ outcome-why-waited = { $wait ->
     [initialdelay] { $origin }，组因此变空，协调器等待了 group.initial.rebalance.delay.ms。
     [rebuild] { $origin }，并等待 3 秒初始延迟。
     [coordinator] { $origin }，该组因此没有协调器来分配分区。
+    [pollandsession] { $origin }，该组先等到 max.poll.interval.ms（{ $poll } 秒）到期。静态成员此时不会离开，所以又等了 { $prefix }session.timeout.ms（{ $seconds } 秒）。
     [polltimeout] { $origin }，该组只能等到 max.poll.interval.ms（{ $seconds } 秒）到期。
     [session] { $origin }且未退出组，协调器只能等到 { $prefix }session.timeout.ms（{ $seconds } 秒，从最后一次联系算起）超时。
     [rebalancetimeout] { $origin }，协调器只能等到重平衡超时（成员的 max.poll.interval.ms）。
@@ -597,6 +598,9 @@ outcome-switched-off = 该场景关闭了{ $off ->
    *[both] 周期任务和选举
 }，因此已停止的 broker 上的组永远不会迁移。
 outcome-waited = 故障切换已关闭，因此这些组一直等到其 broker 恢复。{ outcome-switch-on }
+outcome-refused = broker 以 { $error } 拒绝了 { $api }。
+outcome-topic-missing = 消费者订阅了不存在的主题
+outcome-missing-topics = 主题 { $names } 不存在，因此订阅者在那里没有可读取或可丢失的记录。
 outcome-switch-on = 要模拟故障切换，请在开始时设置 "failover": "auto"，并去掉 "clock" 和 "elections"。
 
 ## Answers: what a run leaves out
@@ -741,9 +745,9 @@ review-line-newly-broken = 仅在你的设计中不成立：
 review-line-still-broken = 仍不成立：
 review-line-also-broken = 此外：
 review-line-all-hold = 在搜索范围内，其他保证全部成立。
-review-line-upgrade = 升级有风险。
-review-line-upgrade-share = 升级期间，{ $percent }% 未固定的组可能有两个协调器或没有协调器。
-review-line-upgrade-count = 升级期间，{ $count } 个组可能有两个协调器或没有协调器。
+review-line-upgrade = 滚动升级到该设计有风险。
+review-line-upgrade-share = { $percent }% 未固定的组可能在某一步有两个协调器或没有协调器。
+review-line-upgrade-count = { $count } 个组可能在某一步有两个协调器或没有协调器。
 review-line-still-loses = 迁移仍会丢失 Offset，与 kaas 相同
 review-line-loses = 迁移可能丢失 Offset
 review-line-choose = 改动一条规则，即可比较它与 kaas 的代价。
