@@ -176,6 +176,12 @@ pub(super) enum Wait {
         is_classic: bool,
         ms: u32,
     },
+    /// A static member does not leave when its poll interval expires, so its session must expire too.
+    PollAndSession {
+        poll_ms: u32,
+        is_classic: bool,
+        ms: u32,
+    },
     /// The session of a member that has rejoined. kaas does not end a rebalance when it removes the one that has not.
     Expiry,
     RebalanceTimeout,
@@ -253,13 +259,19 @@ impl Explanation {
             Self::ConsumersFailed(ids, error) => consumer_failure(&ids, error),
             Self::Waited(origin, wait) => {
                 let (is_classic, ms) = match wait {
-                    Wait::Session { is_classic, ms } => (is_classic, ms),
+                    Wait::Session { is_classic, ms }
+                    | Wait::PollAndSession { is_classic, ms, .. } => (is_classic, ms),
                     Wait::Heartbeat { is_classic } => (is_classic, 0),
                     Wait::PollTimeout(ms) => (true, ms),
                     _ => (true, 0),
                 };
+                let poll_ms = match wait {
+                    Wait::PollAndSession { poll_ms, .. } => poll_ms,
+                    _ => 0,
+                };
                 origin
                     .named_in(keys::OUTCOME_WHY_WAITED, flavor)
+                    .with("poll", duration::exact_seconds(poll_ms.into()))
                     .with("wait", <&str>::from(wait))
                     .with("prefix", if is_classic { "" } else { "group.consumer." })
                     .with("seconds", duration::exact_seconds(ms.into()))

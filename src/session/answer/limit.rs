@@ -4,8 +4,10 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_analysis::answer::{Answer, Step};
+use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::{first_few, shown};
+use orrery_model::protocol::api::{ApiKey, ErrorCode};
 use orrery_model::protocol::design::Design;
 use orrery_scenario::Flavor;
 
@@ -20,6 +22,10 @@ pub(super) const NAMES_MAX: usize = 5;
 /// What could change a conclusion.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Limit {
+    /// A broker has refused a request of the scenario.
+    Refused(ApiKey, ErrorCode),
+    /// Consumers subscribe to these topics, which do not exist.
+    MissingTopics(Vec<Arc<str>>),
     /// Groups had no coordinator until their broker returned, because no failover could run.
     Waited,
     /// kaas cannot store or load the offsets of these groups.
@@ -57,6 +63,13 @@ impl Limit {
 
     pub(super) fn message(self) -> Message {
         match self {
+            Self::Refused(api, error) => Message::new(keys::OUTCOME_REFUSED)
+                .with("api", api.as_str())
+                .with("error", error.as_str()),
+            Self::MissingTopics(topics) => {
+                let names = first_few(topics.iter().map(|name| quoted(name)), NAMES_MAX);
+                count(keys::OUTCOME_MISSING_TOPICS, topics.len()).with("names", names)
+            }
             Self::Waited => keys::OUTCOME_WAITED.into(),
             Self::OffsetsAtRisk(ids) => {
                 Message::new(keys::OUTCOME_OFFSETS_AT_RISK).with("groups", groups(&ids))

@@ -21,6 +21,7 @@ mod reason;
 mod report;
 mod run_summary;
 mod scope;
+mod setup;
 mod sole_action;
 mod subject;
 mod words;

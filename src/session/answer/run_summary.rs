@@ -259,6 +259,7 @@ impl RunSummary {
             None if self.is_cut_off() => {
                 counted(keys::OUTCOME_CUT_OFF, self.outcome.consumers.removed)
             }
+            None if !self.missing_topics().is_empty() => Some(keys::OUTCOME_TOPIC_MISSING.into()),
             None => (self.harms.disruption.is_some() && self.has_costs())
                 .then(|| keys::OUTCOME_NOT_PAUSED.into()),
         }
@@ -288,7 +289,7 @@ impl RunSummary {
         self.actions().any(|kind| kind.changes_brokers())
     }
 
-    fn actions(&self) -> impl Iterator<Item = &ActionKind> {
+    pub(super) fn actions(&self) -> impl Iterator<Item = &ActionKind> {
         self.outcome.earlier.iter().chain([&self.outcome.action])
     }
 
@@ -318,6 +319,11 @@ impl RunSummary {
     /// The limits that follow from the actions. [`qualify`] adds those of the measurement.
     pub(super) fn limits(&self) -> Vec<Limit> {
         let limits = [
+            self.refused_request()
+                .map(|(api, error)| Limit::Refused(api, error)),
+            Some(self.missing_topics())
+                .filter(|topics| !topics.is_empty())
+                .map(Limit::MissingTopics),
             self.waited(),
             self.is_cut_off().then_some(Limit::Fetches),
             self.unstorable_offsets(),

@@ -74,9 +74,31 @@ impl<'r> Chain<'r> {
         );
         match (origins.as_slice(), major.pop_last()) {
             (&[Origin { fault, .. }], Some((wait, names))) => {
+                let wait = self.with_both_timers(wait, &names, pause);
                 Ok(Explanation::Waited(Origin { names, fault }, wait))
             }
             _ => Err(origins),
+        }
+    }
+
+    /// Joins the poll interval and the session of a member, if the pause has waited for one after the other.
+    fn with_both_timers(&self, wait: Wait, names: &[Arc<str>], pause: &Range<Millis>) -> Wait {
+        let own = self.waits.iter().filter(|((_, (name, _)), times)| {
+            names.iter().any(|own| **own == **name) && covered(times.iter(), pause) > 0
+        });
+        let timers = own
+            .map(|((wait, _), _)| *wait)
+            .filter(|own| matches!(own, Wait::PollTimeout(_) | Wait::Session { .. }));
+        match Vec::from_iter(BTreeSet::from_iter(timers))[..] {
+            [
+                poll @ Wait::PollTimeout(poll_ms),
+                session @ Wait::Session { is_classic, ms },
+            ] if [poll, session].contains(&wait) => Wait::PollAndSession {
+                poll_ms,
+                is_classic,
+                ms,
+            },
+            _ => wait,
         }
     }
 

@@ -358,6 +358,6 @@ impl<'r> Chain<'r> {
 }
 
 /// The simulated consumer that has sent a request.
-fn sender(request: &str) -> Option<&str> {
+pub(in crate::answer) fn sender(request: &str) -> Option<&str> {
     Some(request.rsplit_once('/')?.0)
 }

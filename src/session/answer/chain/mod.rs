@@ -3,6 +3,8 @@
 mod explain;
 mod follow;
 
+pub(super) use self::follow::sender;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
