@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use orrery_model::base::messages::Locale;
+use orrery_model::kaas::files::offsets_path;
 use serde::Serialize;
 use serde_json::json;
 
@@ -59,6 +60,10 @@ pub enum Command {
     PrintSlots,
     ListFile(Name),
     SaveFile(Name),
+    /// Replaces this file on the volume with one of the user's.
+    PutFile(Name),
+    /// Prints the offsets file of this kaas group.
+    PrintOffsets(Name),
     RepairFile(Name, Fix),
     /// Writes this file of producer ids.
     SetNextBlock(Name),
@@ -81,6 +86,8 @@ pub enum Command {
     ExportOffsets,
     /// Commits that file.
     ImportOffsets,
+    /// Deletes the offsets that a group has in one topic.
+    DeleteOffsets,
     ListReassignments,
     /// Gives partitions these replicas. Without any, the user names a file that has them.
     Reassign(Vec<Assigned>),
@@ -265,6 +272,19 @@ impl Command {
                 let (file, name) = (shell.file(path.as_deref()), backup_name(path.as_deref()));
                 shell.in_pod(&format!("cat {file} > \"$(mktemp {name}.XXXXXX)\""))
             }
+            Self::PutFile(path) => {
+                // Brokers never see half of the file, or an empty one.
+                let write = r#"sh -c 'cat > "$1.new" && test -s "$1.new" && mv "$1.new" "$1"' sh"#;
+                let (set, file) = (shell.stateful_set(), shell.file(path.as_deref()));
+                kubectl(format!(
+                    "exec -i {set} -c broker -- {write} {file} < {}",
+                    shell.variable(Variable::Edited)
+                ))
+            }
+            Self::PrintOffsets(group) => {
+                let path = group.as_deref().and_then(offsets_path);
+                shell.in_pod("cat ") + &shell.file(path.as_deref())
+            }
             Self::RepairFile(path, fix) => {
                 // Neither edit changes a file that a broker has rewritten since the copy.
                 let edit = match fix {
@@ -330,6 +350,14 @@ impl Command {
                 let arguments =
                     format!("--reset-offsets --all-groups --from-file {ALL_OFFSETS} --execute");
                 shell.tool("kafka-consumer-groups", &arguments)
+            }
+            Self::DeleteOffsets => {
+                let [group, topic] =
+                    [Variable::Group, Variable::Topic].map(|name| shell.variable(name));
+                shell.tool(
+                    "kafka-consumer-groups",
+                    &format!("--delete-offsets --group={group} --topic={topic}"),
+                )
             }
             Self::ListReassignments => shell.tool("kafka-reassign-partitions", "--list"),
             Self::Reassign(partitions) => {

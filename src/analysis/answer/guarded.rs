@@ -31,7 +31,7 @@ pub enum BrokerAction {
     RollBackRelease,
     /// Returns the `StatefulSet` alone to its previous revision.
     UndoRollout,
-    /// Sets the number of pods of the `StatefulSet`.
+    /// Sets the number of brokers of the Helm release. Certificates and external routes follow that, and not the `StatefulSet`.
     Scale(u32),
     /// Resumes a paused rollout, by setting the `partition` of the `StatefulSet` to this ordinal.
     ResumeRollout(u32),
@@ -112,8 +112,14 @@ impl Guarded {
                 expecting(1, &format!("kubectl{scope} rollout undo {set}"))
             }
             BrokerAction::Scale(pods) => {
-                let (scope, set) = (shell.scope(), shell.stateful_set());
-                guard(format!("kubectl{scope} scale {set} --replicas {pods}"))
+                let (scope, release) = (
+                    shell.scope_with("--kube-context"),
+                    shell.release("", "", Ok("")),
+                );
+                let chart = shell.variable(Variable::Chart);
+                guard(format!(
+                    "helm{scope} upgrade {release} {chart} --reuse-values --set broker.replicaCount={pods}"
+                ))
             }
             BrokerAction::ResumeRollout(ordinal) => {
                 guard(Command::HoldPodsBelow(*ordinal).written(shell))

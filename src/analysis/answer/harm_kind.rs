@@ -27,17 +27,38 @@ enum Restart {
     Holds,
 }
 
+/// Whether the harm comes and goes with a restart or a reassignment, so that `guard` waits for its end.
+enum Outage {
+    No,
+    /// A replica of a partition is not in sync.
+    Replicas,
+    /// A broker, a controller or a reassignment has yet to catch up.
+    Other,
+}
+
+struct Declaration {
+    urgency: Urgency,
+    restart: Restart,
+    outage: Outage,
+    stage: Stage,
+}
+
 macro_rules! harms {
-    ($($name:ident $urgency:ident $restart:ident $stage:ident $($code:literal)?;)+) => {
+    ($($name:ident { urgency: $urgency:ident, restart: $restart:ident, outage: $outage:ident, stage: $stage:ident $(, code: $code:literal)? })+) => {
         /// Its name in kebab case selects its sentences in `harm-label`, `harm-repair` and `verdict-worst`.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, strum::IntoStaticStr, strum::VariantArray)]
         #[strum(serialize_all = "kebab-case")]
         pub enum HarmKind { $($name,)+ }
 
         impl HarmKind {
-            const fn row(self) -> (Urgency, Restart, Stage) {
+            const fn declaration(self) -> Declaration {
                 match self {
-                    $(Self::$name => (Urgency::$urgency, Restart::$restart, Stage::$stage),)+
+                    $(Self::$name => Declaration {
+                        urgency: Urgency::$urgency,
+                        restart: Restart::$restart,
+                        outage: Outage::$outage,
+                        stage: Stage::$stage,
+                    },)+
                 }
             }
 
@@ -53,94 +74,103 @@ macro_rules! harms {
     };
 }
 
-// The columns are the name, the urgency, whether it holds a restart, the stage of its repair, and any released code
-// that differs from the name. Reports list their findings in this order, so those of errors come first.
+// `code` is a released code that differs from the name. Reports list their findings in this order, so those of errors come first.
 harms! {
-    NoBroker             ActNow  Allows Brokers;
-    NoAssignment         ActNow  Holds  Files;
-    BadAssignment        ActNow  Holds  Files;
-    UnreadAssignment     Check   Allows Files;
-    IgnoredAssignment    ActNow  Holds  Files;
-    Quorum               ActNow  Holds  Brokers "quorum-lost";
-    Offline              ActNow  Holds  Brokers;
-    BelowMinIsr          ActNow  Holds  Brokers;
-    TopicOffline         ActNow  Holds  Brokers "partition-offline";
-    TopicBelowMinIsr     ActNow  Holds  Brokers "below-min-isr";
-    NoCoordinator        ActNow  Allows Files;
-    Fenced               ActNow  Allows Files "commits-fail";
-    BadOffsets           ActNow  Holds  Files;
-    ConflictingPins      ActSoon Allows Files;
-    BadSlot              ActNow  Allows Files;
-    StuckTransaction     ActNow  Allows Files;
-    WrongSlot            ActSoon Allows Files;
-    ProducerIds          ActSoon Holds  Files;
-    SharedProducerId     ActNow  Allows Files;
-    UnreadFolder         Check   Allows Files;
-    NotReady             ActNow  Holds  Restart;
-    Frozen               Check   Allows Restart;
-    NoCommits            Check   Allows Rest;
-    OffsetsDirectory     ActSoon Holds  Rest;
-    UnstoredCommits      ActSoon Allows Rest;
-    Draining             ActSoon Allows Rest;
-    Markers              Check   Allows Rest;
-    OwedMarkers          Wait    Holds  Rest;
-    NoTimeout            Check   Allows Rest;
-    InvalidOffsets       Check   Allows Rest;
-    Stopped              Check   Allows Rest;
-    Unassigned           Check   Allows Rest;
-    LagSkewed            Check   Allows Rest;
-    Controller           ActSoon Holds  Brokers;
-    UnderReplicated      Check   Holds  Brokers;
-    Replicas             Check   Holds  Brokers;
-    Reassignment         Wait    Holds  Rest;
-    Unfenced             Review  Allows Rest;
-    BrokerTwice          ActSoon Allows Rest;
-    RepeatedPins         Review  Allows Rest;
-    EmptyId              Review  Allows Rest;
-    GroupIds             Review  Allows Rest;
-    ProducerFiles        ActSoon Allows Rest;
-    UnreadSlot           Check   Allows Rest;
-    UnreadFile           Check   Allows Rest;
-    NoRedundancy         ActSoon Allows Rest;
-    FewReplicas          ActSoon Allows Rest;
-    Mismatch             Check   Allows Rest;
-    Rebalancing          Wait    Allows Rest;
-    Skewed               Review  Allows Rest;
-    Idle                 Review  Allows Rest;
+    NoBroker             { urgency: ActNow,  restart: Allows, outage: No,       stage: Brokers }
+    NoAssignment         { urgency: ActNow,  restart: Holds,  outage: No,       stage: Files }
+    BadAssignment        { urgency: ActNow,  restart: Holds,  outage: No,       stage: Files }
+    UnreadAssignment     { urgency: Check,   restart: Allows, outage: No,       stage: Files }
+    IgnoredAssignment    { urgency: ActNow,  restart: Holds,  outage: No,       stage: Files }
+    OldAssignment        { urgency: ActNow,  restart: Holds,  outage: No,       stage: Files }
+    Quorum               { urgency: ActNow,  restart: Holds,  outage: Other,    stage: Brokers, code: "quorum-lost" }
+    Offline              { urgency: ActNow,  restart: Holds,  outage: Replicas, stage: Brokers }
+    BelowMinIsr          { urgency: ActNow,  restart: Holds,  outage: Replicas, stage: Brokers }
+    TopicOffline         { urgency: ActNow,  restart: Holds,  outage: Replicas, stage: Brokers, code: "partition-offline" }
+    TopicBelowMinIsr     { urgency: ActNow,  restart: Holds,  outage: Replicas, stage: Brokers, code: "below-min-isr" }
+    NoCoordinator        { urgency: ActNow,  restart: Allows, outage: No,       stage: Files }
+    Fenced               { urgency: ActNow,  restart: Allows, outage: No,       stage: Files, code: "commits-fail" }
+    BadOffsets           { urgency: ActNow,  restart: Holds,  outage: No,       stage: Files }
+    ConflictingPins      { urgency: ActSoon, restart: Allows, outage: No,       stage: Files }
+    BadSlot              { urgency: ActNow,  restart: Allows, outage: No,       stage: Files }
+    StuckTransaction     { urgency: ActNow,  restart: Allows, outage: No,       stage: Files }
+    WrongSlot            { urgency: ActSoon, restart: Allows, outage: No,       stage: Files }
+    ProducerIds          { urgency: ActSoon, restart: Holds,  outage: No,       stage: Files }
+    SharedProducerId     { urgency: ActNow,  restart: Allows, outage: No,       stage: Files }
+    UnreadFolder         { urgency: Check,   restart: Allows, outage: No,       stage: Files }
+    NotReady             { urgency: ActNow,  restart: Holds,  outage: No,       stage: Restart }
+    ListedDead           { urgency: ActSoon, restart: Holds,  outage: No,       stage: Restart }
+    Frozen               { urgency: Check,   restart: Allows, outage: No,       stage: Restart }
+    NoCommits            { urgency: Check,   restart: Allows, outage: No,       stage: Rest }
+    OffsetsDirectory     { urgency: ActSoon, restart: Holds,  outage: No,       stage: Rest }
+    UnstoredCommits      { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest }
+    Draining             { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest }
+    Markers              { urgency: Check,   restart: Allows, outage: No,       stage: Rest }
+    OwedMarkers          { urgency: Wait,    restart: Holds,  outage: No,       stage: Rest }
+    NoTimeout            { urgency: Check,   restart: Allows, outage: No,       stage: Rest }
+    InvalidOffsets       { urgency: Check,   restart: Allows, outage: No,       stage: Rest }
+    Stopped              { urgency: Check,   restart: Allows, outage: No,       stage: Rest }
+    Unassigned           { urgency: Check,   restart: Allows, outage: No,       stage: Rest }
+    LagSkewed            { urgency: Check,   restart: Allows, outage: No,       stage: Rest }
+    Controller           { urgency: ActSoon, restart: Holds,  outage: Other,    stage: Brokers }
+    UnderReplicated      { urgency: Check,   restart: Holds,  outage: Replicas, stage: Brokers }
+    Replicas             { urgency: Check,   restart: Holds,  outage: Replicas, stage: Brokers }
+    Reassignment         { urgency: Wait,    restart: Holds,  outage: Other,    stage: Rest }
+    Unfenced             { urgency: Review,  restart: Allows, outage: No,       stage: Rest }
+    BrokerTwice          { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest }
+    RepeatedPins         { urgency: Review,  restart: Allows, outage: No,       stage: Rest }
+    EmptyId              { urgency: Review,  restart: Allows, outage: No,       stage: Rest }
+    GroupIds             { urgency: Review,  restart: Allows, outage: No,       stage: Rest }
+    ProducerFiles        { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest }
+    UnreadSlot           { urgency: Check,   restart: Allows, outage: No,       stage: Rest }
+    UnreadFile           { urgency: Check,   restart: Allows, outage: No,       stage: Rest }
+    NoRedundancy         { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest }
+    FewReplicas          { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest }
+    Mismatch             { urgency: Check,   restart: Allows, outage: No,       stage: Rest }
+    Rebalancing          { urgency: Wait,    restart: Allows, outage: No,       stage: Rest }
+    Skewed               { urgency: Review,  restart: Allows, outage: No,       stage: Rest }
+    Idle                 { urgency: Review,  restart: Allows, outage: No,       stage: Rest }
 
     // No single finding shows these.
-    TopicLost            ActNow  Allows Topics;
-    VolumeWentBack       ActNow  Allows Topics;
-    OffsetsTopicGrown    ActNow  Allows Topics;
-    UnlistedLeader       ActNow  Allows Files;
-    LogTruncated         ActNow  Allows Records;
-    OffsetLost           ActNow  Allows Offsets;
-    OffsetReset          ActNow  Allows Offsets;
-    BrokerNotBack        Check   Holds  Brokers;
-    Stalled              ActNow  Allows Consumers "consumption-stopped";
-    TransactionStateLost ActNow  Allows Rest;
-    Interrupted          ActSoon Allows Rest;
-    ReplicasReduced      ActSoon Allows Rest;
-    VotersRemoved        ActSoon Allows Rest;
-    VotersLeft           ActSoon Allows Rest;
-    OffsetsAtRisk        ActSoon Allows Rest;
-    ReplicasLeft         ActSoon Allows Rest;
+    TopicLost            { urgency: ActNow,  restart: Allows, outage: No,       stage: Topics }
+    VolumeWentBack       { urgency: ActNow,  restart: Allows, outage: No,       stage: Topics }
+    OffsetsTopicGrown    { urgency: ActNow,  restart: Allows, outage: No,       stage: Topics }
+    UnlistedLeader       { urgency: ActNow,  restart: Allows, outage: No,       stage: Files }
+    LogTruncated         { urgency: ActNow,  restart: Allows, outage: No,       stage: Records }
+    OffsetLost           { urgency: ActNow,  restart: Allows, outage: No,       stage: Offsets }
+    OffsetReset          { urgency: ActNow,  restart: Allows, outage: No,       stage: Offsets }
+    BrokerNotBack        { urgency: Check,   restart: Holds,  outage: Other,    stage: Brokers }
+    Stalled              { urgency: ActNow,  restart: Allows, outage: No,       stage: Consumers, code: "consumption-stopped" }
+    TransactionStateLost { urgency: ActNow,  restart: Allows, outage: No,       stage: Rest }
+    Interrupted          { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest }
+    ReplicasReduced      { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest }
+    VotersRemoved        { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest }
+    VotersLeft           { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest }
+    OffsetsAtRisk        { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest }
+    ReplicasLeft         { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest }
 }
 
 impl HarmKind {
     #[must_use]
     pub const fn urgency(self) -> Urgency {
-        self.row().0
+        self.declaration().urgency
     }
 
     #[must_use]
     pub const fn holds_restart(self) -> bool {
-        matches!(self.row().1, Restart::Holds)
+        matches!(self.declaration().restart, Restart::Holds)
+    }
+
+    pub(crate) const fn is_outage(self) -> bool {
+        !matches!(self.declaration().outage, Outage::No)
+    }
+
+    pub(crate) const fn lacks_replicas(self) -> bool {
+        matches!(self.declaration().outage, Outage::Replicas)
     }
 
     #[must_use]
     pub const fn stage(self) -> Stage {
-        self.row().2
+        self.declaration().stage
     }
 
     /// A few words, such as "Offset lost".

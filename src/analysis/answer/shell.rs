@@ -92,6 +92,8 @@ pub enum Variable {
     Reassignment,
     ControllerConfig,
     NextBlock,
+    Edited,
+    Chart,
     Copy,
     Earlier,
     Before,

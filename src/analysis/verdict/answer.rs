@@ -94,7 +94,7 @@ impl<'a> Draft<'a> {
         let described = Vec::from_iter(findings.filter(is_described));
         let mut draft = Self::of_conclusion(assessment, &described, &in_steps, redaction);
 
-        let mut all = harms::without_findings(assessment, redaction);
+        let mut all = harms::without_findings(assessment, &samples, redaction);
         for found in harms::found(&samples) {
             let mut harm = found.harm();
             harm.is_described = assessment.headline.harm() == Some(found.kind);

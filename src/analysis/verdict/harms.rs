@@ -110,9 +110,10 @@ impl Found<'_> {
 /// The harms that an assessment shows without a finding.
 pub(super) fn without_findings(
     assessment: &Assessment,
+    samples: &[Sample],
     redaction: Option<&dyn Redact>,
 ) -> Vec<Harm> {
-    [stalled(assessment), down(assessment, redaction)]
+    [stalled(assessment), down(assessment, samples, redaction)]
         .into_iter()
         .flatten()
         .collect()
@@ -204,8 +205,12 @@ fn stalled(assessment: &Assessment) -> Option<Harm> {
     Some(harm.described_if(assessment.headline.stalled_group().is_some()))
 }
 
-/// The kaas brokers that are dead, or missing from the list.
-fn down(assessment: &Assessment, redaction: Option<&dyn Redact>) -> Option<Harm> {
+/// The kaas brokers that are dead, or missing from the list. One whose pod is Ready has a finding instead.
+fn down(
+    assessment: &Assessment,
+    samples: &[Sample],
+    redaction: Option<&dyn Redact>,
+) -> Option<Harm> {
     let lists = assessment.summary.iter().filter_map(|line| match line {
         Line::Outage { state, brokers } if *state != Outage::Draining => Some(brokers),
         _ => None,
@@ -214,6 +219,11 @@ fn down(assessment: &Assessment, redaction: Option<&dyn Redact>) -> Option<Harm>
     if let Some(redaction) = redaction {
         ids.iter_mut().for_each(|id| redaction.hide_name(id));
     }
+    let running = samples
+        .iter()
+        .filter(|own| own.kind == catalog::BROKER_LISTED_DEAD)
+        .flat_map(|own| &own.findings);
+    ids.retain(|id| !running.clone().any(|own| own.broker() == Some(id)));
     let names = BTreeSet::from_iter(ids.iter().map(|id| shown(id)));
     let fact = phrase(Noun::Broker, &names, true);
     let harm = Harm::of(HarmKind::BrokerNotBack, Tone::Warning, [fact]);

@@ -15,6 +15,8 @@ pub(crate) struct Clock {
     pub snapshot_ms: Option<i64>,
     /// Whether the user's time was ignored because the volume was written after it.
     pub is_now_too_early: bool,
+    /// The time that the user or the snapshot gives.
+    given_ms: Option<i64>,
     /// The time of the last write. `None` if modification times are lost.
     last_write_ms: Option<i64>,
     /// How far modification times are ahead of the brokers' clock. `None` if they are lost.
@@ -37,6 +39,7 @@ impl Clock {
             assignment_ms,
             snapshot_ms: plausible.or(last_write),
             is_now_too_early: given != plausible,
+            given_ms: plausible,
             last_write_ms: last_write,
             shift_ms,
         }
@@ -50,6 +53,14 @@ impl Clock {
     /// When a broker wrote a file that has this modification time.
     pub fn written_ms(&self, modified_ms: Option<i64>) -> Option<i64> {
         Some(modified_ms?.saturating_sub(self.shift_ms?))
+    }
+
+    /// Whether a file was written as shortly before the snapshot as that of a running group is.
+    pub fn is_recent(&self, modified_ms: Option<i64>) -> bool {
+        let times = self.given_ms.zip(self.written_ms(modified_ms));
+        times.is_some_and(|(now, written)| {
+            now.saturating_sub(written) <= COMMIT_INTERVAL_MS + PRECISION_MS
+        })
     }
 
     /// A lower bound on the time from `since_ms` to the snapshot, if the snapshot gives one.
@@ -87,11 +98,10 @@ fn shift_ms(volume: &Volume, written_ms: i64, now_ms: Option<i64>) -> Option<i64
     // A copy that replaces the times gives all files nearly the same one, and none from before `generatedAt`.
     let times = || volume.groups.iter().filter_map(|file| file.modified_ms);
     let is_spread = times().any(|time| time.abs_diff(modified) > SPREAD_MIN_MS);
-    let may_be_skew = is_spread && shift.saturating_abs() <= SKEW_MAX_MS;
-    if is_current && shift > 0 && (may_be_skew || times().any(|time| time < written_ms)) {
+    if is_current && shift > 0 && (is_spread || times().any(|time| time < written_ms)) {
         return Some(0);
     }
-    may_be_skew.then_some(shift)
+    (is_spread && shift.saturating_abs() <= SKEW_MAX_MS).then_some(shift)
 }
 
 /// Longer than a controller failover, and than the default session timeout of 45 s.
@@ -102,3 +112,5 @@ pub(crate) const PRECISION_MS: i64 = 3_000;
 const SKEW_MAX_MS: i64 = 300_000;
 /// Times that differ by more than this are not taken for those of one copy operation.
 const SPREAD_MIN_MS: u64 = 30_000;
+/// The default of `auto.commit.interval.ms`.
+const COMMIT_INTERVAL_MS: i64 = 5_000;

@@ -14,6 +14,7 @@ harm-label = { $variant ->
     [bad-assignment] assignment.json invalid
     [unread-assignment] assignment.json not read
     [ignored-assignment] assignment.json ignored
+    [old-assignment] assignment.json went back
     [offline] Offsets partition offline
     [below-min-isr] Too few replicas to commit
     [topic-offline] Partition offline
@@ -29,6 +30,7 @@ harm-label = { $variant ->
     [shared-producer-id] Producer id shared
     [unread-folder] Folder not read
     [not-ready] Broker not Ready
+    [listed-dead] Ready, but listed as dead
     [frozen] Broker may be frozen
     [unstored-commits] Commits may not be stored
     [offsets-directory] Offsets file is a directory
@@ -83,6 +85,7 @@ harm-repair = { $variant ->
     [bad-assignment] Have the controller replace assignment.json
     [unread-assignment] Make assignment.json readable
     [ignored-assignment] Make the brokers follow assignment.json again
+    [old-assignment] Have the controller write a new assignment
     [offline] Bring the offsets partitions back
     [below-min-isr] Make the offsets partitions writable
     [topic-offline] Bring the partitions back
@@ -98,6 +101,7 @@ harm-repair = { $variant ->
     [shared-producer-id] Give each producer its own id
     [unread-folder] Make the folder readable
     [not-ready] Stop the consumers, and then replace the broker's pod
+    [listed-dead] Replace the pod that is listed as dead
     [frozen] Check the broker that stores no commits
     [unstored-commits] Make kaas store the commits
     [offsets-directory] Move the directory out of the way
@@ -233,6 +237,8 @@ step-variable = ${ $name } is { $name ->
     [OFFSETS_FILE] a CSV file without a header, with lines such as orders,0,42
     [REASSIGNMENT] a file with the new replicas, such as {"{"}"version":1,"partitions":[{"{"}"topic":"orders","partition":0,"replicas":[1,2,3]{"}"}]{"}"}
     [NEXT_BLOCK] that multiple, such as 1000000000
+    [EDITED] your corrected copy of the file
+    [CHART] the chart in the version that is installed, as a folder or an archive
     [COPY] the path of the snapshot
     [EARLIER] the path of the earlier snapshot
     [BEFORE] the path of the first snapshot
@@ -265,6 +271,8 @@ field-label = { $name ->
     [OFFSETS_FILE] Offsets file
     [REASSIGNMENT] Reassignment file
     [NEXT_BLOCK] Next producer id block
+    [EDITED] Corrected file
+    [CHART] Helm chart
     [COPY] Path of the snapshot
     [EARLIER] Path of the earlier snapshot
     [BEFORE] Path of the first snapshot
@@ -299,6 +307,8 @@ file-is-no-directory = it is not a directory
 
 finding-assignment-ignored = The file has controller epoch/version { $assignment }, but later commits were stored under { $stamp }. Brokers load only a higher version, so the file may not show the real coordinators.
 finding-assignment-ignored-advice = { step-confirm-fence } { step-stop-exposed } { step-restart-controller } { plan-do-start-consumers } { step-check-result }
+finding-assignment-went-back = The file has controller epoch/version { $assignment }, but brokers store commits under { $stamp }. An older file has replaced theirs, so a restarted broker would disagree with them.
+finding-assignment-went-back-advice = { step-confirm-refused } { step-save-offsets } { step-recompute } { step-check-result }
 finding-assignment-leftover = A temporary file of assignment.json exists{ $version ->
     [none] {""}
    *[other] {" "}(version { $version })
@@ -323,6 +333,8 @@ finding-broker-not-ready = The pod of { $broker } is not Ready, but assignment.j
    *[other] , and neither do the { $partitions } partitions that it leads. That also affects the groups that read these partitions.
 }
 finding-broker-not-ready-advice = { step-check-not-ready } { step-stop-exposed } { step-delete-pod } { plan-do-start-consumers } { step-check-result }
+finding-broker-listed-dead = The pod of { $broker } is Ready, but assignment.json has listed the broker as dead for at least { $duration }. It gets no groups and no partitions, and waiting does not change that.
+finding-broker-listed-dead-advice = { step-unless-just-ready } { step-stop-exposed } { step-replace-ready-pod } { plan-do-start-consumers } { step-check-result }
 finding-broker-without-recent-commits = No group on { $broker } stored a commit during the last { $duration } of commits on other brokers. Last active: { $items }.
 finding-broker-without-recent-commits-advice = No action is needed if its groups are idle. Otherwise check that the pod is Ready.
 finding-directory-named-like-group = The offsets file of group "{ $group }" is a directory, so its commits are not stored.
@@ -530,14 +542,16 @@ step-unless-restarting = If { $broker } is restarting, check again in 90 s. Othe
 step-check-frozen = Check the pod. Go on only if it is not Ready and these groups should be consuming.
 step-check-not-ready = Check the pod. Go on only if it is still not Ready, and is not just starting or stopping.
 step-delete-pod = Delete the pod, without --force. The groups fail over when its process ends. This line saves the offsets, and fails if any are lost.
+step-unless-just-ready = Skip this if the pod became Ready only seconds before the snapshot.
+step-replace-ready-pod = Delete the pod, so that the broker starts again. This line saves the offsets, and fails if any are lost.
 step-stop-exposed = Stop the consumers of the broker's groups, and of the groups that are placed by hash. The restart can move these groups, and a move can erase the offsets of a running group.
 step-stop-named = Stop the consumers of { $whose }. The restart can move these groups, and a move can erase the offsets of a running group.
 step-confirm-fence = Take a second snapshot, in case the assignment changed during this one. Go on only if the error remains.
-step-remove-fence = Remove only the "fence" field from the file. No restart is needed.
-step-correct-fences = Correct the JSON at the finding's position. Brokers reread the file every 2 s.
-step-correct-slot = Correct the JSON at the finding's position. No restart is needed. Do not empty the file, which would leave its transactions open.
+step-remove-fence = Remove only the "fence" field from a copy of the file, and put that back. No restart is needed.
+step-correct-fences = Correct the JSON at the finding's position in a copy of the file, and put that back. Brokers reread the file every 2 s.
+step-correct-slot = Correct the JSON at the finding's position in a copy of the file, and put that back. No restart is needed. Do not empty the file, which would leave its transactions open.
 step-stop-consumers = Check whether the group is consuming normally. If so, its next commit rewrites the file. Otherwise keep its consumers stopped, and go on.
-step-repair-offsets = Correct the file, or restore it from an earlier snapshot.
+step-repair-offsets = Correct a copy of the file, or take it from an earlier snapshot, and put that back.
 step-remove-byte-order-mark = Remove the byte order mark.
 advice-byte-order-mark = { step-stop-consumers } { step-save-file } { step-remove-byte-order-mark } { step-stop-exposed } { step-restart-coordinator } { plan-do-start-consumers } { step-check-result }
 step-wrap-offsets = Wrap the file's content in {"{"}"offsets":…{"}"}.
@@ -592,6 +606,7 @@ verdict-worst = { $problem ->
     [bad-assignment] assignment.json is invalid, so a restarted broker serves no group
     [unread-assignment] assignment.json could not be read
     [ignored-assignment] Brokers ignore assignment.json, so groups cannot fail over
+    [old-assignment] assignment.json is older than the assignment that brokers use
     [offline] Commits fail on offline offsets partitions{ $affected }
     [below-min-isr] Commits fail on offsets partitions below min.insync.replicas{ $affected }
     [no-coordinator] No coordinator for { $groups }
@@ -605,6 +620,7 @@ verdict-worst = { $problem ->
     [shared-producer-id] Producers that share an id can lose records
     [unread-folder] A folder of the volume could not be read
     [not-ready] A broker is not Ready and has not failed over{ $affected }
+    [listed-dead] A broker is Ready, but stays listed as dead
     [frozen] A broker may be frozen{ $affected }
     [unstored-commits] Commits may not be stored{ $affected }
     [offsets-directory] A directory keeps commits from being stored{ $affected }
@@ -1159,7 +1175,7 @@ plan-do-changes = { $count ->
 plan-do-scale = Scale to { $count ->
     [one] 1 broker
    *[other] { $count } brokers
-}. This line saves the offsets, waits for the brokers, and fails if anything got worse. Set broker.replicaCount in your Helm values too, or the next upgrade undoes it.
+}. This line saves the offsets, waits for the brokers, and fails if anything got worse. Set broker.replicaCount in your file of values too, or the next upgrade undoes it.
 plan-do-whole-input = Add what the input lacks, and plan again.
 plan-do-again = After the repairs, take a new snapshot, and plan again from that.
 plan-gate-passed = the plan is within its limits

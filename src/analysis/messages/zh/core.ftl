@@ -14,6 +14,7 @@ harm-label = { $variant ->
     [bad-assignment] assignment.json 无效
     [unread-assignment] 未能读取 assignment.json
     [ignored-assignment] assignment.json 被忽略
+    [old-assignment] assignment.json 已回退
     [offline] Offset 分区离线
     [below-min-isr] 副本不足，无法提交
     [topic-offline] 分区离线
@@ -29,6 +30,7 @@ harm-label = { $variant ->
     [shared-producer-id] 生产者 ID 被共用
     [unread-folder] 未能读取目录
     [not-ready] broker 未就绪
+    [listed-dead] 已就绪，但被列为宕机
     [frozen] broker 可能已卡死
     [unstored-commits] 提交可能未保存
     [offsets-directory] Offset 文件是目录
@@ -83,6 +85,7 @@ harm-repair = { $variant ->
     [bad-assignment] 让控制器重写 assignment.json
     [unread-assignment] 使 assignment.json 可读
     [ignored-assignment] 让 broker 重新遵循 assignment.json
+    [old-assignment] 让控制器写入新的分配
     [offline] 恢复 Offset 分区
     [below-min-isr] 使 Offset 分区可写
     [topic-offline] 恢复这些分区
@@ -98,6 +101,7 @@ harm-repair = { $variant ->
     [shared-producer-id] 让每个生产者使用自己的 ID
     [unread-folder] 使该目录可读
     [not-ready] 停止消费者，然后替换该 broker 的 Pod
+    [listed-dead] 替换被列为宕机的 Pod
     [frozen] 检查不再保存提交的 broker
     [unstored-commits] 让 kaas 保存提交
     [offsets-directory] 移走该目录
@@ -209,6 +213,8 @@ step-variable = ${ $name } { $name ->
     [OFFSETS_FILE] 是不带表头的 CSV 文件，每行形如 orders,0,42
     [REASSIGNMENT] 是列出新副本的文件，例如 {"{"}"version":1,"partitions":[{"{"}"topic":"orders","partition":0,"replicas":[1,2,3]{"}"}]{"}"}
     [NEXT_BLOCK] 该倍数，例如 1000000000
+    [EDITED] 你修正后的文件副本
+    [CHART] 已安装版本的 chart（目录或压缩包）
     [COPY] 是快照的路径
     [EARLIER] 是更早那份快照的路径
     [BEFORE] 是第一份快照的路径
@@ -241,6 +247,8 @@ field-label = { $name ->
     [OFFSETS_FILE] Offset 文件
     [REASSIGNMENT] 重新分配文件
     [NEXT_BLOCK] 下一个生产者 id 块
+    [EDITED] 修正后的文件
+    [CHART] Helm chart
     [COPY] 快照路径
     [EARLIER] 更早快照的路径
     [BEFORE] 第一份快照的路径
@@ -282,6 +290,8 @@ file-is-no-directory = 它不是目录
 
 finding-assignment-ignored = 该文件的控制器 epoch/版本为 { $assignment }，但之后的提交是在 { $stamp } 下保存的。broker 只加载更高的版本，因此该文件可能未反映真实的协调器。
 finding-assignment-ignored-advice = { step-confirm-fence }{ step-stop-exposed }{ step-restart-controller }{ plan-do-start-consumers }{ step-check-result }
+finding-assignment-went-back = 该文件的控制器 epoch/版本为 { $assignment }，但 broker 正在 { $stamp } 下保存提交。一份较旧的文件替换了它们的分配，因此重启后的 broker 会与它们不一致。
+finding-assignment-went-back-advice = { step-confirm-refused }{ step-save-offsets }{ step-recompute }{ step-check-result }
 finding-assignment-leftover = 存在 assignment.json 的临时文件{ $version ->
     [none] {""}
    *[other] （版本 { $version }）
@@ -305,6 +315,8 @@ finding-broker-not-ready = { $broker } 的 Pod 未就绪，但 assignment.json �
    *[other] ，由它担任 leader 的 { $partitions } 个分区也不会。读取这些分区的消费者组同样受影响。
 }
 finding-broker-not-ready-advice = { step-check-not-ready }{ step-stop-exposed }{ step-delete-pod }{ plan-do-start-consumers }{ step-check-result }
+finding-broker-listed-dead = { $broker } 的 Pod 已就绪，但 assignment.json 把它列为宕机已至少 { $duration }。它不会分到消费者组和分区，等待也不会改变这一点。
+finding-broker-listed-dead-advice = { step-unless-just-ready }{ step-stop-exposed }{ step-replace-ready-pod }{ plan-do-start-consumers }{ step-check-result }
 finding-broker-without-recent-commits = 在其他 broker 最近 { $duration }的提交期间，{ $broker } 上没有任何组写入提交。最后活跃的组：{ $items }。
 finding-broker-without-recent-commits-advice = 如果这些组本就空闲，则无需处理。否则请检查该 Pod 是否就绪。
 finding-directory-named-like-group = 消费者组 "{ $group }" 的 Offset 文件是一个目录，因此其提交不会被保存。
@@ -505,14 +517,16 @@ step-unless-restarting = 如果 { $broker } 正在重启，请在 90 秒后再�
 step-check-frozen = 检查该 Pod。只有它未就绪、而这些组本应在消费时才继续。
 step-check-not-ready = 检查该 Pod。仅当它仍未就绪，且并非正在启动或停止时才继续。
 step-delete-pod = 删除该 Pod（不要加 --force）。进程结束后这些组会故障切换。这一行会保存 Offset，若有丢失则失败。
+step-unless-just-ready = 如果该 Pod 在快照前几秒才就绪，请跳过这些步骤。
+step-replace-ready-pod = 删除该 Pod，让 broker 重新启动。这一行会保存 Offset；若有丢失则失败。
 step-stop-exposed = 停止该 broker 所协调的组以及按哈希放置的组的消费者。重启可能迁移这些组，而迁移可能抹掉运行中的组的 Offset。
 step-stop-named = 停止 { $whose } 的消费者。重启可能迁移这些组，而迁移可能抹掉运行中的组的 Offset。
 step-confirm-fence = 分配可能在获取快照期间发生了变化，请再获取一份。只有错误仍在时才继续。
-step-remove-fence = 只删除文件中的 "fence" 字段，无需重启。
-step-correct-fences = 修正该位置的 JSON。broker 每 2 秒重新读取该文件。
-step-correct-slot = 修正该位置的 JSON，无需重启。不要清空该文件，否则其中的事务将无法结束。
+step-remove-fence = 在文件的副本中只删除 "fence" 字段，再把副本放回去，无需重启。
+step-correct-fences = 在文件的副本中修正该位置的 JSON，再把副本放回去。broker 每 2 秒重新读取该文件。
+step-correct-slot = 在文件的副本中修正该位置的 JSON，再把副本放回去，无需重启。不要清空该文件，否则其中的事务将无法结束。
 step-stop-consumers = 检查该组是否在正常消费。如果是，下一次提交会重写该文件；否则让其消费者保持停止，并继续下一步。
-step-repair-offsets = 修正该文件，或从较早的快照恢复。
+step-repair-offsets = 修正文件的副本，或从较早的快照中取出该文件，再把它放回去。
 step-remove-byte-order-mark = 删除字节顺序标记。
 advice-byte-order-mark = { step-stop-consumers }{ step-save-file }{ step-remove-byte-order-mark }{ step-stop-exposed }{ step-restart-coordinator }{ plan-do-start-consumers }{ step-check-result }
 step-wrap-offsets = 把文件内容包进 {"{"}"offsets":…{"}"}。
@@ -564,6 +578,7 @@ verdict-worst = { $problem ->
     [below-min-isr] Offset 分区低于 min.insync.replicas，提交失败{ $affected }
     [no-coordinator] { $groups }没有协调器
     [ignored-assignment] broker 忽略 assignment.json，消费者组无法故障转移
+    [old-assignment] assignment.json 比 broker 正在使用的分配更旧
     [fenced] { $groups }的提交全部失败
     [bad-offsets] kaas 无法加载 { $groups }的 Offset
     [conflicting-pins] 相互冲突的固定条目可能中断 { $groups }
@@ -574,6 +589,7 @@ verdict-worst = { $problem ->
     [shared-producer-id] 共用 ID 的生产者可能丢失记录
     [unread-folder] 无法读取卷中的某个目录
     [not-ready] 有 broker 未就绪且没有故障转移{ $affected }
+    [listed-dead] 有 broker 已就绪，但一直被列为宕机
     [frozen] 有 broker 可能已卡死{ $affected }
     [unstored-commits] 提交可能不会被保存{ $affected }
     [offsets-directory] 一个目录使提交无法保存{ $affected }
@@ -918,7 +934,7 @@ plan-do-changes = { $count ->
     [1] 用下面这一行执行变更。
    *[other] 按计划的顺序执行变更，每项变更都使用下面这一行。
 }它会保存 Offset 并等待集群恢复；若发现其他损害则失败。
-plan-do-scale = 把 broker 数量调整为 { $count }。这一行会保存 Offset 并等待各 broker；若发现损害则失败。请同时在 Helm values 中设置 broker.replicaCount，否则下次升级会撤销此变更。
+plan-do-scale = 把 broker 数量调整为 { $count }。这一行会保存 Offset 并等待各 broker；若发现损害则失败。请同时在你的 values 文件中设置 broker.replicaCount，否则下次升级会撤销此变更。
 plan-do-whole-input = 补全输入中缺少的内容，再重新制定计划。
 plan-do-again = 修复之后，请创建新快照，并据此重新制定计划。
 plan-gate-passed = 计划未超过上限

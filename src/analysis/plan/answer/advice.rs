@@ -130,7 +130,7 @@ impl<'a> Remedy<'a> {
 }
 
 /// The number of pods, if the plan only adds or only removes the last ones of kaas' `StatefulSet`.
-fn scaled_to(plan: &Plan, facts: &Facts) -> Option<u32> {
+pub(super) fn scaled_to(plan: &Plan, facts: &Facts) -> Option<u32> {
     let kinds = || facts.step_kinds.iter();
     let scales = kinds().all(|kind| matches!(kind, StepKind::Add))
         || kinds().all(|kind| matches!(kind, StepKind::Remove));

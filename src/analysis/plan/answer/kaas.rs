@@ -8,6 +8,7 @@ use orrery_model::base::names::first_few;
 use orrery_model::protocol::design::Proposals;
 use orrery_model::sim::Progress;
 
+use super::advice::scaled_to;
 use super::risk::Damage;
 use super::{Assessment, Doubt, EXISTING_ERRORS, Method, WorstHarm};
 use crate::answer::{Answer, Election, Harm, HarmKind, OffsetsRepair, Remedy, Tone, then};
@@ -238,7 +239,7 @@ impl<'a> PlanInputs<'a> {
     }
 
     fn procedure(&self, plan: &'a Plan, facts: &'a Facts) -> Vec<Remedy<'a>> {
-        if plan.moves == 0 && !facts.has_restart {
+        if plan.moves == 0 && !facts.has_restart && scaled_to(plan, facts).is_none() {
             return Vec::new();
         }
         let sends_sigterm = |change: &Change| {

@@ -1,4 +1,4 @@
-//! Detects a broker that is listed as alive but no longer stores commits.
+//! Detects a broker that is listed as alive but no longer stores commits, or as dead although it runs.
 //!
 //! The controller marks a broker dead only when its connection closes, so a frozen process or a
 //! lost node stays alive in `assignment.json`. The readiness of its pod shows it, or else modification times.
@@ -15,7 +15,7 @@ use orrery_model::kaas::ownership::View;
 use super::Finding;
 use super::assignment::broker_finding;
 use super::catalog::{
-    BROKER_NOT_READY, BROKER_STOPPED_COMMITTING, BROKER_WITHOUT_RECENT_COMMITS,
+    BROKER_LISTED_DEAD, BROKER_NOT_READY, BROKER_STOPPED_COMMITTING, BROKER_WITHOUT_RECENT_COMMITS,
     GROUPS_STOPPED_COMMITTING,
 };
 use crate::volume::clock::{Clock, SILENCE_MIN_MS};
@@ -95,6 +95,34 @@ pub(super) fn findings(
         .into_iter()
         .filter(|broker| view.health(broker) == Some(Health::Alive));
     alive.filter_map(check).collect()
+}
+
+/// The brokers whose pods are Ready, long after an assignment has listed them as dead.
+pub(super) fn listed_dead(
+    volume: &Volume,
+    view: &View,
+    clock: &Clock,
+    extras: &Extras,
+) -> Vec<Finding> {
+    let age_ms = clock.assignment_ms.and_then(|since| clock.age_ms(since));
+    let (Some(Content::Loaded(file)), Some(age_ms @ SILENCE_MIN_MS..)) =
+        (&volume.assignment, age_ms)
+    else {
+        return Vec::new();
+    };
+    let is_stuck = |id: &&str| {
+        view.health(id) == Some(Health::Dead)
+            && extras.is_ready(id) == Some(true)
+            && !extras.is_leaving(id)
+    };
+    let finding = |id| {
+        broker_finding(file, BROKER_LISTED_DEAD, id).with("duration", age(age_ms.unsigned_abs()))
+    };
+    distinct_brokers(view)
+        .into_iter()
+        .filter(is_stuck)
+        .map(finding)
+        .collect()
 }
 
 /// A broker that does not answer stops the groups that it coordinates, and those that read its partitions.

@@ -59,8 +59,10 @@ impl Kind {
     #[doc(hidden)]
     pub const fn released(&self) -> &Self {
         match self.id {
-            Id::ASSIGNMENT_IGNORED => FENCE_NEWER_THAN_ASSIGNMENT,
-            Id::BROKER_NOT_READY | Id::GROUPS_STOPPED_COMMITTING => BROKER_STOPPED_COMMITTING,
+            Id::ASSIGNMENT_IGNORED | Id::ASSIGNMENT_WENT_BACK => FENCE_NEWER_THAN_ASSIGNMENT,
+            Id::BROKER_NOT_READY | Id::BROKER_LISTED_DEAD | Id::GROUPS_STOPPED_COMMITTING => {
+                BROKER_STOPPED_COMMITTING
+            }
             Id::OFFSETS_TOO_FEW_REPLICAS => OFFSETS_BELOW_MIN_ISR,
             Id::HOT_OFFSETS_PARTITION => COORDINATORS_SKEWED,
             Id::EMPTY_GROUP_LAG => STOPPED_GROUP_LAG,
@@ -111,35 +113,14 @@ impl Kind {
         )
     }
 
-    /// Whether a replica or a controller has yet to catch up, as during any restart or reassignment in Kafka.
-    pub(crate) const fn is_outage(&self) -> bool {
-        self.lacks_replicas()
-            || matches!(
-                self.id,
-                Id::QUORUM_LOST | Id::CONTROLLER_BEHIND | Id::REASSIGNMENT_RUNNING
-            )
+    /// Whether the pod and `assignment.json` disagree on whether a kaas broker runs.
+    pub(crate) const fn is_broker_not_back(&self) -> bool {
+        matches!(self.id, Id::BROKER_NOT_READY | Id::BROKER_LISTED_DEAD)
     }
 
     /// Whether a replica of a partition is not in sync.
-    pub(crate) const fn lacks_replicas(&self) -> bool {
-        matches!(
-            self.id,
-            Id::OFFSETS_PARTITION_OFFLINE
-                | Id::OFFSETS_BELOW_MIN_ISR
-                | Id::OFFSETS_TOO_FEW_REPLICAS
-                | Id::OFFSETS_UNDER_REPLICATED
-                | Id::PARTITION_OFFLINE
-                | Id::BELOW_MIN_ISR
-                | Id::UNDER_REPLICATED
-        )
-    }
-
-    /// Whether its steps restart a kaas broker.
-    pub(crate) const fn restarts_broker(&self) -> bool {
-        self.suspects_freeze()
-            || self.raises_next_block()
-            || self.has_unloadable_offsets()
-            || matches!(self.id, Id::ASSIGNMENT_IGNORED)
+    pub(crate) fn lacks_replicas(&self) -> bool {
+        self.harm.is_some_and(HarmKind::lacks_replicas)
     }
 
     /// Whether its steps write the producer id file of its broker.
@@ -328,6 +309,8 @@ kinds! {
     // See `Kind::released` for their codes.
     [VARIANTS]
     ASSIGNMENT_IGNORED Error(IgnoredAssignment) Fragile RestartController "" FINDING_ASSIGNMENT_IGNORED FINDING_ASSIGNMENT_IGNORED_ADVICE;
+    ASSIGNMENT_WENT_BACK Error(OldAssignment) Fragile Recompute "" FINDING_ASSIGNMENT_WENT_BACK FINDING_ASSIGNMENT_WENT_BACK_ADVICE;
+    BROKER_LISTED_DEAD Warning(ListedDead) Fragile ReplacePod "" FINDING_BROKER_LISTED_DEAD FINDING_BROKER_LISTED_DEAD_ADVICE;
     BROKER_NOT_READY Warning(NotReady) NoCommits Pod "" FINDING_BROKER_NOT_READY FINDING_BROKER_NOT_READY_ADVICE;
     GROUPS_STOPPED_COMMITTING Warning(NoCommits) NoCommits Log "" FINDING_GROUPS_STOPPED_COMMITTING FINDING_GROUPS_STOPPED_COMMITTING_ADVICE;
     OFFSETS_TOO_FEW_REPLICAS Error(BelowMinIsr) CommitsFail OffsetsTopic(" --under-min-isr-partitions") "" FINDING_OFFSETS_BELOW_MIN_ISR_TOO_FEW_REPLICAS FINDING_OFFSETS_BELOW_MIN_ISR_TOO_FEW_REPLICAS_ADVICE;

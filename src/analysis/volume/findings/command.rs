@@ -17,6 +17,8 @@ pub(crate) enum Action {
     Recompute,
     /// Saves the finding's file on the operator's machine.
     Backup,
+    /// Replaces that file with a corrected one.
+    PutBack,
     /// Lists the finding's file on the volume.
     List,
     /// Lists the broker pods.
@@ -114,6 +116,7 @@ impl Action {
             Self::Nothing | Self::Repair => return None,
             Self::Recompute => Command::Recompute,
             Self::Backup => Command::SaveFile(file),
+            Self::PutBack => Command::PutFile(file),
             Self::List => Command::ListFile(file),
             Self::Pods => Command::ListPods,
             Self::Pod => Command::DescribePod(broker),

@@ -1,5 +1,7 @@
 //! Checks of group offsets files.
 
+use std::cmp::Reverse;
+
 use orrery_input::volume::{Content, GroupFile, Volume};
 use orrery_model::base::json::Path;
 use orrery_model::base::lookup::Lookup;
@@ -98,21 +100,30 @@ pub(super) fn fence_ahead(volume: &Volume, view: &View, clock: &Clock) -> Option
         .iter()
         .filter(|file| is_after(file.modified_ms, since_ms));
     // A restored offsets file has a new time too. It disagrees with the other commits, or has
-    // another epoch than an assignment that the controller itself has written.
-    let fence = later
-        .filter_map(|file| Some(file.content.loaded()?.fence))
-        .min()?;
+    // another epoch than an assignment that the controller itself has written, and no consumer rewrites it.
+    let later = later.filter_map(|file| Some((file.content.loaded()?.fence, file.modified_ms)));
+    let (fence, modified_ms) =
+        later.min_by_key(|(fence, modified_ms)| (*fence, Reverse(*modified_ms)))?;
     let is_edited = is_after(volume.assignment_modified_ms, clock.assignment_ms?);
     let current = current_fence(view);
-    (fence > current && (is_edited || fence.controller_epoch == current.controller_epoch))
-        .then_some(fence)
+    let is_committed = is_edited
+        || fence.controller_epoch == current.controller_epoch
+        || clock.is_recent(modified_ms);
+    (fence > current && is_committed).then_some(fence)
 }
 
-pub(super) fn ignored_assignment(view: &View, ahead: Fence) -> Finding {
-    Finding::new(ASSIGNMENT_IGNORED, ASSIGNMENT)
+/// A file of an earlier controller has gone back, and the present one replaces it with its next assignment.
+/// Under the same epoch, the controller itself may be behind the brokers.
+pub(super) fn outdated_assignment(view: &View, ahead: Fence) -> Finding {
+    let finding = match ahead.controller_epoch > view.assignment().controller_epoch {
+        true => Finding::new(ASSIGNMENT_WENT_BACK, ASSIGNMENT),
+        false => {
+            Finding::new(ASSIGNMENT_IGNORED, ASSIGNMENT).with_broker(&view.assignment().controller)
+        }
+    };
+    finding
         .with("stamp", format_fence(ahead))
         .with("assignment", format_fence(current_fence(view)))
-        .with_broker(&view.assignment().controller)
 }
 
 /// The fence that a broker on the accepted assignment writes.

@@ -70,7 +70,18 @@ fn steps(
             ],
         ),
         Id::ASSIGNMENT_MISSING => vec![run(STEP_FIND_ASSIGNMENT), save(), recompute(), check()],
-        Id::ASSIGNMENT_REFUSED => vec![say(STEP_CONFIRM_REFUSED), save(), recompute(), check()],
+        Id::ASSIGNMENT_REFUSED | Id::ASSIGNMENT_WENT_BACK => {
+            vec![say(STEP_CONFIRM_REFUSED), save(), recompute(), check()]
+        }
+        Id::BROKER_LISTED_DEAD => repairing(
+            &[],
+            &[
+                stop().unless(STEP_UNLESS_JUST_READY),
+                run(STEP_REPLACE_READY_POD),
+                start(),
+                check(),
+            ],
+        ),
         Id::BROKER_NOT_READY => replace_pod(STEP_CHECK_NOT_READY),
         Id::BROKER_ROW_TWICE => repairing(
             &[say(STEP_WAIT_FOR_REHASH), save()],
@@ -99,10 +110,14 @@ fn steps(
         Id::FENCE_NEWER_THAN_ASSIGNMENT => vec![
             say(STEP_CONFIRM_FENCE),
             run(STEP_SAVE_FILE),
-            say(STEP_REMOVE_FENCE),
+            with(STEP_REMOVE_FENCE, Action::PutBack),
             check(),
         ],
-        Id::FENCES_REFUSED => vec![run(STEP_SAVE_FILE), say(STEP_CORRECT_FENCES), check()],
+        Id::FENCES_REFUSED => vec![
+            run(STEP_SAVE_FILE),
+            with(STEP_CORRECT_FENCES, Action::PutBack),
+            check(),
+        ],
         Id::GROUP_HAS_TWO_ENTRIES => repairing(
             &[say(STEP_WAIT_FOR_REBALANCE), save()],
             &[recompute(), check()],
@@ -133,7 +148,7 @@ fn steps(
         Id::OFFSETS_FILE_REFUSED if facts.fix.is_some() => {
             reload(with(STEP_REMOVE_BYTE_ORDER_MARK, Action::Repair))
         }
-        Id::OFFSETS_FILE_REFUSED => reload(say(STEP_REPAIR_OFFSETS)),
+        Id::OFFSETS_FILE_REFUSED => reload(with(STEP_REPAIR_OFFSETS, Action::PutBack)),
         Id::OFFSETS_IN_OLD_SHAPE => reload(with(STEP_WRAP_OFFSETS, Action::Repair)),
         Id::PRODUCER_ID_BEYOND_BLOCK => raise_block(&[], stop()),
         Id::PRODUCER_IDS_MISSING => raise_block(&[run(STEP_CREATE_BLOCK)], stop()),
@@ -144,7 +159,11 @@ fn steps(
             say(STEP_ANALYZE_SLOTS),
             say(STEP_OLD_PRODUCER),
         ],
-        Id::SLOT_REFUSED => vec![run(STEP_SAVE_FILE), say(STEP_CORRECT_SLOT), check()],
+        Id::SLOT_REFUSED => vec![
+            run(STEP_SAVE_FILE),
+            with(STEP_CORRECT_SLOT, Action::PutBack),
+            check(),
+        ],
         Id::CONTROLLER_BEHIND if !facts.replaced_voters.is_empty() => {
             Remedy::replace_voters(&facts.replaced_voters)
         }
@@ -193,6 +212,12 @@ impl Kind {
     #[doc(hidden)]
     pub fn step_templates(&self) -> Vec<Step> {
         steps(self, &Facts::default(), &[], Action::template)
+    }
+
+    /// Whether its steps restart a kaas broker.
+    pub(super) fn restarts_broker(&self) -> bool {
+        let mut steps = self.step_templates().into_iter();
+        steps.any(|step| matches!(step.command, Some(Command::Guarded(_))))
     }
 }
 

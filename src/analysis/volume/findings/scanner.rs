@@ -71,9 +71,10 @@ impl Scanner {
             found.extend(offsets::fences(volume, view));
             found.extend(
                 self.ahead
-                    .map(|fence| offsets::ignored_assignment(view, fence)),
+                    .map(|fence| offsets::outdated_assignment(view, fence)),
             );
             found.extend(activity::findings(volume, view, clock, extras));
+            found.extend(activity::listed_dead(volume, view, clock, extras));
         }
         found.extend(self.names.findings(volume, source.groups));
         found.extend(transactions::findings(volume, view, clock, slots));

@@ -74,9 +74,9 @@ fn kind(problem: &Problem) -> Option<&'static FindingKind> {
 
 /// The errors and warnings of the second volume. Two copies show better than a finding that a broker has become silent.
 pub fn of_volumes(copies: [(&Volume, &LazyReport); 2]) -> Vec<Problem> {
-    // `brokers.rs` reports a pod that is not Ready.
+    // `brokers.rs` reports a broker that is not back.
     let is_compared =
-        |kind: &FindingKind| kind.severity != Severity::Info && kind != catalog::BROKER_NOT_READY;
+        |kind: &FindingKind| kind.severity != Severity::Info && !kind.is_broker_not_back();
     let [old, new] = copies.map(|(volume, report)| report.findings_of(volume, is_compared));
     let old = BTreeSet::from_iter(old.flat_map(|finding| finding.subjects()));
     let mut problems = Vec::from_iter(new.map(|finding| compare(finding, &old)));

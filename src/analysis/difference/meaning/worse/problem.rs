@@ -250,15 +250,7 @@ impl Fault {
 
     /// Whether a broker, a controller or a replica is missing, as during any restart.
     pub fn is_outage(&self) -> bool {
-        match self {
-            Self::KaasBroker { .. }
-            | Self::KafkaBroker { .. }
-            | Self::Replicas { .. }
-            | Self::Rollout(_) => true,
-            Self::Log { damage, .. } => *damage == LogDamage::Offline,
-            Self::Finding(finding) => finding.kind.is_outage(),
-            _ => false,
-        }
+        matches!(self, Self::Rollout(_)) || self.harm().is_some_and(HarmKind::is_outage)
     }
 
     /// The Kafka broker that is not back.

@@ -20,7 +20,7 @@ use crate::ignore::Ignore;
 use crate::keys;
 use crate::verdict::WaitingUpgrade;
 use crate::volume::report::{LazyReport, Options};
-use crate::volume::{Clock, FindingKind, catalog};
+use crate::volume::{Clock, FindingKind};
 
 impl Regressions {
     /// `offsets` is `None` if the volumes are in the wrong order. `now` is the time of the second.
@@ -97,8 +97,7 @@ impl Regressions {
             let vanished = deleted_in_kaas([old.assignment(), new.assignment()]);
             findings::drop_offsets_of(&vanished, &mut findings);
             (worse.problems).extend(logs::unless_exempt(vanished, false, System::Kaas, ignore));
-            let is_not_ready =
-                |kind: &FindingKind| kind == catalog::BROKER_NOT_READY && !is_redacted;
+            let is_not_ready = |kind: &FindingKind| kind.is_broker_not_back() && !is_redacted;
             let not_ready = Vec::from_iter(report.findings_of(after, is_not_ready));
             let upgrade = WaitingUpgrade::of(new_extras);
             let repair = |id: &str| match upgrade.as_ref().filter(|upgrade| upgrade.waits_for(id)) {
