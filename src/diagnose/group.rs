@@ -129,7 +129,12 @@ impl<'a> Group<'a> {
             Cause::ConflictingSettings | Cause::ProtocolMismatch
         );
         let is_same = |known: &&mut Finding<'a>| {
-            known.cause == finding.cause && (!has_kinds || known.detail == finding.detail)
+            // Cases with different entries in the runbook are different faults.
+            let entries = [&**known, &finding].map(|own| own.case.and_then(|case| case.entry));
+            let is_other_fault = matches!(entries, [Some(one), Some(other)] if one != other);
+            known.cause == finding.cause
+                && (!has_kinds || known.detail == finding.detail)
+                && !is_other_fault
         };
         match self.findings.iter_mut().find(is_same) {
             Some(known) => known.absorb(finding),

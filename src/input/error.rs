@@ -12,6 +12,9 @@ use crate::keys;
 pub(super) const LONG_ZSTD: &str = "zstd --long";
 /// The unsupported format of the lag that another tool prints.
 pub(super) const OTHER_TABLE: &str = "table of lag";
+pub(super) const QUOTED_TABLE: &str = "table within JSON";
+pub(super) const SHORTENED: &str = "shortened JSON";
+pub(super) const WRAPPED: &str = "wrapped JSON";
 
 /// The unsupported format of too many archives, or levels of them, in an archive.
 const NESTED: &str = "nested archives";
@@ -75,6 +78,11 @@ impl InputError {
             Self::Unsupported {
                 format: OTHER_TABLE,
             } => Message::new(keys::VOLUME_OTHER_TABLE),
+            Self::Unsupported {
+                format: QUOTED_TABLE,
+            } => Message::new(keys::INPUT_QUOTED_TABLE),
+            Self::Unsupported { format: SHORTENED } => Message::new(keys::INPUT_SHORTENED),
+            Self::Unsupported { format: WRAPPED } => Message::new(keys::INPUT_WRAPPED),
             Self::Unsupported { format: LONG_ZSTD } => no_archive(keys::INPUT_LONG_WINDOW.into()),
             Self::Unsupported { format: NESTED } => no_archive(keys::INPUT_NESTED.into()),
             Self::Unsupported { format } => {

@@ -12,7 +12,8 @@ use rawzip::RangeReader;
 use super::archive::{self, Entry, ReaderAt};
 use super::compression::{Gzip, Zstd};
 use super::detect::{Format, is_archive_name};
-use super::error::{LONG_ZSTD, OTHER_TABLE};
+use super::error::{LONG_ZSTD, OTHER_TABLE, QUOTED_TABLE, SHORTENED, WRAPPED};
+use super::paste::{is_shortened, is_wrapped};
 use super::policy::{Limits, Problem, STREAM_BYTES_MAX, is_at_top, is_secret};
 use super::settings::is_settings;
 use super::signature::{HEAD_BYTES, LAYERS_MAX, Signature};
@@ -230,16 +231,24 @@ fn require_assignment(text: &Text, name: &str) -> Result<(), InputError> {
         .text
         .trim_matches(|ch: char| ch == '\0' || ch.is_whitespace());
     let is_stub = content.is_empty() || (content.starts_with('{') && !content.contains(':'));
+    let unsupported = |format| Err(InputError::Unsupported { format });
+    let header = content
+        .lines()
+        .take(HEADER_LINES)
+        .find(|line| is_header_of_lag(line));
     match text.format() {
+        Format::Assignment if is_shortened(content) => unsupported(SHORTENED),
+        Format::Assignment if is_wrapped(content) => unsupported(WRAPPED),
         Format::Assignment => Ok(()),
         _ if is_stub && name.ends_with(ASSIGNMENT) => Ok(()),
         _ if is_archive_name(name) && content.is_empty() => Err(InputError::NoArchive),
         _ if content.is_empty() => Err(InputError::Nothing),
-        Format::Unknown if content.lines().take(HEADER_LINES).any(is_header_of_lag) => {
-            Err(InputError::Unsupported {
-                format: OTHER_TABLE,
-            })
+        _ if header
+            .is_some_and(|line| line.trim_start().starts_with('"') && !line.contains("\",\"")) =>
+        {
+            unsupported(QUOTED_TABLE)
         }
+        Format::Unknown if header.is_some() => unsupported(OTHER_TABLE),
         format => Err(InputError::Foreign {
             format,
             // JSON and settings are not quoted, because they may hold credentials.

@@ -90,11 +90,19 @@ impl Investigation {
     fn harms(&self) -> Vec<Harm> {
         // A volume lists its own harms.
         let causes = self.causes.iter().filter(|found| !self.volumes.tell(found));
-        let by_cause = grouped(causes.map(|found| (found.diagnosis.cause.id(), found)));
+        let by_cause = grouped(causes.map(|found| {
+            (
+                (
+                    found.diagnosis.cause.id(),
+                    found.case.and_then(|case| case.entry),
+                ),
+                found,
+            )
+        }));
         let harms = by_cause
             .into_iter()
             .enumerate()
-            .filter_map(|(rank, (id, all))| {
+            .filter_map(|(rank, ((id, _), all))| {
                 let first = all.first()?;
                 let is_one_kind = all.iter().all(|found| found.title() == first.title());
                 let heading =

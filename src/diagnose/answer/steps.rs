@@ -1,13 +1,14 @@
 //! Puts the advice for a cause in the order in which to follow it.
 
-use orrery_analysis::answer::{Command, Remedy, Step, then};
+use orrery_analysis::answer::{BrokerAction, Command, Remedy, Step, System, then};
 use orrery_model::base::messages::Message;
+use orrery_scenario::Flavor;
 
 use super::{candidates, values};
 use crate::incident::Purpose::{
     Alternative, AlternativeReset, MovesGroups, Precaution, Remark, Reset, ResetMethod,
 };
-use crate::incident::{Advice, Cause, Check, Facts};
+use crate::incident::{Advice, Cause, Facts, Tool};
 use crate::{Confidence, DiagnosedCause, keys};
 
 /// One remedy, before it is put in words.
@@ -170,16 +171,24 @@ fn remedy(found: &DiagnosedCause, parts: &[Advice]) -> Vec<Step> {
     }
     let reset = parts.iter().find_map(|advice| found.reset(advice));
     sentences.extend(reset.as_ref().map(|_| keys::ADVICE_RESET_HOW.into()));
-    let check = match parts {
-        [Advice::Remedy(first), ..] => first.check,
+    let tool = match parts {
+        [Advice::Remedy(first), ..] => first.tool,
         _ => None,
     };
-    let check = check.map(|check| match check {
-        Check::DescribeGroup => Command::Group(facts.group.clone(), ""),
-        Check::AnalyzeVolume => Command::Analyze,
+    let tool = tool.map(|tool| match tool {
+        // Kafka's tool prints nothing for a group that commits on kaas.
+        Tool::DescribeGroup if facts.flavor == Some(Flavor::Kaas) => {
+            Command::PrintOffsets(facts.group.clone())
+        }
+        Tool::Recompute => Command::Recompute,
+        Tool::RestartPod => {
+            BrokerAction::DeletePods(vec![vec![None]]).guarded(System::Kaas, Vec::new())
+        }
+        Tool::DescribeGroup => Command::Group(facts.group.clone(), ""),
+        Tool::AnalyzeVolume => Command::Analyze,
     });
     let first = sentences.into_iter().reduce(then).map(Step::new);
-    let first = first.map(|step| step.running(reset.or(check).or(value)));
+    let first = first.map(|step| step.running(reset.or(tool).or(value)));
     first.into_iter().chain(later).collect()
 }
 

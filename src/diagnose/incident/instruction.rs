@@ -17,16 +17,19 @@ pub(crate) struct Instruction {
     pub(super) names_poll_interval: bool,
     /// The reset that it advises.
     pub(super) reset: Option<ResetTo>,
-    /// The command with which it is done, if that only reads.
-    pub check: Option<Check>,
+    /// The command with which it is done.
+    pub tool: Option<Tool>,
     /// Whether it prevents a loss, so that no summary leaves it out.
     pub(super) is_caution: bool,
 }
 
 #[derive(Clone, Copy)]
-pub(crate) enum Check {
+pub(crate) enum Tool {
     DescribeGroup,
     AnalyzeVolume,
+    Recompute,
+    /// Restarts the pod that the user names.
+    RestartPod,
 }
 
 impl Instruction {
@@ -40,8 +43,8 @@ impl Instruction {
         self
     }
 
-    pub(super) const fn checking(mut self, check: Check) -> Self {
-        self.check = Some(check);
+    pub(super) const fn using(mut self, tool: Tool) -> Self {
+        self.tool = Some(tool);
         self
     }
 
@@ -87,7 +90,7 @@ impl Purpose {
             conditions,
             names_poll_interval: false,
             reset: None,
-            check: None,
+            tool: None,
             is_caution: false,
         }
     }

@@ -30,7 +30,7 @@ pub use orrery_input::log::ClientLibrary;
 
 pub(crate) use self::advice::{Advice, about, with_reset};
 pub(crate) use self::catalogue::{Case, Ending, STATEMENTS};
-pub(crate) use self::instruction::{Check, Purpose};
+pub(crate) use self::instruction::{Purpose, Tool};
 pub use crate::released::replay::{FixedReplay, Replay, replay};
 #[doc(hidden)]
 pub use advice::essential_remedies;

@@ -1,6 +1,6 @@
 //! Reports the [cases that a line states](STATEMENTS), unless an earlier fault explains the line.
 
-use orrery_input::log::Signal;
+use orrery_input::log::{Kind, Signal};
 
 use super::common::{MINUTE, STALL_MS, removes_member};
 use crate::Confidence;
@@ -11,6 +11,11 @@ use crate::timeline::Entry;
 
 /// Lines that are further apart than this show separate faults.
 const REPETITION_MS: i64 = 30 * MINUTE;
+
+/// The failed call is among this many lines of a stack trace that the rules know.
+const FRAMES_MAX: usize = 1;
+/// Several brokers can take the Lease within this time, and the first may be the one that keeps it.
+const ELECTION_MS: i64 = 5_000;
 
 pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
     let lines = group.attribute(&[Signal::Stated], STALL_MS, removes_member);
@@ -23,7 +28,12 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
                     .filter(|line| line.kind() == Some(kind)),
             )
         };
-        let evidence = of_kind(statement.kind);
+        let mut evidence = of_kind(statement.kind);
+        evidence.retain(|line| {
+            !statement
+                .unless
+                .is_some_and(|kind| has_frame(line, kind, group))
+        });
         let count: u64 = evidence.iter().map(|line| line.count).sum();
         let passed = statement
             .passed
@@ -40,12 +50,26 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
     }
 }
 
+/// Whether one of the next lines is of this kind.
+fn has_frame(line: &Entry<'_>, kind: Kind, group: &Group<'_>) -> bool {
+    let mut routine = group.index.of(Signal::Routine).iter();
+    routine.any(|next| {
+        next.kind() == Some(kind) && (line.id..=line.id + FRAMES_MAX).contains(&next.id)
+    })
+}
+
 fn has_passed(lines: &[Entry<'_>], ending: Ending, cluster: &Cluster<'_>) -> bool {
+    let is_followed = |kind, after_ms| {
+        lines.last().is_some_and(|last| {
+            let mut routine = cluster.index.of(Signal::Routine).iter();
+            routine.any(|line| {
+                line.id > last.id && line.at >= last.at + after_ms && line.kind() == Some(kind)
+            })
+        })
+    };
     match ending {
         Ending::NotRepeated => lines.is_sorted_by(|one, next| next.at - one.at > REPETITION_MS),
-        Ending::FollowedBy(kind) => lines.last().is_some_and(|last| {
-            let mut routine = cluster.index.of(Signal::Routine).iter();
-            routine.any(|line| line.id > last.id && line.kind() == Some(kind))
-        }),
+        Ending::FollowedBy(kind) => is_followed(kind, 0),
+        Ending::NextController => is_followed(Kind::Elected, ELECTION_MS),
     }
 }

@@ -349,4 +349,14 @@ pub enum Kind {
     LeaseRequest,
     /// A new controller of kaas has written its assignment.
     Published,
+    /// A kaas broker has become the controller.
+    Elected,
+    /// The controller of kaas runs without the server that receives heartbeats.
+    NoHeartbeatServer,
+    /// librdkafka's session ran out although the coordinator had announced a rebalance.
+    UnpolledRebalance,
+    /// A partition has no committed offset, and the consumer has no policy for that.
+    NoResetPolicy,
+    /// A frame of a stack trace names a call that stores no offset.
+    OtherCall,
 }

@@ -5,6 +5,7 @@
 
 mod cells;
 mod characters;
+mod damage;
 mod document;
 mod line;
 
@@ -12,6 +13,7 @@ use std::borrow::Cow;
 
 pub(crate) use self::cells::{cells, two_cells};
 pub(crate) use self::characters::{with_straight_quotes, with_typed_characters, without_escapes};
+pub(crate) use self::damage::{is_shortened, is_wrapped};
 pub(crate) use self::document::document;
 pub(crate) use self::line::{Line, is_jira_block};
 

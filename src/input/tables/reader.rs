@@ -264,7 +264,7 @@ impl<'a> Reader<'_, 'a> {
                 .pop_if(|(_, above)| above.contains(['~', '/']) && !above.contains("  "));
             self.tables.skipped.extend(above.map(|(at, _)| at));
         }
-        self.end_table();
+        self.end_table_at_prompt();
         if self.has_failed_early() && self.invocation.as_deref() == Some(line) {
             // The error stands until the retry has output.
             return;

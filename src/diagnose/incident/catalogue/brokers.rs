@@ -45,7 +45,7 @@ pub(super) const COORDINATOR_MOVED: Entry = Entry {
                 keys::COORDINATOR_MOVED_ADVICE_RESTART,
                 keys::COORDINATOR_MOVED_ADVICE_STOPPED,
             ])
-            .checking(Check::DescribeGroup),
+            .using(Tool::DescribeGroup),
         Action.of(keys::COORDINATOR_MOVED_ADVICE_STOPPED, &[GAVE_UP]),
         Action.of(keys::COORDINATOR_MOVED_ADVICE_SILENT, &[SILENT]),
         Action.of(

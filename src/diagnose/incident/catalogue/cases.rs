@@ -108,7 +108,7 @@ impl Case {
         confirmation: None,
         remedies: &[&[Action
             .of(keys::COORDINATOR_UNAVAILABLE_ADVICE_ANALYZE, &[])
-            .checking(Check::AnalyzeVolume)]],
+            .using(Tool::AnalyzeVolume)]],
     };
 
     pub const TOPIC_RECREATED: Self = Self {

@@ -16,7 +16,7 @@ pub(crate) use self::stated::{Ending, STATEMENTS};
 use super::instruction::Purpose::{
     Action, Alternative, AlternativeReset, MovesGroups, Precaution, Remark, Reset, ResetMethod,
 };
-use super::instruction::{Check, Condition, Instruction};
+use super::instruction::{Condition, Instruction, Tool};
 use super::{Cause, ClientLibrary, Detail, Protocol};
 use crate::keys;
 

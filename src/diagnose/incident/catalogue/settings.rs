@@ -289,7 +289,7 @@ pub(super) const GROUP_ID_SHARED: Entry = Entry {
     confirmation: keys::GROUP_ID_SHARED_CONFIRMATION,
     only_in: None,
     severity: Severity::Stopped,
-    error_texts: &["INCONSISTENT_GROUP_PROTOCOL"],
+    error_texts: &["INCONSISTENT_GROUP_PROTOCOL", "UNKNOWN_MEMBER_ID"],
     remedies: &[
         Action
             .of(keys::GROUP_ID_SHARED_ADVICE_SEPARATE, &[Not(&WORKER)])

@@ -16,6 +16,8 @@ pub(crate) struct Statement {
     pub passed: Option<(&'static Case, Ending)>,
     /// The kind of lines that belong to the case, but do not show it by themselves.
     pub along: Option<Kind>,
+    /// A line does not show the case if its stack trace has a frame of this kind.
+    pub unless: Option<Kind>,
 }
 
 /// What shows that a fault has passed.
@@ -25,6 +27,8 @@ pub(crate) enum Ending {
     NotRepeated,
     /// A broker logs a line of this kind after the last one.
     FollowedBy(Kind),
+    /// Another controller is elected after the last one.
+    NextController,
 }
 
 const fn states(kind: Kind, case: &'static Case) -> Statement {
@@ -34,6 +38,7 @@ const fn states(kind: Kind, case: &'static Case) -> Statement {
         confidence: High,
         passed: None,
         along: None,
+        unless: None,
     }
 }
 
@@ -48,8 +53,9 @@ pub(crate) const STATEMENTS: &[Statement] = &[
     states(Kind::LargeBatch, &LARGE_BATCH),
     states(Kind::UndecodableBatch, &UNDECODABLE_BATCH),
     states(Kind::RevokedPartition, &REVOKED_PARTITION),
-    // A seek before the first fetch gives this error too.
+    // A seek, a transaction and a login give this error too.
     Statement {
+        unless: Some(Kind::OtherCall),
         confidence: Medium,
         ..states(Kind::ErroneousState, &REVOKED_PARTITION)
     },
@@ -62,6 +68,15 @@ pub(crate) const STATEMENTS: &[Statement] = &[
         along: Some(Kind::LeaseRequest),
         ..states(Kind::LostLease, &LOST_LEASE)
     },
+    Statement {
+        passed: Some((&HEARTBEAT_SERVER_REPLACED, Ending::NextController)),
+        ..states(Kind::NoHeartbeatServer, &NO_HEARTBEAT_SERVER)
+    },
+    Statement {
+        confidence: Medium,
+        ..states(Kind::UnpolledRebalance, &UNPOLLED_REBALANCE)
+    },
+    states(Kind::NoResetPolicy, &NO_RESET_POLICY),
 ];
 
 /// A case with the title and the runbook entry of its cause.
@@ -180,7 +195,13 @@ const UNWRITTEN_ASSIGNMENT: Case = Case {
         Cause::CoordinatorUnavailable,
         keys::STATED_UNWRITTEN_ASSIGNMENT,
         keys::EFFECT_UNWRITTEN_ASSIGNMENT,
-        &[&[Action.of(keys::COORDINATOR_UNAVAILABLE_ADVICE_VOLUME, &[KAAS])]],
+        &[&[
+            Action.of(keys::COORDINATOR_UNAVAILABLE_ADVICE_VOLUME, &[KAAS]),
+            MovesGroups
+                .of(keys::COORDINATOR_UNAVAILABLE_ADVICE_RECOMPUTE, &[KAAS])
+                .caution()
+                .using(Tool::Recompute),
+        ]],
     )
 };
 
@@ -201,6 +222,7 @@ const LOST_LEASE: Case = Case {
 const WRITTEN_AGAIN: Case = Case {
     summary: keys::STATED_WRITTEN_AGAIN,
     effect: keys::EFFECT_WRITTEN_AGAIN,
+    remedies: &[&[Action.of(keys::COORDINATOR_UNAVAILABLE_ADVICE_VOLUME, &[KAAS])]],
     severity: Severity::Passing,
     ..UNWRITTEN_ASSIGNMENT
 };
@@ -210,4 +232,57 @@ const LOST_LEASE_ONCE: Case = Case {
     effect: keys::EFFECT_LOST_LEASE_ONCE,
     severity: Severity::Passing,
     ..LOST_LEASE
+};
+
+const NO_HEARTBEAT_SERVER: Case = Case {
+    heading: Some([
+        keys::STATED_NO_HEARTBEAT_SERVER_TITLE,
+        keys::STATED_NO_HEARTBEAT_SERVER_REPAIR,
+    ]),
+    entry: Some("kaas-self-fencing"),
+    ..case(
+        Cause::CoordinatorUnavailable,
+        keys::STATED_NO_HEARTBEAT_SERVER,
+        keys::EFFECT_NO_HEARTBEAT_SERVER,
+        &[&[
+            Action.of(keys::COORDINATOR_UNAVAILABLE_ADVICE_STOP_ALL, &[KAAS]),
+            Action
+                .of(keys::COORDINATOR_UNAVAILABLE_ADVICE_CONTROLLER, &[KAAS])
+                .caution()
+                .using(Tool::RestartPod)
+                .then(&[keys::COORDINATOR_UNAVAILABLE_ADVICE_START_ALL]),
+        ]],
+    )
+};
+
+const HEARTBEAT_SERVER_REPLACED: Case = Case {
+    summary: keys::STATED_HEARTBEAT_SERVER_REPLACED,
+    effect: keys::EFFECT_HEARTBEAT_SERVER_REPLACED,
+    severity: Severity::Passing,
+    remedies: &[&[Action.of(keys::COORDINATOR_UNAVAILABLE_ADVICE_LISTED, &[KAAS])]],
+    ..NO_HEARTBEAT_SERVER
+};
+
+const UNPOLLED_REBALANCE: Case = Case {
+    summary: keys::STATED_UNPOLLED_REBALANCE,
+    // The runbook has it among the inferred cases.
+    remedies: &[
+        &[],
+        &[Action.of(keys::REBALANCE_TIMEOUT_ADVICE_UNSERVED, &[])],
+    ],
+    ..Case::UNSERVED_REBALANCE
+};
+
+const NO_RESET_POLICY: Case = Case {
+    severity: Severity::Stopped,
+    heading: Some([
+        keys::STATED_NO_RESET_POLICY_TITLE,
+        keys::STATED_NO_RESET_POLICY_REPAIR,
+    ]),
+    ..case(
+        Cause::OffsetOutOfRange,
+        keys::STATED_NO_RESET_POLICY,
+        keys::EFFECT_CANNOT_CONSUME,
+        &[&[Action.of(keys::OFFSET_OUT_OF_RANGE_ADVICE_NO_POLICY, &[])]],
+    )
 };

@@ -127,6 +127,11 @@ coordinator-unavailable-advice-analyze = Analyze the snapshot of the kaas volume
 coordinator-unavailable-advice-absent = If one client stayed without a coordinator while others of the cluster committed, take a dump of its threads the next time, and upgrade it. A restart makes it look for its coordinator, and repeats the records since its last commit.
 coordinator-unavailable-advice-volume = If the controller cannot write assignment.json, check the volume's free space, inodes, mount and permissions. Do not restart brokers until the groups have committed again, because their latest offsets may exist only in memory.
 coordinator-unavailable-advice-api = If the controller keeps losing its Lease, check that the brokers reach the Kubernetes API without delay and may update the Lease. Do not restart brokers meanwhile. Each new controller can move groups, and a move can lose committed offsets.
+coordinator-unavailable-advice-recompute = Once the volume takes writes, save the offsets, because groups that move can lose them. Then create and delete a topic, which makes the controller write a new assignment. kaas does not retry the failed write.
+coordinator-unavailable-advice-stop-all = If the controller has lost its server for heartbeats, first stop the consumers of all groups. Its restart moves groups, and a move can erase offsets.
+coordinator-unavailable-advice-controller = Restart the pod that logged “heartbeat gRPC server exited”.
+coordinator-unavailable-advice-start-all = If that has passed, start the consumers again.
+coordinator-unavailable-advice-listed = Check in a new snapshot that every broker is listed as alive.
 
 rebalance-timeout-title = A consumer held up a rebalance
 rebalance-timeout-repair = Make the consumer rejoin in time
@@ -289,6 +294,7 @@ offset-out-of-range-advice-backlog = If { $reset } starts at the end, the remain
 offset-out-of-range-advice-kafka-go = The reader ignores { $reset } here. Below the first offset, it skips to that offset. Beyond the last, it keeps its offset and waits for the log to reach it, so it skips the new records below that offset. If the topic was recreated, reset the group. Records already read from the new topic are repeated.
 offset-out-of-range-advice-truncated = A truncated log reuses the lost offsets for new records, so reconcile what was processed with the source. If the topic was recreated, reset the group to offset 0; otherwise to the truncation point, if it is past that.
 offset-out-of-range-advice-recreated = To read a recreated topic from its start, reset the group. Records already read from the new topic are repeated.
+offset-out-of-range-advice-no-policy = If a partition has no offset and `auto.offset.reset` is `none`, choose where it starts. `earliest` reads all its records, and `latest` skips them. If the group has read it before, restore its offset instead.
 offset-out-of-range-advice-election = To prevent truncation, keep `unclean.leader.election.enable=false` and produce with `acks=all`. A partition without an in-sync replica then stays offline.
 
 offsets-deleted-title = The group or its offsets were deleted

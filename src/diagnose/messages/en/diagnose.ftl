@@ -315,6 +315,16 @@ stated-lost-lease = The Lease was lost { $count } times.
 stated-lost-lease-once = It was not lost twice within 30 minutes.
 stated-lost-lease-title = The controller lost its Lease
 stated-lost-lease-repair = Let the controller renew its Lease
+stated-no-heartbeat-server = The controller's server for heartbeats has exited, and kaas does not start it again.
+effect-no-heartbeat-server = The kaas controller receives no heartbeats, so brokers can refuse writes and stay listed as dead
+stated-no-heartbeat-server-title = The controller has lost its server for heartbeats
+stated-no-heartbeat-server-repair = Restart the controller
+stated-heartbeat-server-replaced = A controller has been elected since then.
+effect-heartbeat-server-replaced = A kaas controller received no heartbeats for a while
+stated-unpolled-rebalance = The coordinator had announced a rebalance, but the consumer did not rejoin within its session timeout. librdkafka rejoins only when the application polls.
+stated-no-reset-policy = A partition has no committed offset, and `auto.offset.reset` is `none`. So the consumer stops again at every start.
+stated-no-reset-policy-title = A partition has no offset to start from
+stated-no-reset-policy-repair = Give the partition an offset
 
 ## Settings
 

@@ -127,6 +127,11 @@ coordinator-unavailable-advice-analyze = 如果 assignment.json 没有为该消�
 coordinator-unavailable-advice-absent = 如果只有一个客户端长时间没有协调器，而集群中的其他客户端都在提交，请在下次发生时转储其线程，并升级它。重启会让它重新查找协调器，并重复处理上次提交之后的记录。
 coordinator-unavailable-advice-volume = 如果控制器无法写入 assignment.json，请检查卷的剩余空间、inode、挂载和权限。在各组重新提交之前不要重启 broker，因为最新的 Offset 可能只存在于内存中。
 coordinator-unavailable-advice-api = 如果控制器反复失去 Lease，请检查 broker 能否及时访问 Kubernetes API，以及是否有权更新 Lease。在此期间不要重启 broker。每一任新控制器都可能迁移组，而迁移可能丢失已提交的 Offset。
+coordinator-unavailable-advice-recompute = 共享卷恢复写入后，先保存 Offset，因为迁移的组可能丢失 Offset。然后创建并删除一个主题，让控制器写入新的分配。kaas 不会重试失败的写入。
+coordinator-unavailable-advice-stop-all = 如果控制器失去了接收心跳的服务，先停止所有组的消费者。它的重启会迁移消费者组，而迁移可能抹掉 Offset。
+coordinator-unavailable-advice-controller = 重启记录了“heartbeat gRPC server exited”的 Pod。
+coordinator-unavailable-advice-start-all = 如果通过了，再重新启动消费者。
+coordinator-unavailable-advice-listed = 在新的快照中确认每个 broker 都被列为存活。
 
 rebalance-timeout-title = 某个消费者拖延了重平衡
 rebalance-timeout-repair = 让消费者及时重新加入
@@ -289,6 +294,7 @@ offset-out-of-range-advice-backlog = 如果 { $reset } 从末尾开始，剩余�
 offset-out-of-range-advice-kafka-go = 此时 reader 不使用 { $reset }。低于第一个 Offset 时，它会跳到第一个 Offset。超出最后一个 Offset 时，它会保留自己的 Offset 并等待日志增长到该位置，因此会跳过低于该 Offset 的新记录。如果主题被重建过，请重置消费者组。已从新主题读取的记录会被重复处理。
 offset-out-of-range-advice-truncated = 日志被截断后，新记录会复用已丢失记录的 Offset，请将已处理的数据与数据源核对。如果主题被重建过，请把该组重置到 Offset 0；否则，若该组已越过截断点，请重置到截断点。
 offset-out-of-range-advice-recreated = 要从头读取重新创建的主题，请重置该组。已从新主题读取的记录会被重复处理。
+offset-out-of-range-advice-no-policy = 如果分区没有 Offset 且 `auto.offset.reset` 为 `none`，请选择它的起始位置。`earliest` 会读取它的全部记录，`latest` 会跳过它们。如果该组以前读过它，请改为恢复它的 Offset。
 offset-out-of-range-advice-election = 为避免截断，请保持 `unclean.leader.election.enable=false`，并以 `acks=all` 写入。此时没有同步副本的分区会保持离线。
 
 offsets-deleted-title = 消费者组或其 Offset 被删除

@@ -309,6 +309,16 @@ stated-lost-lease = Lease 已失去 { $count } 次。
 stated-lost-lease-once = 没有在 30 分钟内失去两次。
 stated-lost-lease-title = 控制器失去了 Lease
 stated-lost-lease-repair = 让控制器能够续约 Lease
+stated-no-heartbeat-server = 控制器接收心跳的服务已退出，kaas 不会重新启动它。
+effect-no-heartbeat-server = kaas 控制器收不到心跳，因此 broker 可能拒绝写入，并一直被列为宕机
+stated-no-heartbeat-server-title = 控制器失去了接收心跳的服务
+stated-no-heartbeat-server-repair = 重启控制器
+stated-heartbeat-server-replaced = 此后已选出新的控制器。
+effect-heartbeat-server-replaced = 某个 kaas 控制器有一段时间收不到心跳
+stated-unpolled-rebalance = 协调器已通知重平衡，但消费者没有在会话超时之前重新加入。librdkafka 只在应用调用 poll 时才重新加入。
+stated-no-reset-policy = 某个分区没有已提交的 Offset，而 `auto.offset.reset` 为 `none`。因此消费者每次启动都会再次停止。
+stated-no-reset-policy-title = 某个分区没有可用的起始 Offset
+stated-no-reset-policy-repair = 为该分区提供 Offset
 
 ## Settings
 

@@ -335,6 +335,15 @@ impl Reader<'_, '_> {
             })
     }
 
+    /// The tool has ended, so a header alone is its whole output. Old releases print that for a group without offsets.
+    pub(super) fn end_table_at_prompt(&mut self) {
+        self.end_paragraph();
+        self.table.take_if(|table| {
+            table.groups.is_empty() && !table.is_damaged && table.layout == Layout::Offsets
+        });
+        self.end_table();
+    }
+
     pub(super) fn end_table(&mut self) {
         self.end_paragraph();
         let Some(table) = self.table.take() else {
