@@ -10,6 +10,10 @@ use crate::lessons;
 
 /// A part of an error text is one too, if it has this many words or is a name in code.
 const PART_WORDS_MIN: usize = 2;
+/// The words with which people ask, or say when they see an error. The rest of a log line rarely has one.
+const OWN_WORDS: [&str; 8] = [
+    "how", "why", "when", "whenever", "after", "while", "during", "since",
+];
 
 /// `None` if the query has no error text and is no name that an entry has.
 pub(super) fn lookup(
@@ -80,6 +84,36 @@ pub(super) fn lookup(
         .count();
     entries.splice(at..at, others);
     (!entries.is_empty()).then_some(entries)
+}
+
+/// The query in lower case without its error texts. It is empty unless the user has added words of their own.
+pub(super) fn rest(query: &str, entries: &[RunbookEntry]) -> String {
+    let errors = errors_named_in(query);
+    let of_errors = errors.iter().flat_map(|error| {
+        error
+            .wordings
+            .iter()
+            .map(|(_, text)| *text)
+            .chain([error.name])
+    });
+    let texts = entries
+        .iter()
+        .flat_map(|entry| entry.errors.iter().copied())
+        .chain(of_errors);
+    let mut texts = Vec::from_iter(texts.map(str::to_lowercase));
+    texts.sort_by_key(|text| Reverse(text.len()));
+    let whole = query.to_lowercase();
+    let rest = texts
+        .iter()
+        .fold(whole.clone(), |rest, text| rest.replace(text, " "));
+    match rest != whole
+        && rest
+            .split_whitespace()
+            .any(|word| OWN_WORDS.contains(&word))
+    {
+        true => rest,
+        false => String::new(),
+    }
 }
 
 impl RunbookEntry {

@@ -1,9 +1,9 @@
-//! The runbook: every cause that a diagnosis can name, the lessons about other symptoms, how to reset a group,
+//! The runbook: every cause that a diagnosis can name, the lessons about other symptoms, tasks on a group,
 //! kaas' alerts and Kafka's errors.
 
 mod error_text;
 mod question;
-mod replay;
+mod tasks;
 mod terms;
 
 use orrery_diagnose::incident::{Cause, Remedy, essential_remedies, remedies};
@@ -55,13 +55,21 @@ pub fn search_runbook(query: &str, locale: Locale) -> RunbookMatches {
             {
                 found.extend(answers);
             }
+            // An error has many causes, and the rest of the question can say which.
+            let (ranked, is_guess) = question::rank(&error_text::rest(query, &all));
+            let is_cause = |entry: &RunbookEntry| found.iter().any(|own| own.id == entry.id);
+            let mut ranked = ranked.iter().filter_map(|index| all.get(*index));
+            if let Some(best) = ranked.find(|entry| !is_guess || is_cause(entry)) {
+                found.retain(|entry| entry.id != best.id);
+                found.insert(0, best.clone());
+            }
             (found, false)
         }),
     };
     RunbookMatches { entries, is_guess }
 }
 
-/// The causes, the lessons that explain no cause, the alerts, and the reset of a group.
+/// The causes, the lessons that explain no cause, the alerts, and the tasks.
 fn entries(locale: Locale) -> Vec<RunbookEntry> {
     let mut entries: Vec<_> = Cause::ALL
         .iter()
@@ -77,7 +85,7 @@ fn entries(locale: Locale) -> Vec<RunbookEntry> {
         );
     }
     entries.extend(ALERTS.map(|(id, name)| RunbookEntry::of_alert(id, name, locale)));
-    entries.push(replay::entry(locale));
+    entries.extend(tasks::entries(locale));
     entries
 }
 

@@ -21,6 +21,18 @@ replay-group-from-offset = Kafka: or move one partition to the next offset that 
 replay-group-on-kaas = kaas: a reset can erase the offsets of the partitions that it leaves out. So list every partition of every topic of the group in `OFFSETS_FILE`, in lines such as `orders,0,42`. `{ $command }`
 replay-group-start = Start the consumers only if the command has succeeded.
 replay-group-check = Before you start the consumers, check that CURRENT-OFFSET has the new offsets: `{ $command }`. On kaas, read the group's offsets file in a new snapshot instead, because kaas can confirm a commit without storing it.
+remove-member-title = Remove a static member that will not return
+remove-member-explanation = A consumer with a `group.instance.id` does not leave its group when it stops. Its partitions have no consumer until its session expires, which can take long.
+remove-member-stop = First make sure that the consumer has stopped for good. A running one would join again.
+remove-member-call = Call `Admin.removeMembersFromConsumerGroup` with a `MemberToRemove` that has its instance id. Kafka's scripts have no such option. The group rebalances, and repeats the records since that member's last commit.
+remove-member-wait = Or wait for `session.timeout.ms`. On kaas that is the only way, because it does not find a member by its instance id.
+remove-member-check = The column GROUP-INSTANCE-ID has the id, until the member is removed: `{ $command }`
+remove-offsets-title = Remove the offsets of a topic that a group no longer reads
+remove-offsets-explanation = A group keeps its offsets of a topic after it has unsubscribed. They show as a lag that grows, although nothing is waiting to be processed.
+remove-offsets-save = First save the offsets with `kaas-orrery copy`. If the group reads the topic again, it starts where `auto.offset.reset` says.
+remove-offsets-on-kaas = Check that no consumer still reads the topic. Kafka refuses in that case, but kaas deletes the offsets. On kaas, the group must have members: otherwise its coordinator may not have loaded the offsets.
+remove-offsets-delete = Delete the offsets of that topic. `{ $command }`
+remove-offsets-check = The topic's rows have no CONSUMER-ID before, and are gone afterwards: `{ $command }`. On kaas, read the group's offsets file in a snapshot instead.
 
 ## Drills
 

@@ -21,6 +21,18 @@ replay-group-from-offset = Kafka：或者把一个分区移到该组接下来应
 replay-group-on-kaas = kaas：重置可能清除未列出分区的 Offset。因此请在 `OFFSETS_FILE` 中列出该组每个主题的每个分区，每行形如 `orders,0,42`。`{ $command }`
 replay-group-start = 命令成功后才能启动消费者。
 replay-group-check = 启动消费者之前，确认 CURRENT-OFFSET 是新的 Offset：`{ $command }`。在 kaas 上，请改为查看新快照中该组的 Offset 文件，因为 kaas 可能确认了提交却没有保存。
+remove-member-title = 移除不再返回的静态成员
+remove-member-explanation = 带有 `group.instance.id` 的消费者停止时不会离开组。在它的会话过期之前，它的分区没有消费者，这可能持续很久。
+remove-member-stop = 先确认该消费者已永久停止。仍在运行的消费者会重新加入。
+remove-member-call = 调用 `Admin.removeMembersFromConsumerGroup`，传入带有其实例 ID 的 `MemberToRemove`。Kafka 的脚本没有这个选项。组会重平衡，并重复该成员上次提交之后的记录。
+remove-member-wait = 或者等待 `session.timeout.ms`。在 kaas 上只能如此，因为它不能按实例 ID 找到成员。
+remove-member-check = 在该成员被移除之前，GROUP-INSTANCE-ID 列中有它的 ID：`{ $command }`
+remove-offsets-title = 删除组不再读取的主题的 Offset
+remove-offsets-explanation = 组取消订阅后仍保留该主题的 Offset。它们表现为不断增长的积压，而实际上没有记录等待处理。
+remove-offsets-save = 先用 `kaas-orrery copy` 保存 Offset。如果该组再次读取这个主题，会从 `auto.offset.reset` 指定的位置开始。
+remove-offsets-on-kaas = 确认没有消费者仍在读取该主题。这种情况下 Kafka 会拒绝，而 kaas 会直接删除。在 kaas 上，该组必须有成员，否则它的协调器可能还没有加载 Offset。
+remove-offsets-delete = 删除该主题的 Offset。`{ $command }`
+remove-offsets-check = 删除前该主题的行没有 CONSUMER-ID，删除后这些行消失：`{ $command }`。在 kaas 上，请改为查看快照中该组的 Offset 文件。
 
 ## Drills
 

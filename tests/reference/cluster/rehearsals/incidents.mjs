@@ -180,7 +180,7 @@ async function damagedFile(rehearsal, damage) {
   await rehearsal.expectAllRead(["billing"]);
 }
 
-/** Runs the runbook's Kafka commands. Each reset must undo a skip. */
+/** Runs the runbook's Kafka commands. Each reset must undo a skip, and the last command must remove the offsets. */
 async function wholeRunbook(rehearsal) {
   const { applications, cluster } = rehearsal;
   const variables = {
@@ -206,9 +206,11 @@ async function wholeRunbook(rehearsal) {
       await rehearsal.countWithoutSteps();
       await rehearsal.stop();
     }
+    if (command.includes("--delete-offsets")) await rehearsal.stop();
     assert.doesNotMatch(await rehearsal.runPrinted(command, variables), /^Error/m);
     if (isReset) await rehearsal.expectAllRead();
   }
+  assert.deepEqual(await rehearsal.admin((admin) => admin.fetchOffsets({ groupId: "billing" })), []);
 }
 
 const COMMON = {
