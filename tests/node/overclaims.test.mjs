@@ -15,6 +15,7 @@ for (const set of [
   "guard",
   "on-call",
   "overclaims",
+  "problems",
   "reasons",
   "rollouts",
   "statements",
