@@ -81,14 +81,16 @@ impl VolumeHealth {
         let files = volume.groups.iter();
         let corrupt =
             files.filter(|file| matches!(file.content, Content::Refused(_) | Content::Empty));
-        let has = |kind: &FindingKind| found.iter().any(|one| one.released() == kind);
-        let mut kinds = catalog::kinds().iter().copied().filter(|kind| has(kind));
+        let has = |kind: &FindingKind| found.contains(&kind);
+        let mut kinds = catalog::named_kinds().into_iter().filter(|kind| has(kind));
         Self {
             errors: totals.errors,
             warnings: totals.warnings,
             corrupt_groups: u32_of(corrupt.count()),
             has_old_offsets: has(catalog::OFFSETS_IN_OLD_SHAPE),
-            hold: kinds.clone().find(|kind| kind.holds_restart()),
+            hold: kinds
+                .clone()
+                .find(|kind| kind.holds_restart() && !kind.suspects_freeze()),
             other_error: (kinds.clone())
                 .filter(|kind| kind.severity == Severity::Error)
                 .filter(|kind| !kind.has_unloadable_offsets() && !kind.reuses_producer_ids())

@@ -156,7 +156,11 @@ pub fn answered_rollout(
 ) -> Result<AnsweredRollout, ArgumentError> {
     assignment_of(volume)?;
     let (health, mut repairs, mut culprits) = {
-        let report = LazyReport::of_copy(volume, extras, Options::default(), ignore);
+        let known = Options {
+            now: extras.time,
+            ..Options::default()
+        };
+        let report = LazyReport::of_copy(volume, extras, known, ignore);
         let repairs = Repairs::of(&report.findings.built);
         let has_gate = redaction.is_none()
             && options

@@ -130,7 +130,7 @@ impl PlanStart {
             };
             (Arc::from(file.group_id.as_str()), facts)
         });
-        let clock = Clock::of(volume, None);
+        let clock = Clock::of(volume, extras.time);
         // Scan the groups again only if there is a broker to name.
         let frozen = health
             .frozen

@@ -212,9 +212,9 @@ step-variable = ${ $name } { $name ->
     [DATETIME] 是 UTC 时间，例如 2026-01-31T09:00:00.000
     [OFFSETS_FILE] 是不带表头的 CSV 文件，每行形如 orders,0,42
     [REASSIGNMENT] 是列出新副本的文件，例如 {"{"}"version":1,"partitions":[{"{"}"topic":"orders","partition":0,"replicas":[1,2,3]{"}"}]{"}"}
-    [NEXT_BLOCK] 该倍数，例如 1000000000
-    [EDITED] 你修正后的文件副本
-    [CHART] 已安装版本的 chart（目录或压缩包）
+    [NEXT_BLOCK] 是该倍数，例如 1000000000
+    [EDITED] 是你修正后的文件副本
+    [CHART] 是已安装版本的 chart（目录或压缩包）
     [COPY] 是快照的路径
     [EARLIER] 是更早那份快照的路径
     [BEFORE] 是第一份快照的路径

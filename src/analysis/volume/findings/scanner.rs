@@ -74,7 +74,10 @@ impl Scanner {
                     .map(|fence| offsets::outdated_assignment(view, fence)),
             );
             found.extend(activity::findings(volume, view, clock, extras));
-            found.extend(activity::listed_dead(volume, view, clock, extras));
+            // An outdated file does not show which brokers are listed as dead now.
+            if self.ahead.is_none() {
+                found.extend(activity::listed_dead(volume, view, clock, extras));
+            }
         }
         found.extend(self.names.findings(volume, source.groups));
         found.extend(transactions::findings(volume, view, clock, slots));
