@@ -237,7 +237,7 @@ fn require_assignment(text: &Text, name: &str) -> Result<(), InputError> {
         .take(HEADER_LINES)
         .find(|line| is_header_of_lag(line));
     match text.format() {
-        Format::Assignment if is_shortened(content) => unsupported(SHORTENED),
+        Format::Assignment if is_shortened(&text.text) => unsupported(SHORTENED),
         Format::Assignment if is_wrapped(content) => unsupported(WRAPPED),
         Format::Assignment => Ok(()),
         _ if is_stub && name.ends_with(ASSIGNMENT) => Ok(()),

@@ -34,6 +34,12 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
                 .unless
                 .is_some_and(|kind| has_frame(line, kind, group))
         });
+        evidence.retain(|line| {
+            group
+                .index
+                .next_of_consumer(statement.handled_by, line)
+                .is_none()
+        });
         let count: u64 = evidence.iter().map(|line| line.count).sum();
         let passed = statement
             .passed
@@ -70,6 +76,21 @@ fn has_passed(lines: &[Entry<'_>], ending: Ending, cluster: &Cluster<'_>) -> boo
     match ending {
         Ending::NotRepeated => lines.is_sorted_by(|one, next| next.at - one.at > REPETITION_MS),
         Ending::FollowedBy(kind) => is_followed(kind, 0),
-        Ending::NextController => is_followed(Kind::Elected, ELECTION_MS),
+        Ending::NextController => {
+            is_followed(Kind::Elected, ELECTION_MS)
+                || lines
+                    .last()
+                    .is_some_and(|last| has_abdicated(last, cluster))
+        }
     }
+}
+
+/// Whether the broker that wrote this line has since stopped or lost the Lease.
+fn has_abdicated(last: &Entry<'_>, cluster: &Cluster<'_>) -> bool {
+    let of = |signal| cluster.index.of(signal).iter();
+    let lost = of(Signal::Stated).filter(|line| line.kind() == Some(Kind::LostLease));
+    let mut ends = lost
+        .chain(of(Signal::BrokerStopping))
+        .chain(of(Signal::BrokerStarted));
+    ends.any(|line| line.id > last.id && line.process_key() == last.process_key())
 }

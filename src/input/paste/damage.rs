@@ -9,11 +9,20 @@ fn is_json(text: &str) -> bool {
     serde_json::from_str::<IgnoredAny>(text).is_ok()
 }
 
-/// Whether an ellipsis stands outside its strings.
+/// Whether an ellipsis stands outside its strings or as an item of a list, or an editor has ended a cut string with a newline.
 pub(crate) fn is_shortened(text: &str) -> bool {
     let plain = text.replace("\\\\", "").replace("\\\"", "");
-    let mut outside = plain.split('"').step_by(2);
-    outside.any(|part| ELLIPSES.iter().any(|mark| part.contains(mark)))
+    let parts = Vec::from_iter(plain.split('"'));
+    let has_mark = |part: &&str| ELLIPSES.iter().any(|mark| part.contains(mark));
+    let is_item = |around: &[&str]| {
+        matches!(around, [before, item, after] if ELLIPSES.contains(item)
+            && before.trim_end().ends_with(['[', ','])
+            && after.trim_start().starts_with([']', ',']))
+    };
+    let is_cut = parts.len().is_multiple_of(2)
+        && text.ends_with('\n')
+        && serde_json::from_str::<IgnoredAny>(text.trim_end()).is_err_and(|error| error.is_eof());
+    is_cut || parts.iter().step_by(2).any(has_mark) || parts.windows(3).step_by(2).any(is_item)
 }
 
 /// Whether it is invalid only because of its line ends.

@@ -2,7 +2,7 @@
 //!
 //! To add one, give its rows a new kind, and add a row here with its messages. No rule has to change.
 
-use orrery_input::log::Kind;
+use orrery_input::log::{Kind, Signal};
 
 use super::*;
 use crate::Confidence::{self, High, Medium};
@@ -18,6 +18,8 @@ pub(crate) struct Statement {
     pub along: Option<Kind>,
     /// A line does not show the case if its stack trace has a frame of this kind.
     pub unless: Option<Kind>,
+    /// Nor does it if its consumer goes on with one of these.
+    pub handled_by: &'static [Signal],
 }
 
 /// What shows that a fault has passed.
@@ -27,7 +29,7 @@ pub(crate) enum Ending {
     NotRepeated,
     /// A broker logs a line of this kind after the last one.
     FollowedBy(Kind),
-    /// Another controller is elected after the last one.
+    /// The controller that wrote the last one stops, loses the Lease or is succeeded.
     NextController,
 }
 
@@ -39,6 +41,7 @@ const fn states(kind: Kind, case: &'static Case) -> Statement {
         passed: None,
         along: None,
         unless: None,
+        handled_by: &[],
     }
 }
 
@@ -76,7 +79,10 @@ pub(crate) const STATEMENTS: &[Statement] = &[
         confidence: Medium,
         ..states(Kind::UnpolledRebalance, &UNPOLLED_REBALANCE)
     },
-    states(Kind::NoResetPolicy, &NO_RESET_POLICY),
+    Statement {
+        handled_by: &[Signal::Seek, Signal::OffsetFound],
+        ..states(Kind::NoResetPolicy, &NO_RESET_POLICY)
+    },
 ];
 
 /// A case with the title and the runbook entry of its cause.
@@ -197,7 +203,7 @@ const UNWRITTEN_ASSIGNMENT: Case = Case {
         keys::EFFECT_UNWRITTEN_ASSIGNMENT,
         &[&[
             Action.of(keys::COORDINATOR_UNAVAILABLE_ADVICE_VOLUME, &[KAAS]),
-            MovesGroups
+            Action
                 .of(keys::COORDINATOR_UNAVAILABLE_ADVICE_RECOMPUTE, &[KAAS])
                 .caution()
                 .using(Tool::Recompute),
@@ -256,6 +262,10 @@ const NO_HEARTBEAT_SERVER: Case = Case {
 };
 
 const HEARTBEAT_SERVER_REPLACED: Case = Case {
+    heading: Some([
+        keys::STATED_NO_HEARTBEAT_SERVER_TITLE,
+        keys::STATED_HEARTBEAT_SERVER_REPLACED_REPAIR,
+    ]),
     summary: keys::STATED_HEARTBEAT_SERVER_REPLACED,
     effect: keys::EFFECT_HEARTBEAT_SERVER_REPLACED,
     severity: Severity::Passing,

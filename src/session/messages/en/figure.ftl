@@ -780,7 +780,7 @@ outcome-switched-off = Nothing will move the groups of the stopped broker, becau
 } are off in this scenario.
 outcome-waited = Groups waited for their broker to return, because failover is off. { outcome-switch-on }
 outcome-refused = The broker refused the { $api } with { $error }.
-outcome-topic-missing = consumers subscribe to a topic that does not exist
+outcome-topic-missing = no partition lost its consumer, but a subscribed topic does not exist
 outcome-missing-topics = { $count ->
     [one] The topic { $names } does not exist, so its
    *[other] The topics { $names } do not exist, so their

@@ -599,7 +599,7 @@ outcome-switched-off = 该场景关闭了{ $off ->
 }，因此已停止的 broker 上的组永远不会迁移。
 outcome-waited = 故障切换已关闭，因此这些组一直等到其 broker 恢复。{ outcome-switch-on }
 outcome-refused = broker 以 { $error } 拒绝了 { $api }。
-outcome-topic-missing = 消费者订阅了不存在的主题
+outcome-topic-missing = 没有分区失去消费者，但订阅的主题不存在
 outcome-missing-topics = 主题 { $names } 不存在，因此订阅者在那里没有可读取或可丢失的记录。
 outcome-switch-on = 要模拟故障切换，请在开始时设置 "failover": "auto"，并去掉 "clock" 和 "elections"。
 
@@ -677,7 +677,7 @@ review-keeps-if = 如果{ $situation }，你的设计能保住 Offset
 review-keeps-if-except = 如果{ $situation }，你的设计能保住 Offset（{ $condition }除外）
 review-loses-if = 如果{ $situation }，kaas 能保住的 Offset 会丢失
 review-still-loses-if = 如果{ $situation }，Offset 仍会丢失
-review-reads-always = 代价是每次提交和获取都多读一次文件，并假定这次读取与写入之间没有其他 broker 写入
+review-reads-always = 代价是每次提交和 OffsetFetch 都多读一次文件，并假定这次读取与写入之间没有其他 broker 写入
 review-reads-once = 代价是 broker 内存中没有 Offset 时要多读一次文件
 review-refusals = 每次迁移后它都会拒绝提交，因此 commitSync() 会抛出异常
 review-newly-kept = 只有你的设计满足这项保证：“{ $guarantee }”
