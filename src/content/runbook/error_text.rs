@@ -10,10 +10,8 @@ use crate::lessons;
 
 /// A part of an error text is one too, if it has this many words or is a name in code.
 const PART_WORDS_MIN: usize = 2;
-/// The words with which people ask, or say when they see an error. The rest of a log line rarely has one.
-const OWN_WORDS: [&str; 8] = [
-    "how", "why", "when", "whenever", "after", "while", "during", "since",
-];
+/// The words with which people say when they see an error. The rest of a log line rarely has one.
+const CIRCUMSTANCES: [&str; 6] = ["when", "whenever", "after", "while", "during", "since"];
 
 /// `None` if the query has no error text and is no name that an entry has.
 pub(super) fn lookup(
@@ -86,7 +84,7 @@ pub(super) fn lookup(
     (!entries.is_empty()).then_some(entries)
 }
 
-/// The query in lower case without its error texts. It is empty unless the user has added words of their own.
+/// The query in lower case without its error texts. It is empty unless it says when the error occurs.
 pub(super) fn rest(query: &str, entries: &[RunbookEntry]) -> String {
     let errors = errors_named_in(query);
     let of_errors = errors.iter().flat_map(|error| {
@@ -109,7 +107,7 @@ pub(super) fn rest(query: &str, entries: &[RunbookEntry]) -> String {
     match rest != whole
         && rest
             .split_whitespace()
-            .any(|word| OWN_WORDS.contains(&word))
+            .any(|word| CIRCUMSTANCES.contains(&word))
     {
         true => rest,
         false => String::new(),

@@ -56,12 +56,11 @@ pub fn search_runbook(query: &str, locale: Locale) -> RunbookMatches {
                 found.extend(answers);
             }
             // An error has many causes, and the rest of the question can say which.
-            let (ranked, is_guess) = question::rank(&error_text::rest(query, &all));
-            let is_cause = |entry: &RunbookEntry| found.iter().any(|own| own.id == entry.id);
+            let (ranked, _) = question::rank(&error_text::rest(query, &all));
             let mut ranked = ranked.iter().filter_map(|index| all.get(*index));
-            if let Some(best) = ranked.find(|entry| !is_guess || is_cause(entry)) {
-                found.retain(|entry| entry.id != best.id);
-                found.insert(0, best.clone());
+            let best = ranked.find_map(|entry| found.iter().position(|own| own.id == entry.id));
+            if let Some(leading) = best.and_then(|best| found.get_mut(..=best)) {
+                leading.rotate_right(1);
             }
             (found, false)
         }),

@@ -40,7 +40,7 @@ pub(super) fn entries(locale: Locale) -> [RunbookEntry; 3] {
     let static_member = RunbookEntry {
         id: "remove-static-member",
         title: text(keys::REMOVE_MEMBER_TITLE),
-        systems: text(keys::RUNBOOK_KAFKA),
+        systems: text(keys::RUNBOOK_BOTH),
         errors: Vec::new(),
         explanation: text(keys::REMOVE_MEMBER_EXPLANATION),
         remedies: vec![
