@@ -9,10 +9,10 @@ import { consume, findTables } from "./kafka-tables.js";
 
 /** @typedef {{ kind: "exact" | "atLeast", value: number } | { kind: "unknown" }} Amount How much a plan knows of a number. */
 
-/** @type {typeof import("./types.js").plan} */
-export function plan(files, changes, settings) {
-  return planWithFigure(files, changes, settings).plan;
-}
+// The core returns the gate that the first overload promises.
+export const plan = /** @type {typeof import("./types.js").plan} */ (
+  (files, changes, settings) => planWithFigure(files, changes, settings).plan
+);
 
 /**
  * @param {Parameters<typeof plan>[0]} files
