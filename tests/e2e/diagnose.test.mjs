@@ -203,7 +203,7 @@ test("the start names the copy command, and a finding explains only the variable
   await button(page, "Try an example volume").click();
   await page.getByRole("button", { name: /^Every commit fails/ }).click();
   const hints = await page.locator(".diagnose-details .command-fields .hint:visible").allInnerTexts();
-  assert.deepEqual(hints.join().match(/\$[A-Z]+/g), ["$RELEASE", "$STATE"]);
+  assert.deepEqual(hints.join().match(/\$[A-Z]+/g), ["$RELEASE", "$STATE", "$EDITED"]);
 });
 
 test("a copy from a rollout says to wait, in Diagnose, in a ticket and in Cluster", async (t) => {
