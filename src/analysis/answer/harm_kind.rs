@@ -32,6 +32,8 @@ enum Outage {
     No,
     /// A replica of a partition is not in sync.
     Replicas,
+    /// A pod of kaas and `assignment.json` disagree. A comparison reports that as a broker that is not back.
+    Pod,
     /// A broker, a controller or a reassignment has yet to catch up.
     Other,
 }
@@ -97,8 +99,8 @@ harms! {
     ProducerIds          { urgency: ActSoon, restart: Holds,  outage: No,       stage: Files }
     SharedProducerId     { urgency: ActNow,  restart: Allows, outage: No,       stage: Files }
     UnreadFolder         { urgency: Check,   restart: Allows, outage: No,       stage: Files }
-    NotReady             { urgency: ActNow,  restart: Holds,  outage: No,       stage: Restart }
-    ListedDead           { urgency: ActSoon, restart: Holds,  outage: No,       stage: Restart }
+    NotReady             { urgency: ActNow,  restart: Holds,  outage: Pod,      stage: Restart }
+    ListedDead           { urgency: ActSoon, restart: Holds,  outage: Pod,      stage: Restart }
     Frozen               { urgency: Check,   restart: Allows, outage: No,       stage: Restart }
     NoCommits            { urgency: Check,   restart: Allows, outage: No,       stage: Rest }
     OffsetsDirectory     { urgency: ActSoon, restart: Holds,  outage: No,       stage: Rest }
@@ -162,6 +164,10 @@ impl HarmKind {
 
     pub(crate) const fn is_outage(self) -> bool {
         !matches!(self.declaration().outage, Outage::No)
+    }
+
+    pub(crate) const fn is_of_pod(self) -> bool {
+        matches!(self.declaration().outage, Outage::Pod)
     }
 
     pub(crate) const fn lacks_replicas(self) -> bool {

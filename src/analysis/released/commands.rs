@@ -2,7 +2,7 @@
 
 use orrery_model::base::messages::Message;
 
-use crate::answer::{Command, Shell, Target, Variable};
+use crate::answer::{Action, Command, Shell, Target, Variable, actions};
 use crate::keys;
 use crate::volume::{Finding, FindingKind};
 use crate::wording::shell_word;
@@ -40,7 +40,8 @@ impl Finding {
     /// The command of a redacted finding has placeholders instead of names.
     #[must_use]
     pub fn command(&self) -> Option<String> {
-        self.command_for(self.kind.action).map(Command::released)
+        self.command_for(self.kind.main_action()?)
+            .map(Command::released)
     }
 }
 
@@ -48,6 +49,18 @@ impl FindingKind {
     /// The command of this kind with placeholders.
     #[must_use]
     pub fn command_template(&'static self) -> Option<String> {
-        self.action.template().map(Command::released)
+        self.main_action()?
+            .command([None, None, None], Vec::new())
+            .map(Command::released)
+    }
+
+    /// The first command of its steps that concerns the finding itself. One that needs a value from the user does not count.
+    fn main_action(&self) -> Option<Action> {
+        let all = actions(self.steps);
+        let moves_group = all.contains(&Action::Recompute);
+        let mut own = all.into_iter().filter(|action| {
+            *action != Action::Snapshot && !(moves_group && *action == Action::Pod)
+        });
+        own.next().filter(|action| *action != Action::NextBlock)
     }
 }

@@ -7,7 +7,7 @@ use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::first_few;
 
-use crate::answer::{Command, Remedy, Step, then};
+use crate::answer::{Command, Remedy, Step, repair_file, then};
 use crate::keys;
 use crate::volume::{Finding, catalog::Id};
 
@@ -80,7 +80,7 @@ fn reassignment(first: &Finding) -> Vec<Step> {
     let (before_move, before_start): (Vec<_>, Vec<_>) =
         (first.preconditions().iter()).partition(|repair| repair.is_of_reassignment());
     let mut steps = vec![Remedy::SaveOffsets.step()];
-    steps.extend(before_move.iter().map(|repair| repair.step()));
+    steps.extend(before_move.into_iter().map(repair_file));
     steps.push(Step::new(keys::STEP_RECOMPUTE).running(Command::Recompute));
     if let (Id::ENTRY_NAMES_DEAD_BROKER, Some(broker)) = (first.kind.id, first.broker()) {
         let repairs = before_start.iter().map(|repair| repair.message());

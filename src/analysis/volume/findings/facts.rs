@@ -4,14 +4,14 @@
 //! that only the message shows needs no field: see [`Finding::with`].
 //!
 //! To add a fact, give [`Facts`] a field and [`Finding`] a setter. The compiler then asks how to
-//! redact the field and how the advice names it.
+//! redact the field.
 //! Redaction hides a text argument that is no known name, unless `redact/text.rs` lists it as safe.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::messages::Message;
 
 use super::catalog::Id;
 use super::{Finding, Kind, NO_BROKER};
@@ -103,32 +103,14 @@ impl Facts {
             .flatten()
     }
 
-    /// The advice includes the sentences of all steps, so it needs every argument that they have.
+    /// The sentences of all steps as one message.
     pub fn advice(&self, kind: &Kind) -> Message {
-        let Self {
-            broker,
-            home,
-            transaction: _,
-            coordinator: _,
-            marker,
-            is_resent,
-            skewed_lag: _,
-            skew,
-            fix,
-            last_in_sync,
-            is_last_running,
-            out_of_sync: _,
-            throttles: _,
-            replaced_voters,
-            exposed: _,
-            accepts: _,
-        } = self;
-        if let Some(brokers) = last_in_sync {
+        if let Some(brokers) = &self.last_in_sync {
             let caution = match kind.id {
                 Id::OFFSETS_PARTITION_OFFLINE => keys::ADVICE_OFFLINE_OFFSETS,
                 _ => keys::ADVICE_OFFLINE_RECORDS,
             };
-            let key = match is_last_running {
+            let key = match self.is_last_running {
                 true => keys::STEP_CHECK_LAST_IN_SYNC,
                 false => keys::STEP_START_LAST_IN_SYNC,
             };
@@ -137,41 +119,39 @@ impl Facts {
                 .with("brokers", listed(brokers));
             return then(start, caution.into());
         }
-        if let Some(advice) = Remedy::replace_voters(replaced_voters)
+        if let Some(advice) = Remedy::replace_voters(&self.replaced_voters)
             .into_iter()
             .map(|step| step.text)
             .reduce(then)
         {
             return advice;
         }
-        let key = match fix {
+        let key = match self.fix {
             Some(Fix::RemoveByteOrderMark) => keys::ADVICE_BYTE_ORDER_MARK,
-            _ if *is_resent => keys::FINDING_TRANSACTION_OWES_MARKERS_ADVICE,
+            _ if self.is_resent => keys::FINDING_TRANSACTION_OWES_MARKERS_ADVICE,
             _ => kind.advice,
         };
-        let partition = match skew {
+        let arguments = self.arguments().into_iter();
+        arguments.fold(Message::new(key), |message, (name, value)| {
+            message.with(name, value)
+        })
+    }
+
+    /// The arguments of the advice and of the steps. A sentence shows a missing one as a placeholder.
+    pub fn arguments(&self) -> Vec<(&'static str, String)> {
+        let partition = match self.skew {
             Some(Skew::HotPartition { partition }) => Some(partition.to_string()),
             _ => None,
         };
-        let arguments = [
-            ("broker", broker.as_deref()),
-            ("home", home.as_deref()),
-            ("which", marker.map(<&str>::from)),
+        let all = [
+            ("broker", self.broker.as_deref()),
+            ("home", self.home.as_deref()),
+            ("which", self.marker.map(<&str>::from)),
             ("partition", partition.as_deref()),
         ];
-        sentence(key, &arguments)
+        let known = |(name, value): (_, Option<&str>)| Some((name, value?.to_owned()));
+        all.into_iter().filter_map(known).collect()
     }
-}
-
-/// A message with those arguments that are known. It shows the others as placeholders.
-pub(super) fn sentence(key: Key, arguments: &[(&'static str, Option<&str>)]) -> Message {
-    let mut message = Message::new(key);
-    for &(name, value) in arguments {
-        if let Some(value) = value {
-            message = message.with(name, value);
-        }
-    }
-    message
 }
 
 impl Finding {

@@ -9,6 +9,7 @@ mod assignment;
 #[doc(hidden)]
 pub mod catalog;
 mod command;
+mod declarations;
 mod entries;
 mod exposure;
 pub(crate) mod facts;

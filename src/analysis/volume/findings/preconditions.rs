@@ -10,8 +10,7 @@ use orrery_model::kaas::ownership::View;
 
 use super::Finding;
 use super::catalog::{Id, Kind};
-use super::command::Action;
-use crate::answer::{Command, Fix, Step};
+use crate::answer::{Action, Fix, actions};
 use crate::keys;
 use crate::volume::forecast::{can_displace, rehashes};
 
@@ -41,11 +40,6 @@ impl Precondition {
     /// Whether it precedes a reassignment, and not the start of one broker.
     pub const fn is_of_reassignment(&self) -> bool {
         matches!(self.damage, Damage::MovedOffsets { .. })
-    }
-
-    pub fn step(&self) -> Step {
-        let repair = |fix| Command::RepairFile(Some(self.file.clone()), fix);
-        Step::new(self.message()).running(self.fix.map(repair))
     }
 
     pub fn message(&self) -> Message {
@@ -174,7 +168,7 @@ impl Preconditions {
                 Damage::Offsets { more_files }
             }));
         }
-        if finding.kind.action == Action::Recompute {
+        if actions(finding.kind.steps).contains(&Action::Recompute) {
             let is_new = |one: &&Precondition| needed.iter().all(|own| own.file != one.file);
             let moved = self.moved.as_ref().filter(is_new);
             needed.extend(moved.cloned());

@@ -1,6 +1,8 @@
-//! What an answer can advise for a cluster. Findings, comparisons and plans take their remedies from here.
-//!
-//! A sentence that only one kind of finding needs stands with that kind, in `volume/findings/remedy.rs`.
+//! What an answer can advise. The declarations of problems, the comparisons and the plans take their steps from here.
+
+mod action;
+mod procedure;
+pub mod shared;
 
 use std::sync::Arc;
 
@@ -9,6 +11,9 @@ use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
 
+pub use self::action::Action;
+pub(crate) use self::procedure::{Known, actions, repair_file};
+pub use self::procedure::{Operation, Procedure};
 use super::{Assigned, BrokerAction, Command, Election, Fix, Step, System, then};
 use crate::keys;
 use crate::wording::{counted, listed};
@@ -29,7 +34,7 @@ pub struct Throttle {
     pub settings: Vec<&'static str>,
 }
 
-#[derive(Clone)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Remedy<'a> {
     // Evidence
     CopyKafka,

@@ -1,0 +1,111 @@
+//! The commands of declared steps, without their names.
+
+use crate::answer::{BrokerAction, Command, ResetTo, System};
+use crate::ignore::{BROKER_NOT_BACK, Field, Subject};
+use crate::volume::catalog::ASSIGNMENT_IGNORED;
+
+/// What the command of a declared step does. The problem supplies the names.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Action {
+    /// There is no command.
+    Nothing,
+    /// Takes a snapshot of kaas.
+    Snapshot,
+    /// Creates a topic, which makes the controller write a new assignment.
+    Recompute,
+    /// Saves the problem's file on the operator's machine.
+    Backup,
+    /// Replaces that file with a corrected one.
+    PutBack,
+    /// Lists the problem's file on the volume.
+    List,
+    /// Lists the broker pods.
+    Pods,
+    /// Describes the pod of the problem's broker.
+    Pod,
+    /// Deletes that pod, although it is not Ready.
+    ReplacePod,
+    /// Deletes the pod of the controller, although brokers ignore its assignment.
+    RestartController,
+    /// Writes the producer id block of the problem's broker.
+    NextBlock,
+    /// Prints the log of the transaction coordinator or of the problem's broker.
+    Log,
+    /// Prints the configured number of transaction slots.
+    Slots,
+    /// Lists the members of the problem's group.
+    Members,
+    /// Describes Apache Kafka's `__consumer_offsets`, with these further flags.
+    OffsetsTopic(&'static str),
+    /// Describes Apache Kafka's controllers.
+    Quorum,
+    /// Lists its running reassignments.
+    Reassignments,
+    /// Lists the partitions of all topics that this flag selects.
+    Topics(&'static str),
+    /// Describes the problem's group in Apache Kafka, with these further flags.
+    Group(&'static str),
+    /// Corrects the problem's offsets file, if it has one right content.
+    Repair,
+    /// Resets the problem's partitions to their first offsets.
+    Reset,
+    /// Restarts the coordinator of the problem's group under `guard`.
+    Restart,
+}
+
+impl Action {
+    /// An unknown name becomes a shell variable. `accepts` has entries of `--ignore` for `guard`.
+    pub(crate) fn command(
+        self,
+        [file, group, broker]: [Option<String>; 3],
+        accepts: Vec<String>,
+    ) -> Option<Command> {
+        let delete_pod = |broker, own_code: Option<&str>| {
+            let own = own_code.map(|code| Subject::of(Field::Code, code).entry());
+            BrokerAction::DeletePods(vec![vec![broker]])
+                .guarded(System::Kaas, own.into_iter().chain(accepts).collect())
+        };
+        Some(match self {
+            Self::Nothing | Self::Repair => return None,
+            Self::Snapshot => Command::Copy(System::Kaas),
+            Self::Recompute => Command::Recompute,
+            Self::Backup => Command::SaveFile(file),
+            Self::PutBack => Command::PutFile(file),
+            Self::List => Command::ListFile(file),
+            Self::Pods => Command::ListPods,
+            Self::Pod => Command::DescribePod(broker),
+            // Another broker that is not back must not keep this one from being replaced.
+            Self::ReplacePod => delete_pod(broker, Some(BROKER_NOT_BACK)),
+            Self::RestartController => delete_pod(broker, Some(ASSIGNMENT_IGNORED.name())),
+            Self::NextBlock => {
+                Command::SetNextBlock(broker.map(|id| format!("producer_ids/{id}.json")))
+            }
+            Self::Log => Command::PodLog(broker),
+            Self::Slots => Command::PrintSlots,
+            Self::Members => Command::Members(group),
+            Self::OffsetsTopic(flags) => Command::OffsetsTopic(flags),
+            Self::Quorum => Command::DescribeQuorum,
+            Self::Reassignments => Command::ListReassignments,
+            Self::Topics(filter) => Command::Topics(filter),
+            Self::Group(flags) => Command::Group(group, flags),
+            Self::Restart => delete_pod(broker, None),
+            Self::Reset => Command::reset_to_start(group, None, Vec::new()),
+        })
+    }
+}
+
+impl Command {
+    pub(crate) const fn reset_to_start(
+        group: Option<String>,
+        topic: Option<String>,
+        partitions: Vec<u32>,
+    ) -> Self {
+        Self::Reset {
+            group,
+            topic,
+            partitions,
+            to: ResetTo::PartitionStart,
+            offset: None,
+        }
+    }
+}

@@ -1,0 +1,116 @@
+//! The form in which a problem declares its steps, and the steps that this gives for the facts of one case.
+
+use orrery_model::base::messages::{Key, Message};
+
+use super::{Action, Remedy, Throttle};
+use crate::answer::{Command, Step};
+use crate::volume::Precondition;
+
+/// The steps of a repair in their order.
+pub type Procedure = &'static [Operation];
+
+#[derive(Debug, PartialEq, Eq)]
+pub enum Operation {
+    Say(Key),
+    Run(Key, Action),
+    /// An alternative to the step before it.
+    Or(Key, Action),
+    /// When to skip the steps that follow.
+    Unless(Key),
+    Use(Remedy<'static>),
+    Follow(Procedure),
+    /// The advice of a finding is the step.
+    Advice(Action),
+    /// Repairs the files that a moved group or a started broker would read.
+    RepairFiles,
+    /// Stops the consumers of the groups that the restart of a kaas broker can move.
+    StopExposed,
+    /// Brings the replicas of Kafka's brokers back in sync.
+    StartBrokers,
+}
+
+/// What is known about one case of a problem. By default nothing is, and the commands have shell variables.
+#[derive(Default)]
+pub(crate) struct Known<'a> {
+    /// The arguments of the sentences.
+    pub arguments: Vec<(&'static str, String)>,
+    pub advice: Option<Message>,
+    pub files: &'a [Precondition],
+    pub exposed: Option<&'a [String]>,
+    /// The nodes of Kafka that the steps act on.
+    pub nodes: &'a [u32],
+    /// A throttle is removed first, because it can keep any repair of replicas from ending.
+    pub throttles: &'a [Throttle],
+    /// Fills the names into a command.
+    pub command: Option<&'a dyn Fn(Action) -> Option<Command>>,
+}
+
+impl Known<'_> {
+    pub fn steps(&self, procedure: Procedure) -> Vec<Step> {
+        let throttles = self
+            .throttles
+            .iter()
+            .map(|one| Remedy::RemoveThrottle(one).step());
+        throttles.chain(self.follow(procedure)).collect()
+    }
+
+    fn follow(&self, procedure: Procedure) -> Vec<Step> {
+        let Some((first, rest)) = procedure.split_first() else {
+            return Vec::new();
+        };
+        let run = |text, action| Step::new(text).running(self.command(action));
+        let mut later = self.follow(rest);
+        let own = match first {
+            Operation::Say(key) => vec![Step::new(self.sentence(*key))],
+            Operation::Run(key, action) => vec![run(self.sentence(*key), *action)],
+            Operation::Or(key, action) => {
+                vec![Step::alternative(self.sentence(*key)).running(self.command(*action))]
+            }
+            Operation::Unless(key) if !later.is_empty() => {
+                vec![later.remove(0).unless(self.sentence(*key))]
+            }
+            Operation::Unless(_) => Vec::new(),
+            Operation::Use(remedy) => vec![remedy.step()],
+            Operation::Follow(procedure) => self.follow(procedure),
+            Operation::Advice(action) => {
+                Vec::from_iter(self.advice.clone().map(|text| run(text, *action)))
+            }
+            Operation::RepairFiles => self.files.iter().map(repair_file).collect(),
+            Operation::StopExposed => vec![Remedy::StopExposed(self.exposed).step()],
+            Operation::StartBrokers => vec![Remedy::StartBrokers(self.nodes.to_vec()).step()],
+        };
+        [own, later].concat()
+    }
+
+    fn sentence(&self, key: Key) -> Message {
+        let arguments = self.arguments.iter();
+        arguments.fold(Message::new(key), |message, (name, value)| {
+            message.with(name, value.as_str())
+        })
+    }
+
+    fn command(&self, action: Action) -> Option<Command> {
+        match self.command {
+            Some(fill) => fill(action),
+            None => action.command([None, None, None], Vec::new()),
+        }
+    }
+}
+
+pub(crate) fn repair_file(file: &Precondition) -> Step {
+    let repair = |fix| Command::RepairFile(Some(file.file.clone()), fix);
+    Step::new(file.message()).running(file.fix.map(repair))
+}
+
+/// What the commands do that the procedure declares by their action, in order.
+pub(crate) fn actions(procedure: Procedure) -> Vec<Action> {
+    let of = |operation: &Operation| match operation {
+        Operation::Run(_, action) | Operation::Or(_, action) | Operation::Advice(action) => {
+            vec![*action]
+        }
+        Operation::StartBrokers => vec![Action::Topics("--under-replicated-partitions")],
+        Operation::Follow(inner) => actions(inner),
+        _ => Vec::new(),
+    };
+    procedure.iter().flat_map(of).collect()
+}

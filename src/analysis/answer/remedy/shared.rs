@@ -1,0 +1,59 @@
+//! The steps and procedures that the declarations of several problems share.
+
+use super::Operation::{Follow, RepairFiles, Run, Say, StopExposed, Use};
+use super::{Action, Operation, Procedure, Remedy};
+use crate::keys::*;
+
+pub const SAVE_OFFSETS: Operation = Use(Remedy::SaveOffsets);
+pub const SAVE_FILE: Operation = Run(STEP_SAVE_FILE, Action::Backup);
+pub const RECOMPUTE: Operation = Run(STEP_RECOMPUTE, Action::Recompute);
+pub const START_CONSUMERS: Operation = Use(Remedy::StartConsumers);
+pub const CHECK_RESULT: Operation = Use(Remedy::CheckResult);
+
+/// Makes the controller of kaas write a new assignment.
+pub const NEW_ASSIGNMENT: Procedure = &[SAVE_OFFSETS, RepairFiles, RECOMPUTE, CHECK_RESULT];
+
+/// Replaces the pod of a kaas broker that does not answer.
+pub const REPLACE_POD: Procedure = &[
+    RepairFiles,
+    StopExposed,
+    Run(STEP_DELETE_POD, Action::ReplacePod),
+    START_CONSUMERS,
+    CHECK_RESULT,
+];
+
+/// Makes a coordinator load an offsets file that has been corrected.
+pub const RELOAD_OFFSETS: Procedure = &[
+    RepairFiles,
+    StopExposed,
+    Run(STEP_RESTART_COORDINATOR, Action::Restart),
+    START_CONSUMERS,
+    CHECK_RESULT,
+];
+
+pub const REMOVE_BYTE_ORDER_MARK: Procedure = &[
+    Say(STEP_STOP_CONSUMERS),
+    SAVE_FILE,
+    Run(STEP_REMOVE_BYTE_ORDER_MARK, Action::Repair),
+    Follow(RELOAD_OFFSETS),
+];
+
+pub const RAISE_NEXT_BLOCK: Procedure = &[
+    StopExposed,
+    Run(STEP_NEXT_BLOCK, Action::NextBlock),
+    Run(STEP_RESTART_BROKER, Action::Restart),
+    START_CONSUMERS,
+    CHECK_RESULT,
+];
+
+pub const WRITE_MARKER: Procedure = &[
+    Run(STEP_SAVE_MARKER, Action::Backup),
+    Say(STEP_CHECK_STUCK),
+    Say(STEP_WRITE_MARKER),
+];
+
+pub const COUNT_SLOTS: Procedure = &[
+    Run(STEP_PRINT_SLOTS, Action::Slots),
+    Say(STEP_ANALYZE_SLOTS),
+    Say(STEP_OLD_PRODUCER),
+];
