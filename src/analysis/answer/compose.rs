@@ -2,7 +2,7 @@
 
 use orrery_model::base::messages::Message;
 
-use super::{Answer, Command, Harm, Stage, Step, Urgency};
+use super::{Answer, Command, Harm, Remedy, Stage, Step, Urgency};
 use crate::keys;
 
 /// Sorts harms by urgency, and then in the order of their repair.
@@ -34,8 +34,17 @@ impl Answer {
             self.urgency = Some(own.min(first.urgency));
         }
         let mut steps = Vec::new();
+        let has_restore = self
+            .harms
+            .iter()
+            .any(|harm| harm.stage == Stage::Offsets && !harm.steps.is_empty());
         for harm in &mut self.harms {
             let mut repair = std::mem::take(&mut harm.steps);
+            // Consumers must stay stopped until their offsets are restored.
+            let starts = repair
+                .iter_mut()
+                .filter(|step| has_restore && step.text == Remedy::StartConsumers.step().text);
+            starts.for_each(|step| step.text = keys::WORSE_DO_START_OTHERS.into());
             // One check of the replicas serves all brokers.
             if harm.stage == Stage::Brokers {
                 repair.retain(|step| !step.is_among(&steps));

@@ -1,9 +1,11 @@
-//! The table of every kind of harm to a cluster. `analyze`, `diff`, `guard`, `plan` and `diagnose` all read it.
+//! Declares every kind of harm to a cluster. `analyze`, `diff`, `guard`, `plan`, `diagnose` and the runbook read these rows.
 
 use orrery_model::base::messages::Message;
 
-use super::Urgency;
-use crate::keys;
+use super::Operation::*;
+use super::shared::*;
+use super::{Action, Procedure, Remedy, System, Urgency};
+use crate::keys::{self, *};
 
 /// When a harm is repaired among others of the same urgency, earliest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -38,7 +40,19 @@ enum Outage {
     Other,
 }
 
+/// Whether something is lost that no later snapshot brings back.
+enum Loss {
+    No,
+    /// It is a fact of the past, although a later write can hide it.
+    Past,
+    /// Like `Past`, and no offset brings the records back.
+    Records,
+    /// Records are gone with their topics, unless the snapshot only misses those.
+    Topics,
+}
+
 struct Declaration {
+    loss: Loss,
     urgency: Urgency,
     restart: Restart,
     outage: Outage,
@@ -46,7 +60,8 @@ struct Declaration {
 }
 
 macro_rules! harms {
-    ($($name:ident { urgency: $urgency:ident, restart: $restart:ident, outage: $outage:ident, stage: $stage:ident $(, code: $code:literal)? })+) => {
+    ($($name:ident { urgency: $urgency:ident, restart: $restart:ident, outage: $outage:ident, stage: $stage:ident, loss: $loss:ident
+        $(, code: $code:literal)? $(, steps: $steps:expr)? })+) => {
         /// Its name in kebab case selects its sentences in `harm-label`, `harm-repair` and `verdict-worst`.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, strum::IntoStaticStr, strum::VariantArray)]
         #[strum(serialize_all = "kebab-case")]
@@ -60,11 +75,21 @@ macro_rules! harms {
                         restart: Restart::$restart,
                         outage: Outage::$outage,
                         stage: Stage::$stage,
+                        loss: Loss::$loss,
                     },)+
                 }
             }
 
-            /// What scripts find it by, unless it comes from findings or problems, which have their own codes.
+            /// `None` if it comes from findings, which declare their own steps.
+            #[must_use]
+            pub const fn steps(self) -> Option<Procedure> {
+                match self {
+                    $($(Self::$name => Some($steps),)?)+
+                    _ => None,
+                }
+            }
+
+            /// What scripts find it by, unless it comes from findings, which have their own codes.
             #[must_use]
             pub fn code(self) -> &'static str {
                 match self {
@@ -78,77 +103,95 @@ macro_rules! harms {
 
 // `code` is a released code that differs from the name. Reports list their findings in this order, so those of errors come first.
 harms! {
-    NoBroker             { urgency: ActNow,  restart: Allows, outage: No,       stage: Brokers }
-    NoAssignment         { urgency: ActNow,  restart: Holds,  outage: No,       stage: Files }
-    BadAssignment        { urgency: ActNow,  restart: Holds,  outage: No,       stage: Files }
-    UnreadAssignment     { urgency: Check,   restart: Allows, outage: No,       stage: Files }
-    IgnoredAssignment    { urgency: ActNow,  restart: Holds,  outage: No,       stage: Files }
-    OldAssignment        { urgency: ActNow,  restart: Holds,  outage: No,       stage: Files }
-    Quorum               { urgency: ActNow,  restart: Holds,  outage: Other,    stage: Brokers, code: "quorum-lost" }
-    Offline              { urgency: ActNow,  restart: Holds,  outage: Replicas, stage: Brokers }
-    BelowMinIsr          { urgency: ActNow,  restart: Holds,  outage: Replicas, stage: Brokers }
-    TopicOffline         { urgency: ActNow,  restart: Holds,  outage: Replicas, stage: Brokers, code: "partition-offline" }
-    TopicBelowMinIsr     { urgency: ActNow,  restart: Holds,  outage: Replicas, stage: Brokers, code: "below-min-isr" }
-    NoCoordinator        { urgency: ActNow,  restart: Allows, outage: No,       stage: Files }
-    Fenced               { urgency: ActNow,  restart: Allows, outage: No,       stage: Files, code: "commits-fail" }
-    BadOffsets           { urgency: ActNow,  restart: Holds,  outage: No,       stage: Files }
-    ConflictingPins      { urgency: ActSoon, restart: Allows, outage: No,       stage: Files }
-    BadSlot              { urgency: ActNow,  restart: Allows, outage: No,       stage: Files }
-    StuckTransaction     { urgency: ActNow,  restart: Allows, outage: No,       stage: Files }
-    WrongSlot            { urgency: ActSoon, restart: Allows, outage: No,       stage: Files }
-    ProducerIds          { urgency: ActSoon, restart: Holds,  outage: No,       stage: Files }
-    SharedProducerId     { urgency: ActNow,  restart: Allows, outage: No,       stage: Files }
-    UnreadFolder         { urgency: Check,   restart: Allows, outage: No,       stage: Files }
-    NotReady             { urgency: ActNow,  restart: Holds,  outage: Pod,      stage: Restart }
-    ListedDead           { urgency: ActSoon, restart: Holds,  outage: Pod,      stage: Restart }
-    Frozen               { urgency: Check,   restart: Allows, outage: No,       stage: Restart }
-    NoCommits            { urgency: Check,   restart: Allows, outage: No,       stage: Rest }
-    OffsetsDirectory     { urgency: ActSoon, restart: Holds,  outage: No,       stage: Rest }
-    UnstoredCommits      { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest }
-    Draining             { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest }
-    Markers              { urgency: Check,   restart: Allows, outage: No,       stage: Rest }
-    OwedMarkers          { urgency: Wait,    restart: Holds,  outage: No,       stage: Rest }
-    NoTimeout            { urgency: Check,   restart: Allows, outage: No,       stage: Rest }
-    InvalidOffsets       { urgency: Check,   restart: Allows, outage: No,       stage: Rest }
-    Stopped              { urgency: Check,   restart: Allows, outage: No,       stage: Rest }
-    Unassigned           { urgency: Check,   restart: Allows, outage: No,       stage: Rest }
-    LagSkewed            { urgency: Check,   restart: Allows, outage: No,       stage: Rest }
-    Controller           { urgency: ActSoon, restart: Holds,  outage: Other,    stage: Brokers }
-    UnderReplicated      { urgency: Check,   restart: Holds,  outage: Replicas, stage: Brokers }
-    Replicas             { urgency: Check,   restart: Holds,  outage: Replicas, stage: Brokers }
-    Reassignment         { urgency: Wait,    restart: Holds,  outage: Other,    stage: Rest }
-    Unfenced             { urgency: Review,  restart: Allows, outage: No,       stage: Rest }
-    BrokerTwice          { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest }
-    RepeatedPins         { urgency: Review,  restart: Allows, outage: No,       stage: Rest }
-    EmptyId              { urgency: Review,  restart: Allows, outage: No,       stage: Rest }
-    GroupIds             { urgency: Review,  restart: Allows, outage: No,       stage: Rest }
-    ProducerFiles        { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest }
-    UnreadSlot           { urgency: Check,   restart: Allows, outage: No,       stage: Rest }
-    UnreadFile           { urgency: Check,   restart: Allows, outage: No,       stage: Rest }
-    NoRedundancy         { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest }
-    FewReplicas          { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest }
-    Mismatch             { urgency: Check,   restart: Allows, outage: No,       stage: Rest }
-    Rebalancing          { urgency: Wait,    restart: Allows, outage: No,       stage: Rest }
-    Skewed               { urgency: Review,  restart: Allows, outage: No,       stage: Rest }
-    Idle                 { urgency: Review,  restart: Allows, outage: No,       stage: Rest }
+    NoBroker             { urgency: ActNow,  restart: Allows, outage: No,       stage: Brokers, loss: No }
+    NoAssignment         { urgency: ActNow,  restart: Holds,  outage: No,       stage: Files, loss: No }
+    BadAssignment        { urgency: ActNow,  restart: Holds,  outage: No,       stage: Files, loss: No }
+    UnreadAssignment     { urgency: Check,   restart: Allows, outage: No,       stage: Files, loss: No }
+    IgnoredAssignment    { urgency: ActNow,  restart: Holds,  outage: No,       stage: Files, loss: No }
+    OldAssignment        { urgency: ActNow,  restart: Holds,  outage: No,       stage: Files, loss: No }
+    Quorum               { urgency: ActNow,  restart: Holds,  outage: Other,    stage: Brokers, loss: No, code: "quorum-lost" }
+    Offline              { urgency: ActNow,  restart: Holds,  outage: Replicas, stage: Brokers, loss: No }
+    BelowMinIsr          { urgency: ActNow,  restart: Holds,  outage: Replicas, stage: Brokers, loss: No }
+    TopicOffline         { urgency: ActNow,  restart: Holds,  outage: Replicas, stage: Brokers, loss: No, code: "partition-offline" }
+    TopicBelowMinIsr     { urgency: ActNow,  restart: Holds,  outage: Replicas, stage: Brokers, loss: No, code: "below-min-isr" }
+    NoCoordinator        { urgency: ActNow,  restart: Allows, outage: No,       stage: Files, loss: No }
+    Fenced               { urgency: ActNow,  restart: Allows, outage: No,       stage: Files, loss: No, code: "commits-fail" }
+    BadOffsets           { urgency: ActNow,  restart: Holds,  outage: No,       stage: Files, loss: No }
+    ConflictingPins      { urgency: ActSoon, restart: Allows, outage: No,       stage: Files, loss: No }
+    BadSlot              { urgency: ActNow,  restart: Allows, outage: No,       stage: Files, loss: No }
+    StuckTransaction     { urgency: ActNow,  restart: Allows, outage: No,       stage: Files, loss: No }
+    WrongSlot            { urgency: ActSoon, restart: Allows, outage: No,       stage: Files, loss: No }
+    ProducerIds          { urgency: ActSoon, restart: Holds,  outage: No,       stage: Files, loss: No }
+    SharedProducerId     { urgency: ActNow,  restart: Allows, outage: No,       stage: Files, loss: No }
+    UnreadFolder         { urgency: Check,   restart: Allows, outage: No,       stage: Files, loss: No }
+    NotReady             { urgency: ActNow,  restart: Holds,  outage: Pod,      stage: Restart, loss: No }
+    ListedDead           { urgency: ActSoon, restart: Holds,  outage: Pod,      stage: Restart, loss: No }
+    Frozen               { urgency: Check,   restart: Allows, outage: No,       stage: Restart, loss: No }
+    NoCommits            { urgency: Check,   restart: Allows, outage: No,       stage: Rest, loss: No }
+    OffsetsDirectory     { urgency: ActSoon, restart: Holds,  outage: No,       stage: Rest, loss: No }
+    UnstoredCommits      { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: No }
+    Draining             { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: No }
+    Markers              { urgency: Check,   restart: Allows, outage: No,       stage: Rest, loss: No }
+    OwedMarkers          { urgency: Wait,    restart: Holds,  outage: No,       stage: Rest, loss: No }
+    NoTimeout            { urgency: Check,   restart: Allows, outage: No,       stage: Rest, loss: No }
+    InvalidOffsets       { urgency: Check,   restart: Allows, outage: No,       stage: Rest, loss: No }
+    Stopped              { urgency: Check,   restart: Allows, outage: No,       stage: Rest, loss: No }
+    Unassigned           { urgency: Check,   restart: Allows, outage: No,       stage: Rest, loss: No }
+    LagSkewed            { urgency: Check,   restart: Allows, outage: No,       stage: Rest, loss: No }
+    Controller           { urgency: ActSoon, restart: Holds,  outage: Other,    stage: Brokers, loss: No }
+    UnderReplicated      { urgency: Check,   restart: Holds,  outage: Replicas, stage: Brokers, loss: No }
+    Replicas             { urgency: Check,   restart: Holds,  outage: Replicas, stage: Brokers, loss: No }
+    Reassignment         { urgency: Wait,    restart: Holds,  outage: Other,    stage: Rest, loss: No }
+    Unfenced             { urgency: Review,  restart: Allows, outage: No,       stage: Rest, loss: No }
+    BrokerTwice          { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: No }
+    RepeatedPins         { urgency: Review,  restart: Allows, outage: No,       stage: Rest, loss: No }
+    EmptyId              { urgency: Review,  restart: Allows, outage: No,       stage: Rest, loss: No }
+    GroupIds             { urgency: Review,  restart: Allows, outage: No,       stage: Rest, loss: No }
+    ProducerFiles        { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: No }
+    UnreadSlot           { urgency: Check,   restart: Allows, outage: No,       stage: Rest, loss: No }
+    UnreadFile           { urgency: Check,   restart: Allows, outage: No,       stage: Rest, loss: No }
+    NoRedundancy         { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: No }
+    FewReplicas          { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: No }
+    Mismatch             { urgency: Check,   restart: Allows, outage: No,       stage: Rest, loss: No }
+    Rebalancing          { urgency: Wait,    restart: Allows, outage: No,       stage: Rest, loss: No }
+    Skewed               { urgency: Review,  restart: Allows, outage: No,       stage: Rest, loss: No }
+    Idle                 { urgency: Review,  restart: Allows, outage: No,       stage: Rest, loss: No }
 
-    // No single finding shows these.
-    TopicLost            { urgency: ActNow,  restart: Allows, outage: No,       stage: Topics }
-    VolumeWentBack       { urgency: ActNow,  restart: Allows, outage: No,       stage: Topics }
-    OffsetsTopicGrown    { urgency: ActNow,  restart: Allows, outage: No,       stage: Topics }
-    UnlistedLeader       { urgency: ActNow,  restart: Allows, outage: No,       stage: Files }
-    LogTruncated         { urgency: ActNow,  restart: Allows, outage: No,       stage: Records }
-    OffsetLost           { urgency: ActNow,  restart: Allows, outage: No,       stage: Offsets }
-    OffsetReset          { urgency: ActNow,  restart: Allows, outage: No,       stage: Offsets }
-    BrokerNotBack        { urgency: Check,   restart: Holds,  outage: Other,    stage: Brokers }
-    Stalled              { urgency: ActNow,  restart: Allows, outage: No,       stage: Consumers, code: "consumption-stopped" }
-    TransactionStateLost { urgency: ActNow,  restart: Allows, outage: No,       stage: Rest }
-    Interrupted          { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest }
-    ReplicasReduced      { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest }
-    VotersRemoved        { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest }
-    VotersLeft           { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest }
-    OffsetsAtRisk        { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest }
-    ReplicasLeft         { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest }
+    // No single finding shows these, so they have steps of their own.
+    TopicLost            { urgency: ActNow,  restart: Allows, outage: No,       stage: Topics, loss: Topics,
+                           steps: LOST_TOPICS }
+    VolumeWentBack       { urgency: ActNow,  restart: Allows, outage: No,       stage: Topics, loss: No,
+                           steps: &[Say(WORSE_DO_CHECK_VOLUME)] }
+    OffsetsTopicGrown    { urgency: ActNow,  restart: Allows, outage: No,       stage: Topics, loss: No,
+                           steps: &[Run(WORSE_DO_SAVE_GROWN, Action::Export), Say(WORSE_DO_RESTART_GROWN), Run(WORSE_DO_COMMIT_GROWN, Action::Import), START_CONSUMERS] }
+    UnlistedLeader       { urgency: ActNow,  restart: Allows, outage: No,       stage: Files, loss: No,
+                           steps: &[SAVE_OFFSETS, RECOMPUTE, Use(Remedy::CompareAgain(System::Kaas))] }
+    LogTruncated         { urgency: ActNow,  restart: Allows, outage: No,       stage: Records, loss: Records,
+                           steps: &[Say(WORSE_DO_TRUNCATED), Follow(RESEND_RECORDS)] }
+    OffsetLost           { urgency: ActNow,  restart: Allows, outage: No,       stage: Offsets, loss: Past,
+                           steps: &[Restore] }
+    OffsetReset          { urgency: ActNow,  restart: Allows, outage: No,       stage: Offsets, loss: Past,
+                           steps: &[Restore] }
+    BrokerNotBack        { urgency: Check,   restart: Holds,  outage: Other,    stage: Brokers, loss: No,
+                           steps: &[On(System::Kaas, &[Use(Remedy::CheckPods)]), On(System::Kafka, &[StartBrokers])] }
+    Stalled              { urgency: ActNow,  restart: Allows, outage: No,       stage: Consumers, loss: No, code: "consumption-stopped",
+                           steps: &[Use(Remedy::CheckConsumers)] }
+    TransactionStateLost { urgency: ActNow,  restart: Allows, outage: No,       stage: Rest, loss: Past,
+                           steps: &[Say(WORSE_DO_PRODUCERS)] }
+    ProducerIdsReset     { urgency: ActSoon, restart: Allows, outage: No,       stage: Files, loss: Past,
+                           steps: &[StopExposed, Run(WORSE_DO_NEXT_BLOCK, Action::NextBlock), Run(STEP_RESTART_BROKER, Action::Restart), START_CONSUMERS] }
+    Interrupted          { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: Past,
+                           steps: &[Run(WORSE_DO_AVOID_OUTAGE, Action::Topics("--under-replicated-partitions"))] }
+    ReplicasReduced      { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: No,
+                           steps: &[Unless(WORSE_UNLESS_REDUCED), Run(WORSE_DO_ADD_REPLICAS, Action::Reassign)] }
+    VotersRemoved        { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: No,
+                           steps: &[Unless(WORSE_UNLESS_VOTERS), AddVoters] }
+    VotersLeft           { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: No,
+                           steps: &[Run(STEP_REMOVE_VOTERS, Action::Quorum)] }
+    OffsetsAtRisk        { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: No,
+                           steps: &[StopExposed, Run(STEP_RESTART_COORDINATOR, Action::Restart), Use(Remedy::LoadOffsets), START_CONSUMERS] }
+    ReplicasLeft         { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: No,
+                           steps: &[Use(Remedy::MoveReplicas)] }
 }
 
 impl HarmKind {
@@ -164,6 +207,14 @@ impl HarmKind {
 
     pub(crate) const fn is_outage(self) -> bool {
         !matches!(self.declaration().outage, Outage::No)
+    }
+
+    pub(crate) const fn is_loss(self) -> bool {
+        matches!(self.declaration().loss, Loss::Past | Loss::Records)
+    }
+
+    pub(crate) const fn loses_records(self) -> bool {
+        matches!(self.declaration().loss, Loss::Records | Loss::Topics)
     }
 
     pub(crate) const fn is_of_pod(self) -> bool {

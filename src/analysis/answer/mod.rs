@@ -31,7 +31,7 @@ pub use self::harm::Harm;
 pub use self::harm_kind::{HarmKind, Stage};
 pub use self::metric::Metric;
 pub use self::remedy::{Action, OffsetsRepair, Operation, Procedure, Remedy, Throttle, shared};
-pub(crate) use self::remedy::{Known, actions, repair_file};
+pub(crate) use self::remedy::{EDITS_MAX, Known, actions, repair_file, restore};
 pub use self::shell::{Shell, Target, Variable, path_word, word};
 pub use self::side::{Side, Worse};
 pub use self::step::{Section, Step, each_variable, numbered, sections, under, variables};

@@ -39,7 +39,15 @@ pub enum Action {
     OffsetsTopic(&'static str),
     /// Describes Apache Kafka's controllers.
     Quorum,
-    /// Lists its running reassignments.
+    /// Gives partitions other replicas.
+    Reassign,
+    /// Saves the offsets of all groups in a file.
+    Export,
+    /// Commits that file.
+    Import,
+    /// Lists the `KafkaTopic` resources of kaas.
+    TopicResources,
+    /// Lists Kafka's running reassignments.
     Reassignments,
     /// Lists the partitions of all topics that this flag selects.
     Topics(&'static str),
@@ -85,6 +93,10 @@ impl Action {
             Self::Members => Command::Members(group),
             Self::OffsetsTopic(flags) => Command::OffsetsTopic(flags),
             Self::Quorum => Command::DescribeQuorum,
+            Self::Reassign => Command::Reassign(Vec::new()),
+            Self::Export => Command::ExportOffsets,
+            Self::Import => Command::ImportOffsets,
+            Self::TopicResources => Command::ListTopicResources,
             Self::Reassignments => Command::ListReassignments,
             Self::Topics(filter) => Command::Topics(filter),
             Self::Group(flags) => Command::Group(group, flags),

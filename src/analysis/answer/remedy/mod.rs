@@ -2,6 +2,7 @@
 
 mod action;
 mod procedure;
+pub(crate) mod restore;
 pub mod shared;
 
 use std::sync::Arc;
@@ -14,13 +15,13 @@ use orrery_model::base::names::first_few;
 pub use self::action::Action;
 pub(crate) use self::procedure::{Known, actions, repair_file};
 pub use self::procedure::{Operation, Procedure};
-use super::{Assigned, BrokerAction, Command, Election, Fix, Step, System, then};
+use super::{BrokerAction, Command, Election, Fix, HarmKind, Step, System, then};
 use crate::keys;
 use crate::wording::{counted, listed};
 
 const NAMES_SHOWN: usize = 12;
 /// More edits than these are too long to paste.
-const EDITS_MAX: usize = 100;
+pub(crate) const EDITS_MAX: usize = 100;
 
 /// A group, and the edit that its offsets file needs if that is known.
 pub type OffsetsRepair = (String, Option<Fix>);
@@ -43,6 +44,10 @@ pub enum Remedy<'a> {
     CopyLater(System),
     SwapCopies,
     CompareAgain(System),
+    /// Comes before a restore while kaas can still move groups.
+    CompareWhenBack,
+    /// Fills the time for which a guard has no snapshots.
+    CheckGap,
     EnterInterval,
     CompleteInput,
     /// The last step of a repair. Only a later commit shows which assignment the brokers use.
@@ -73,7 +78,6 @@ pub enum Remedy<'a> {
         command: Command,
     },
     AcceptDowntime,
-    AvoidOutage,
 
     // Rollouts
     AwaitRollout,
@@ -90,8 +94,6 @@ pub enum Remedy<'a> {
     // Replicas
     AddReplicas,
     AddReplicasOrAccept,
-    /// Gives partitions the replicas that they had.
-    RestoreReplicas(&'a [Assigned]),
     RemoveThrottle(&'a Throttle),
     OrLowerMinIsr,
     MoveReplicas,
@@ -111,7 +113,10 @@ pub enum Remedy<'a> {
     LoadOffsets,
     StartConsumers,
     CheckConsumers,
-    RestartProducers,
+
+    // Further problems of the same kind
+    OtherFindings,
+    OtherProblems,
 
     // The plan itself
     KeepBrokerRunning,
@@ -149,6 +154,10 @@ impl Remedy<'_> {
             Self::CompareAgain(system) => {
                 run(keys::WORSE_DO_COMPARE, Command::CompareAgain(*system))
             }
+            Self::CompareWhenBack => Self::CompareAgain(System::Kaas)
+                .step()
+                .under(HarmKind::BrokerNotBack.repair()),
+            Self::CheckGap => Step::new(keys::WORSE_DO_CHECK_GAP).under(keys::HEADING_EVIDENCE),
             Self::EnterInterval => Step::new(keys::WORSE_DO_INTERVAL),
             Self::CompleteInput => Step::new(keys::PLAN_DO_WHOLE_INPUT),
             Self::CheckResult => run(keys::STEP_CHECK_RESULT, Command::Check),
@@ -215,7 +224,6 @@ impl Remedy<'_> {
                     .running(command.clone())
             }
             Self::AcceptDowntime => Step::new(keys::PLAN_DO_ACCEPT_DOWNTIME),
-            Self::AvoidOutage => run(keys::WORSE_DO_AVOID_OUTAGE, Command::UNDER_REPLICATED),
 
             Self::AwaitRollout => run(keys::WORSE_DO_AWAIT_ROLLOUT, Command::AwaitRollout),
             Self::AwaitRolloutAndPlan => run(keys::PLAN_DO_AWAIT_ROLLOUT, Command::AwaitRollout),
@@ -242,18 +250,6 @@ impl Remedy<'_> {
 
             Self::AddReplicas => reassign(keys::TABLES_PLAN_DO_REPLICAS.into()),
             Self::AddReplicasOrAccept => reassign(keys::TABLES_PLAN_DO_UNLESS.into()),
-            Self::RestoreReplicas(former) => {
-                let pasted = if former.len() <= EDITS_MAX {
-                    *former
-                } else {
-                    &[]
-                };
-                run(
-                    keys::WORSE_DO_ADD_REPLICAS,
-                    Command::Reassign(pasted.to_vec()),
-                )
-                .unless(keys::WORSE_UNLESS_REDUCED)
-            }
             Self::RemoveThrottle(Throttle {
                 topic,
                 is_pseudonym,
@@ -281,7 +277,9 @@ impl Remedy<'_> {
             Self::LoadOffsets => run(keys::STEP_LOAD_OFFSETS, Command::LoadOffsets),
             Self::StartConsumers => Step::new(keys::PLAN_DO_START_CONSUMERS),
             Self::CheckConsumers => run(keys::WORSE_DO_CONSUMERS, Command::Diagnose),
-            Self::RestartProducers => Step::new(keys::WORSE_DO_PRODUCERS),
+
+            Self::OtherFindings => Step::new(keys::STEP_OTHER_FINDINGS),
+            Self::OtherProblems => Step::new(keys::WORSE_DO_OTHERS),
 
             Self::KeepBrokerRunning => Step::new(keys::PLAN_DO_KEEP_RUNNING),
             Self::KeepMajority => Step::new(keys::TABLES_PLAN_DO_MAJORITY),

@@ -2,8 +2,8 @@
 
 use orrery_model::base::messages::{Key, Message};
 
-use super::{Action, Remedy, Throttle};
-use crate::answer::{Command, Step};
+use super::{Action, Remedy, Throttle, restore};
+use crate::answer::{Command, HarmKind, Step, System};
 use crate::volume::Precondition;
 
 /// The steps of a repair in their order.
@@ -19,6 +19,8 @@ pub enum Operation {
     Unless(Key),
     Use(Remedy<'static>),
     Follow(Procedure),
+    /// Steps for one system.
+    On(System, Procedure),
     /// The advice of a finding is the step.
     Advice(Action),
     /// Repairs the files that a moved group or a started broker would read.
@@ -27,11 +29,15 @@ pub enum Operation {
     StopExposed,
     /// Brings the replicas of Kafka's brokers back in sync.
     StartBrokers,
+    AddVoters,
+    /// Commits the offsets of an earlier snapshot. A comparison has the groups and the files for that.
+    Restore,
 }
 
 /// What is known about one case of a problem. By default nothing is, and the commands have shell variables.
 #[derive(Default)]
 pub(crate) struct Known<'a> {
+    pub system: Option<System>,
     /// The arguments of the sentences.
     pub arguments: Vec<(&'static str, String)>,
     pub advice: Option<Message>,
@@ -52,6 +58,11 @@ impl Known<'_> {
             .iter()
             .map(|one| Remedy::RemoveThrottle(one).step());
         throttles.chain(self.follow(procedure)).collect()
+    }
+
+    /// The steps of a harm that no finding shows.
+    pub fn steps_of(&self, harm: HarmKind) -> Vec<Step> {
+        self.steps(harm.steps().unwrap_or_default())
     }
 
     fn follow(&self, procedure: Procedure) -> Vec<Step> {
@@ -75,6 +86,12 @@ impl Known<'_> {
             Operation::Advice(action) => {
                 Vec::from_iter(self.advice.clone().map(|text| run(text, *action)))
             }
+            Operation::On(system, steps) if self.system.is_none_or(|own| own == *system) => {
+                self.follow(steps)
+            }
+            Operation::On(..) => Vec::new(),
+            Operation::AddVoters => vec![Remedy::AddVoters(self.nodes).step()],
+            Operation::Restore => restore::template(self.system),
             Operation::RepairFiles => self.files.iter().map(repair_file).collect(),
             Operation::StopExposed => vec![Remedy::StopExposed(self.exposed).step()],
             Operation::StartBrokers => vec![Remedy::StartBrokers(self.nodes.to_vec()).step()],

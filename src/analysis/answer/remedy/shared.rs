@@ -1,7 +1,8 @@
 //! The steps and procedures that the declarations of several problems share.
 
-use super::Operation::{Follow, RepairFiles, Run, Say, StopExposed, Use};
+use super::Operation::{Follow, On, RepairFiles, Run, Say, StopExposed, Unless, Use};
 use super::{Action, Operation, Procedure, Remedy};
+use crate::answer::System;
 use crate::keys::*;
 
 pub const SAVE_OFFSETS: Operation = Use(Remedy::SaveOffsets);
@@ -57,3 +58,17 @@ pub const COUNT_SLOTS: Procedure = &[
     Say(STEP_ANALYZE_SLOTS),
     Say(STEP_OLD_PRODUCER),
 ];
+
+pub const LOST_TOPICS: Procedure = &[
+    Unless(WORSE_UNLESS_DELETED),
+    On(System::Kafka, &[Say(WORSE_DO_DISKS)]),
+    On(
+        System::Kaas,
+        &[
+            Run(WORSE_DO_RESOURCES, Action::TopicResources),
+            Say(WORSE_DO_CREATE),
+        ],
+    ),
+];
+
+pub const RESEND_RECORDS: Procedure = &[Say(WORSE_DO_RESEND)];

@@ -7,7 +7,8 @@ use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Message;
 
 use crate::answer::{
-    BrokerAction, Command, Harm, HarmKind, Remedy, Step, System, Tone, in_order_of_repair, then,
+    Action, Command, EDITS_MAX, Harm, HarmKind, Known, Remedy, Step, System, Tone,
+    in_order_of_repair, shared, then,
 };
 use crate::difference::Restore;
 use crate::difference::changes::offsets::{OffsetChange, OffsetDiff};
@@ -51,17 +52,7 @@ impl Incident<'_> {
             }
             let harm = of_problems(self.worse, kind, &problems);
             problems.retain(|one| can_show(one) && !self.is_reset(one));
-            let mut steps = repair(&problems, worse());
-            // Consumers must stay stopped until their offsets are restored.
-            if !self.restore_steps.is_empty() {
-                for step in steps
-                    .iter_mut()
-                    .filter(|step| **step == Remedy::StartConsumers.step())
-                {
-                    *step = Step::new(keys::WORSE_DO_START_OTHERS);
-                }
-            }
-            harm.repaired_by(steps)
+            harm.repaired_by(repair(&problems, worse()))
         });
         harms.collect()
     }
@@ -69,8 +60,7 @@ impl Incident<'_> {
     /// While kaas can still move groups, it can erase more offsets than the copies show.
     fn restore_steps(&self) -> Vec<Step> {
         let is_early = !self.restore_steps.is_empty() && self.worse.open().any(can_move_groups);
-        let again = Remedy::CompareAgain(System::Kaas).step();
-        let again = is_early.then(|| again.under(HarmKind::BrokerNotBack.repair()));
+        let again = is_early.then(|| Remedy::CompareWhenBack.step());
         again
             .into_iter()
             .chain(self.restore_steps.clone())
@@ -223,7 +213,18 @@ fn repair<'w>(problems: &[&Problem], all: impl Iterator<Item = &'w Problem>) -> 
     }));
     // Kafka's tool refuses a reassignment while another is running.
     if !former.is_empty() {
-        return vec![Remedy::RestoreReplicas(&former).step()];
+        let pasted = || {
+            Command::Reassign(if former.len() <= EDITS_MAX {
+                former.clone()
+            } else {
+                Vec::new()
+            })
+        };
+        return Known {
+            command: Some(&|_| Some(pasted())),
+            ..Known::default()
+        }
+        .steps_of(HarmKind::ReplicasReduced);
     }
     let throttles = faults().flat_map(|fault| match fault {
         Fault::Replicas { throttles, .. } => throttles.as_slice(),
@@ -240,7 +241,7 @@ fn repair<'w>(problems: &[&Problem], all: impl Iterator<Item = &'w Problem>) -> 
         });
     let mut first = each.next().unwrap_or_default();
     if each.any(|other| other != first) {
-        first.push(Step::new(keys::WORSE_DO_OTHERS));
+        first.push(Remedy::OtherProblems.step());
     }
     throttles.chain(first).collect()
 }
@@ -257,99 +258,65 @@ const fn unsynced_broker(problem: &Problem) -> Option<u32> {
     }
 }
 
-/// The steps for one problem. Those for offsets are in `restore.rs`.
+/// The steps that the harm of a problem declares, unless its facts call for others. A restore needs all problems.
 pub(super) fn steps(problem: &Problem) -> Vec<Step> {
-    let remedy = match &problem.fault {
-        Fault::Topics { system, .. } => return of_lost_topics(*system),
-        Fault::Log { damage, .. } if *damage != LogDamage::Offline => {
-            let is_truncated = *damage == LogDamage::Truncated;
-            let cause = is_truncated.then(|| Step::new(keys::WORSE_DO_TRUNCATED));
-            return cause
-                .into_iter()
-                .chain([Step::new(keys::WORSE_DO_RESEND)])
-                .collect();
-        }
-        Fault::Rollout(_)
-        | Fault::KaasBroker {
+    let (mut known, mut nodes, mut broker) = (Known::default(), Vec::new(), None);
+    let only = |remedy: Remedy<'_>| vec![remedy.step()];
+    match &problem.fault {
+        Fault::Finding(finding) => return finding.steps(),
+        Fault::KaasBroker {
             is_leaving: true, ..
-        } => {
+        }
+        | Fault::Rollout(_) => {
             return vec![
                 Remedy::AwaitRollout.step(),
                 Remedy::CompareAgain(System::Kaas).step(),
             ];
         }
-        Fault::Interrupted { .. } => Remedy::AvoidOutage,
-        Fault::QuorumInterrupted { .. } => return catalog::CONTROLLER_BEHIND.step_templates(),
-        Fault::FewerReplicas { former, .. } => Remedy::RestoreReplicas(former),
-        Fault::TransactionLost { .. } => Remedy::RestartProducers,
         Fault::KaasBroker { repair, .. } if !repair.is_empty() => return repair.clone(),
-        Fault::KaasBroker { .. } => Remedy::CheckPods,
-        Fault::UnlistedLeader { .. } => {
-            let recompute = Step::new(keys::STEP_RECOMPUTE).running(Command::Recompute);
-            return vec![
-                Remedy::SaveOffsets.step(),
-                recompute,
-                Remedy::CompareAgain(System::Kaas).step(),
-            ];
+        Fault::KafkaBroker {
+            is_unsynced: false, ..
+        } => return only(Remedy::ElectLeaders),
+        Fault::Replicas { broker, .. } => return only(Remedy::StartBrokers(vec![*broker])),
+        Fault::Log {
+            damage: LogDamage::Offline,
+            ..
+        } => return only(Remedy::StartBrokers(Vec::new())),
+        Fault::Log {
+            damage: LogDamage::Recreated,
+            ..
+        } => return known.steps(shared::RESEND_RECORDS),
+        Fault::QuorumInterrupted { .. } => return catalog::CONTROLLER_BEHIND.step_templates(),
+        Fault::Gap(_) => return only(Remedy::CheckGap),
+        Fault::Offsets { .. } => return Vec::new(),
+        Fault::Lagging(lag) if problem.status != Status::Worse => {
+            return match (problem.fault.needs_interval(), lag.asks_for_times) {
+                (true, true) => only(Remedy::EnterInterval),
+                (true, false) => Vec::new(),
+                // Only tables show a lag.
+                (false, _) => only(Remedy::CopyLater(System::Kafka)),
+            };
         }
-        Fault::VolumeWentBack => return vec![Step::new(keys::WORSE_DO_CHECK_VOLUME)],
-        Fault::OffsetsTopicGrown { .. } => {
-            return vec![
-                Step::new(keys::WORSE_DO_SAVE_GROWN).running(Command::ExportOffsets),
-                Step::new(keys::WORSE_DO_RESTART_GROWN),
-                Step::new(keys::WORSE_DO_COMMIT_GROWN).running(Command::ImportOffsets),
-                Remedy::StartConsumers.step(),
-            ];
+        Fault::SilentBroker { is_ready: true, .. } => return only(Remedy::CheckConsumers),
+        Fault::SilentBroker { id, .. } => return only(Remedy::CheckBroker(id)),
+        Fault::Topics { system, .. } => known.system = Some(*system),
+        Fault::KaasBroker { .. } => known.system = Some(System::Kaas),
+        Fault::KafkaBroker { id, .. } => (known.system, nodes) = (Some(System::Kafka), vec![*id]),
+        Fault::VotersRemoved { before, after } => nodes.extend(before - after),
+        Fault::ProducerIds { id, before, .. } => {
+            known.arguments = vec![("broker", id.clone()), ("high", before.to_string())];
+            broker = Some(id.clone());
         }
-        Fault::VotersRemoved { before, after } => {
-            let add = Remedy::AddVoters(&Vec::from_iter(before - after)).step();
-            return vec![add.unless(keys::WORSE_UNLESS_VOTERS)];
-        }
-        Fault::Gap(_) => {
-            return vec![Step::new(keys::WORSE_DO_CHECK_GAP).under(keys::HEADING_EVIDENCE)];
-        }
-        Fault::KafkaBroker { is_unsynced, .. } if !*is_unsynced => Remedy::ElectLeaders,
-        Fault::KafkaBroker { id, .. } | Fault::Replicas { broker: id, .. } => {
-            Remedy::StartBrokers(vec![*id])
-        }
-        Fault::Log { .. } => Remedy::StartBrokers(Vec::new()),
-        Fault::Finding(finding) => return finding.steps(),
-        Fault::Lagging(_) if problem.status == Status::Worse => Remedy::CheckConsumers,
-        Fault::Lagging(lag) if lag.asks_for_times && problem.fault.needs_interval() => {
-            Remedy::EnterInterval
-        }
-        // Only tables show a lag.
-        Fault::Lagging(_) if !problem.fault.needs_interval() => Remedy::CopyLater(System::Kafka),
-        Fault::SilentBroker { is_ready: true, .. } => Remedy::CheckConsumers,
-        Fault::SilentBroker { id, .. } => Remedy::CheckBroker(id),
-        Fault::StreamsStopped(_) => Remedy::CheckConsumers,
-        Fault::ProducerIds { id, .. } => {
-            let file = Command::SetNextBlock(Some(format!("producer_ids/{id}.json")));
-            let restart = Message::new(keys::STEP_RESTART_BROKER).with("broker", id.as_str());
-            let delete = BrokerAction::DeletePods(vec![vec![Some(id.clone())]]);
-            return vec![
-                Remedy::StopExposed(None).step(),
-                Step::new(problem.fault.named(keys::WORSE_DO_NEXT_BLOCK)).running(file),
-                Step::new(restart).running(delete.guarded(System::Kaas, Vec::new())),
-                Remedy::StartConsumers.step(),
-            ];
-        }
-        _ => return Vec::new(),
+        _ => {}
+    }
+    let command = |action: Action| action.command([None, None, broker.clone()], Vec::new());
+    let known = Known {
+        nodes: &nodes,
+        command: Some(&command),
+        ..known
     };
-    vec![remedy.step()]
-}
-
-fn of_lost_topics(system: System) -> Vec<Step> {
-    let (check, then) = match system {
-        System::Kafka => (Step::new(keys::WORSE_DO_DISKS), None),
-        System::Kaas => (
-            Step::new(keys::WORSE_DO_RESOURCES).running(Command::ListTopicResources),
-            Some(Step::new(keys::WORSE_DO_CREATE)),
-        ),
-    };
-    let check = Step {
-        caveat: Some(keys::WORSE_UNLESS_DELETED.into()),
-        ..check
-    };
-    [check].into_iter().chain(then).collect()
+    problem
+        .fault
+        .harm()
+        .map_or_else(Vec::new, |harm| known.steps_of(harm))
 }

@@ -77,6 +77,7 @@ harm-label = { $variant ->
     [unlisted-leader] Leader not listed
     [voters-removed] Fewer voters
     [voters-left] Removed nodes still voters
+    [producer-ids-reset] Producer ids went back
    *[stalled] Group stalled
 }
 harm-repair = { $variant ->
@@ -148,6 +149,7 @@ harm-repair = { $variant ->
     [unlisted-leader] Give the partitions a leader
     [voters-removed] Add the voters again
     [voters-left] Remove the voters
+    [producer-ids-reset] Raise the next producer id
    *[stalled] Get the groups consuming again
 }
 harm-more = And { $count } more.

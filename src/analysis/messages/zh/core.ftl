@@ -77,6 +77,7 @@ harm-label = { $variant ->
     [unlisted-leader] Leader 未列出
     [voters-removed] 投票者减少
     [voters-left] 遗留的投票者
+    [producer-ids-reset] 生产者 ID 回退
    *[stalled] 消费者组停滞
 }
 harm-repair = { $variant ->
@@ -148,6 +149,7 @@ harm-repair = { $variant ->
     [unlisted-leader] 为分区指定 Leader
     [voters-removed] 重新添加投票者
     [voters-left] 移除投票者
+    [producer-ids-reset] 调高下一个生产者 ID
    *[stalled] 让这些组恢复消费
 }
 harm-more = 另有 { $count } 项。

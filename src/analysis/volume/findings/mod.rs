@@ -9,6 +9,7 @@ mod assignment;
 #[doc(hidden)]
 pub mod catalog;
 mod command;
+#[doc(hidden)]
 mod declarations;
 mod entries;
 mod exposure;

@@ -19,6 +19,7 @@ impl Finding {
             _ => self.kind.steps,
         };
         let known = Known {
+            system: None,
             arguments: facts.arguments(),
             advice: Some(facts.advice(self.kind)),
             files: self.preconditions(),

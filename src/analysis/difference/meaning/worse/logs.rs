@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
-use super::problem::{Fault, LogDamage, Problem, Status, TOPIC_LOST};
+use super::problem::{Fault, LogDamage, Problem, Status};
 use crate::answer::System;
 use crate::difference::changes::progress::paired_rows;
 use crate::difference::changes::topics::LostTopics;
@@ -80,7 +80,7 @@ pub fn unless_exempt(
     system: System,
     ignore: &mut Ignore,
 ) -> Option<Problem> {
-    let subject = Subject::of(Field::Code, TOPIC_LOST);
+    let subject = Subject::of(Field::Code, crate::answer::HarmKind::TopicLost.code());
     names.retain(|name| !ignore.exempt(&subject.clone().with(Field::Topic, name.clone())));
     let is_any = !names.is_empty();
     let fault = Fault::Topics {

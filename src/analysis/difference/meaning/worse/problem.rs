@@ -13,15 +13,14 @@ use super::consumption::{Case, Lagging};
 use crate::answer::{Assigned, HarmKind, Step, System, Throttle};
 use crate::difference::changes::differences::Difference;
 use crate::difference::changes::gaps::Gap;
-use crate::difference::changes::offsets::{LOST, NOT_COMPARED, OffsetChange, RESET};
-use crate::ignore::{BROKER_NOT_BACK, Field, ROLLOUT_UNFINISHED, Subject};
+use crate::difference::changes::offsets::{NOT_COMPARED, OffsetChange};
+use crate::ignore::{Field, ROLLOUT_UNFINISHED, Subject};
 use crate::tables::replicas::State;
 use crate::tables::replication::{subject_of_replica, subject_of_replicas};
 use crate::volume::{Finding, catalog};
 
 pub(crate) use crate::ignore::CONSUMPTION_STOPPED;
 pub const PROGRESS_UNKNOWN: &str = "progress-unknown";
-pub const TOPIC_LOST: &str = "topic-lost";
 /// If a broker lags in more topics than this, one entry of `--ignore` stands for all.
 const TOPICS_NAMED_MAX: usize = 5;
 
@@ -206,8 +205,7 @@ impl Problem {
         match &self.fault {
             Fault::TimesUnknown | Fault::NotCompared(_) | Fault::BrokersUnknown => true,
             Fault::Rollout(_) => true,
-            // A restart cannot undo a loss, and the guard reports one in any case.
-            fault => !fault.is_loss() && fault.harm().is_some_and(HarmKind::holds_restart),
+            fault => fault.harm().is_some_and(HarmKind::holds_restart),
         }
     }
 }
@@ -234,7 +232,7 @@ impl Fault {
             Self::VotersRemoved { .. } => HarmKind::VotersRemoved,
             Self::Interrupted { .. } | Self::QuorumInterrupted { .. } => HarmKind::Interrupted,
             Self::Replicas { .. } => HarmKind::Replicas,
-            Self::ProducerIds { .. } => HarmKind::ProducerIds,
+            Self::ProducerIds { .. } => HarmKind::ProducerIdsReset,
             Self::SilentBroker { is_ready: true, .. } => HarmKind::NoCommits,
             Self::SilentBroker { .. } => HarmKind::Frozen,
             Self::Lagging(_) | Self::StreamsStopped(_) => HarmKind::Stalled,
@@ -262,32 +260,13 @@ impl Fault {
     }
 
     /// Whether it is a fact of the past, which no later copy undoes although a later write can hide it.
-    pub const fn is_loss(&self) -> bool {
-        matches!(
-            self,
-            Self::Offsets { .. }
-                | Self::Interrupted { .. }
-                | Self::QuorumInterrupted { .. }
-                | Self::Gap(_)
-                | Self::TransactionLost { .. }
-                | Self::ProducerIds { .. }
-                | Self::Log {
-                    damage: LogDamage::Recreated | LogDamage::Truncated,
-                    ..
-                }
-        )
+    pub fn is_loss(&self) -> bool {
+        matches!(self, Self::Gap(_)) || self.harm().is_some_and(HarmKind::is_loss)
     }
 
     /// Whether records are gone, which no offset brings back.
-    pub const fn loses_records(&self) -> bool {
-        matches!(
-            self,
-            Self::Topics { .. }
-                | Self::Log {
-                    damage: LogDamage::Recreated | LogDamage::Truncated,
-                    ..
-                }
-        )
+    pub fn loses_records(&self) -> bool {
+        self.harm().is_some_and(HarmKind::loses_records)
     }
 
     /// Its code, or the kind of its finding.
@@ -305,13 +284,6 @@ impl Fault {
 
     pub fn code(&self) -> &'static str {
         match self {
-            Self::Offsets { first, .. } if first.after.is_none() => LOST,
-            Self::Offsets { .. } => RESET,
-            Self::KaasBroker { .. } | Self::KafkaBroker { .. } => BROKER_NOT_BACK,
-            Self::Log { damage, .. } => match damage {
-                LogDamage::Recreated | LogDamage::Truncated => "log-truncated",
-                LogDamage::Offline => catalog::PARTITION_OFFLINE.code(),
-            },
             Self::Finding(finding) => finding.kind.alias(),
             Self::Lagging(lagging) => match lagging.case.status() {
                 Status::Worse => CONSUMPTION_STOPPED,
@@ -321,10 +293,9 @@ impl Fault {
             },
             Self::SilentBroker { .. } => catalog::BROKER_STOPPED_COMMITTING.code(),
             Self::Replicas { .. } => catalog::UNDER_REPLICATED.code(),
-            Self::ProducerIds { .. } => "producer-ids-reset",
+
             Self::Change { code, .. } => code,
-            Self::Topics { .. } => TOPIC_LOST,
-            Self::StreamsStopped(_) => CONSUMPTION_STOPPED,
+
             Self::Rollout(_) => ROLLOUT_UNFINISHED,
             Self::Interrupted {
                 state: State::BelowMinIsr,
@@ -332,17 +303,24 @@ impl Fault {
             } => catalog::BELOW_MIN_ISR.code(),
             Self::Interrupted { .. } => catalog::PARTITION_OFFLINE.code(),
             Self::QuorumInterrupted { .. } => catalog::QUORUM_LOST.name(),
-            Self::FewerReplicas { .. } => "replicas-reduced",
-            Self::TransactionLost { .. } => "transaction-state-lost",
-            Self::UnlistedLeader { .. } => "unlisted-leader",
-            Self::VolumeWentBack => "volume-went-back",
-            Self::OffsetsTopicGrown { .. } => "offsets-topic-grown",
-            Self::VotersRemoved { .. } => "voters-removed",
             Self::Gap(_) => "no-evidence",
             Self::Differs(_) => "unexplained-difference",
             Self::TimesUnknown => "times-unknown",
             Self::NotCompared(_) => NOT_COMPARED,
             Self::BrokersUnknown => "brokers-unknown",
+            Self::Offsets { .. }
+            | Self::KaasBroker { .. }
+            | Self::KafkaBroker { .. }
+            | Self::Log { .. }
+            | Self::ProducerIds { .. }
+            | Self::Topics { .. }
+            | Self::StreamsStopped(_)
+            | Self::FewerReplicas { .. }
+            | Self::TransactionLost { .. }
+            | Self::UnlistedLeader { .. }
+            | Self::VolumeWentBack
+            | Self::OffsetsTopicGrown { .. }
+            | Self::VotersRemoved { .. } => self.harm().map_or("", HarmKind::code),
         }
     }
 

@@ -9,7 +9,7 @@ use orrery_model::base::collect::grouped;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Key, Message};
 
-use crate::answer::{Command, Remedy, ResetTo, Step, then, under};
+use crate::answer::{Command, Remedy, ResetTo, Step, System, then, under};
 use crate::difference::Request;
 use crate::difference::restore::{LeftOut, Obstacle, Restore, SCRIPT, UNCLEARED};
 use crate::keys;
@@ -60,6 +60,12 @@ pub fn steps(restore: &Restore, request: &Request, has_changed_pods: bool) -> Ve
         }));
     }
     under(&heading, steps)
+}
+
+/// The steps without a comparison, for a group of any name.
+pub(super) fn template(system: Option<System>) -> Vec<Step> {
+    let restore = Restore::of_unnamed_group(system != Some(System::Kafka));
+    steps(&restore, &Request::default(), false)
 }
 
 /// How to restore the groups that are not cleared. Neither a redacted answer nor the page, which asks for times, has files for that.
