@@ -61,6 +61,19 @@ impl Answer {
         self
     }
 
+    /// Adds a step at the end, unless the answer has it already.
+    pub(crate) fn advise(&mut self, remedy: &Remedy<'_>) {
+        let step = remedy.step();
+        if !step.is_among(&self.steps) {
+            self.steps.push(step);
+        }
+    }
+
+    /// Adds a step that all others depend on.
+    pub(crate) fn advise_first(&mut self, remedy: &Remedy<'_>) {
+        self.steps.insert(0, remedy.step());
+    }
+
     /// The second line, which names the first repair. `None` if the steps begin with none.
     #[must_use]
     pub fn first_action(&self) -> Option<Message> {

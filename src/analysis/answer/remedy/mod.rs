@@ -86,6 +86,13 @@ pub enum Remedy<'a> {
     /// Resumes the rollout with the `partition` that the `StatefulSet` had before the pause.
     ResumeRollout(u32),
 
+    // The end of a guarded step
+    CheckCommand(System),
+    FindRestart,
+    CheckStep(System),
+    LoadOffsetsAfterStep,
+    ContinueRollout,
+
     // Controllers
     /// Removes voters from a dynamic quorum, before their nodes stop for good. A static quorum has no directory ids.
     RemoveVoters(Vec<(u32, String)>),
@@ -238,6 +245,27 @@ impl Remedy<'_> {
                 BrokerAction::ResumeRollout(*partition).guarded(System::Kaas, Vec::new()),
             )
             .under(keys::GUARD_HEADING_FINISH),
+
+            Self::CheckCommand(system) => {
+                let brokers = match system {
+                    System::Kaas => Command::ListPods,
+                    System::Kafka => Command::UNDER_REPLICATED,
+                };
+                run(keys::GUARD_DO_FINISH, brokers).under(keys::GUARD_HEADING_COMMAND)
+            }
+            Self::FindRestart => {
+                Step::new(keys::GUARD_DO_FIND_RESTART).under(keys::GUARD_HEADING_COMMAND)
+            }
+            Self::CheckStep(system) => Self::CompareAgain(*system)
+                .step()
+                .under(keys::GUARD_HEADING_CHECK),
+            Self::LoadOffsetsAfterStep => Self::LoadOffsets
+                .step()
+                .under(keys::GUARD_HEADING_FINISH)
+                .routine(),
+            Self::ContinueRollout => Step::new(keys::GUARD_DO_CONTINUE)
+                .under(keys::GUARD_HEADING_FINISH)
+                .routine(),
 
             Self::RemoveVoters(voters) if voters.is_empty() => Step::new(keys::STEP_STATIC_QUORUM),
             Self::RemoveVoters(voters) => run(keys::STEP_REMOVE_VOTERS, remove_voters(voters)),

@@ -6,7 +6,7 @@ use orrery_model::base::messages::Message;
 
 use super::verdict::{Facts, Ground, Verdict, decide};
 use super::{Awaited, Cause, Compared, Ending, Exit, Guard, Phase, Start};
-use crate::answer::{Answer, Command, GateStatus, Remedy, Step, System, Target, Tone, Worse, then};
+use crate::answer::{Answer, GateStatus, Remedy, System, Target, Tone, Worse, then};
 use crate::difference::advice;
 use crate::difference::meaning::worse::problem::PROGRESS_UNKNOWN;
 use crate::gate::Gate;
@@ -55,7 +55,9 @@ impl Guard {
             Ending::NotRun(_) | Ending::Harmed(_) => {}
             Ending::Unsettled(start, exit, cause) => {
                 self.advise_unsettled(&mut answer, verdict, *exit, cause);
-                (answer.steps).extend(resumption([&start.before.extras, &last.extras]));
+                (answer.steps).extend(
+                    resumption([&start.before.extras, &last.extras]).map(|resume| resume.step()),
+                );
             }
             Ending::Settled(start, exit, limits) => {
                 self.advise_settled(
@@ -158,19 +160,10 @@ impl Guard {
         self.advise_on_command(answer, exit);
         if matches!(cause, Cause::Timeout(Awaited::Restart)) && self.evidence.restarted().is_empty()
         {
-            answer
-                .steps
-                .push(Step::new(keys::GUARD_DO_FIND_RESTART).under(keys::GUARD_HEADING_COMMAND));
+            answer.advise(&Remedy::FindRestart);
         }
         answer.limits.push(keys::GATE_OFFSETS_REPLACED.into());
-        let check = Remedy::CompareAgain(self.evidence.system()).step();
-        if !answer
-            .steps
-            .iter()
-            .any(|step| step.command == check.command)
-        {
-            answer.steps.push(check.under(keys::GUARD_HEADING_CHECK));
-        }
+        answer.advise(&Remedy::CheckStep(self.evidence.system()));
     }
 
     fn advise_settled(
@@ -182,14 +175,8 @@ impl Guard {
         limits: &[Message],
     ) {
         self.advise_on_command(answer, exit);
-        let finishing = |step: Step| step.under(keys::GUARD_HEADING_FINISH).routine();
-        let load = Remedy::LoadOffsets.step();
-        let is_in_restore = answer.steps.iter().any(|step| step.command == load.command);
-        if self.evidence.system() == System::Kaas
-            && !self.evidence.restarted().is_empty()
-            && !is_in_restore
-        {
-            answer.steps.push(finishing(load));
+        if self.evidence.system() == System::Kaas && !self.evidence.restarted().is_empty() {
+            answer.advise(&Remedy::LoadOffsetsAfterStep);
         }
         if verdict.status == GateStatus::Passed {
             let basis = self.evidence.basis_of_pass(extras);
@@ -197,25 +184,16 @@ impl Guard {
             answer.limits.extend_from_slice(limits);
             answer.limits.extend(self.evidence.exposure.limit());
         } else if let Some(resume) = resumption(extras) {
-            answer.steps.push(resume);
+            answer.advise(&resume);
         } else if exit == Exit::Succeeded {
-            answer
-                .steps
-                .push(finishing(Step::new(keys::GUARD_DO_CONTINUE)));
+            answer.advise(&Remedy::ContinueRollout);
         }
     }
 
     /// A command that has not succeeded may have left a broker down.
     fn advise_on_command(&self, answer: &mut Answer, exit: Exit) {
         if exit != Exit::Succeeded {
-            let brokers = match self.evidence.system() {
-                System::Kaas => Command::ListPods,
-                System::Kafka => Command::UNDER_REPLICATED,
-            };
-            let check = Step::new(keys::GUARD_DO_FINISH).running(brokers);
-            answer
-                .steps
-                .insert(0, check.under(keys::GUARD_HEADING_COMMAND));
+            answer.advise_first(&Remedy::CheckCommand(self.evidence.system()));
         }
     }
 
@@ -260,7 +238,7 @@ fn acceptable(ending: &Ending, mut culprits: Vec<Subject>) -> Vec<Subject> {
 }
 
 /// If the rollout was paused since the last copy before the step, the advice that gives it its former `partition`.
-fn resumption(extras: [&Extras; 2]) -> Option<Step> {
+fn resumption(extras: [&Extras; 2]) -> Option<Remedy<'static>> {
     let [old, new] = extras.map(|copy| copy.rollout.as_ref()?.partition);
-    (new? > old?).then_some(Remedy::ResumeRollout(old?).step())
+    (new? > old?).then_some(Remedy::ResumeRollout(old?))
 }
