@@ -44,7 +44,7 @@ impl Answer {
             let starts = repair
                 .iter_mut()
                 .filter(|step| has_restore && step.text == Remedy::StartConsumers.step().text);
-            starts.for_each(|step| step.text = keys::WORSE_DO_START_OTHERS.into());
+            starts.for_each(|step| step.0.text = keys::WORSE_DO_START_OTHERS.into());
             // One check of the replicas serves all brokers.
             if harm.stage == Stage::Brokers {
                 repair.retain(|step| !step.is_among(&steps));

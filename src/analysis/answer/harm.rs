@@ -78,7 +78,7 @@ impl Harm {
     #[must_use]
     pub fn repaired_by(self, mut steps: Vec<Step>) -> Self {
         for step in &mut steps {
-            step.heading.get_or_insert_with(|| self.repair.clone());
+            step.0.heading.get_or_insert_with(|| self.repair.clone());
         }
         Self { steps, ..self }
     }

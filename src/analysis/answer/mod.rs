@@ -30,11 +30,15 @@ pub use self::guarded::{BrokerAction, Election, Guarded};
 pub use self::harm::Harm;
 pub use self::harm_kind::{HarmKind, Stage};
 pub use self::metric::Metric;
-pub use self::remedy::{Action, OffsetsRepair, Operation, Procedure, Remedy, Throttle, shared};
-pub(crate) use self::remedy::{EDITS_MAX, Known, actions, repair_file, restore};
+pub use self::remedy::{
+    Action, CauseRemedy, OffsetsRepair, Operation, Procedure, Remedy, Throttle, shared, steps_of,
+};
+pub(crate) use self::remedy::{
+    EDITS_MAX, Known, actions, name_moved_groups, reassignment, restore,
+};
 pub use self::shell::{Shell, Target, Variable, path_word, word};
 pub use self::side::{Side, Worse};
-pub use self::step::{Section, Step, each_variable, numbered, sections, under, variables};
+pub use self::step::{Section, Step, StepParts, each_variable, numbered, sections, variables};
 pub use self::urgency::Urgency;
 use crate::keys;
 

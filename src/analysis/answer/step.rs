@@ -1,5 +1,7 @@
 //! The steps of a remedy.
 
+use std::ops::Deref;
+
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
@@ -11,9 +13,20 @@ use crate::keys;
 /// The text of a step names at most this many groups.
 const GROUPS_NAMED_MAX: usize = 12;
 
-/// One thing to do.
+/// One thing to do. Anyone can read its parts, but only the remedies and the composer can make or change it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Step {
+pub struct Step(pub(super) StepParts);
+
+impl Deref for Step {
+    type Target = StepParts;
+
+    fn deref(&self) -> &StepParts {
+        &self.0
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StepParts {
     /// An instruction, with what it can lose.
     pub text: Message,
     /// What to run. See [`variables`].
@@ -37,10 +50,8 @@ pub struct Step {
 }
 
 impl Step {
-    /// A step without a command.
-    #[must_use]
-    pub fn new(text: impl Into<Message>) -> Self {
-        Self {
+    pub(super) fn new(text: impl Into<Message>) -> Self {
+        Self(StepParts {
             text: text.into(),
             command: None,
             is_alternative: false,
@@ -51,11 +62,11 @@ impl Step {
             caveat: None,
             groups: Vec::new(),
             names_groups: true,
-        }
+        })
     }
 
     /// A step whose text has the argument `whose`, which names or counts these groups.
-    pub(crate) fn for_groups(
+    pub(super) fn for_groups(
         text: impl Into<Message>,
         groups: impl IntoIterator<Item = impl Into<String>>,
     ) -> Self {
@@ -66,11 +77,40 @@ impl Step {
             .with("named", u32::from(names_groups))
             .with("count", u32_of(groups.len()))
             .with("items", first_few(names, GROUPS_NAMED_MAX));
-        Self {
-            groups,
-            names_groups,
-            ..Self::new(text.into().with("whose", vec![whose]))
-        }
+        let mut step = Self::new(text.into().with("whose", vec![whose]));
+        (step.0.groups, step.0.names_groups) = (groups, names_groups);
+        step
+    }
+
+    pub(super) fn alternative(text: impl Into<Message>) -> Self {
+        let mut step = Self::new(text);
+        (step.0.is_alternative, step.0.is_further) = (true, true);
+        step
+    }
+
+    pub(super) fn under(mut self, heading: impl Into<Message>) -> Self {
+        self.0.heading = Some(heading.into());
+        self
+    }
+
+    pub(super) const fn routine(mut self) -> Self {
+        self.0.is_routine = true;
+        self
+    }
+
+    pub(super) const fn detail_if(mut self, is_detail: bool) -> Self {
+        self.0.is_detail = is_detail;
+        self
+    }
+
+    pub(super) fn unless(mut self, caveat: impl Into<Message>) -> Self {
+        self.0.caveat = Some(caveat.into());
+        self
+    }
+
+    pub(super) fn running(mut self, command: impl Into<Option<Command>>) -> Self {
+        self.0.command = command.into();
+        self
     }
 
     /// The groups that a layout lists below the text.
@@ -78,59 +118,6 @@ impl Step {
     pub fn listed_groups(&self) -> &[String] {
         if self.names_groups { &[] } else { &self.groups }
     }
-
-    /// Sets the heading.
-    #[must_use]
-    pub fn under(self, heading: impl Into<Message>) -> Self {
-        Self {
-            heading: Some(heading.into()),
-            ..self
-        }
-    }
-
-    /// An alternative without a command.
-    #[must_use]
-    pub fn alternative(text: impl Into<Message>) -> Self {
-        Self {
-            is_alternative: true,
-            is_further: true,
-            ..Self::new(text)
-        }
-    }
-
-    /// Sets [`Self::is_routine`].
-    #[must_use]
-    pub fn routine(self) -> Self {
-        Self {
-            is_routine: true,
-            ..self
-        }
-    }
-
-    /// Sets the caveat.
-    #[must_use]
-    pub fn unless(self, caveat: impl Into<Message>) -> Self {
-        Self {
-            caveat: Some(caveat.into()),
-            ..self
-        }
-    }
-
-    /// Sets the command.
-    #[must_use]
-    pub fn running(self, command: impl Into<Option<Command>>) -> Self {
-        Self {
-            command: command.into(),
-            ..self
-        }
-    }
-}
-
-/// Puts steps under one heading.
-#[must_use]
-pub fn under(heading: &Message, steps: Vec<Step>) -> Vec<Step> {
-    let steps = steps.into_iter();
-    steps.map(|step| step.under(heading.clone())).collect()
 }
 
 /// Consecutive steps with the same heading.

@@ -10,7 +10,6 @@ mod subject;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use orrery_model::base::cast::u32_of;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 use serde::Serialize;
@@ -18,7 +17,7 @@ use strum::VariantNames;
 
 use self::pattern::Pattern;
 pub use self::subject::{Field, Subject, entries};
-use crate::answer::{Answer, Command, Step};
+use crate::answer::{Answer, Remedy};
 use crate::keys;
 use crate::wording::{listed, shell_word};
 
@@ -319,7 +318,11 @@ pub(crate) fn by_partition(subjects: Vec<Subject>) -> Option<Vec<Subject>> {
 }
 
 /// The options that would accept these subjects. `None` without any.
-fn acceptance(subjects: &[Subject], is_alternative: bool) -> Option<Step> {
+fn acceptance(
+    subjects: &[Subject],
+    is_alternative: bool,
+    is_detail: bool,
+) -> Option<Remedy<'static>> {
     let mut all = entries(subjects);
     if all.len() > PRINTED_MAX {
         let widened = subjects
@@ -332,30 +335,21 @@ fn acceptance(subjects: &[Subject], is_alternative: bool) -> Option<Step> {
     }
     let options = all.iter().take(PRINTED_MAX);
     let options = Vec::from_iter(options.map(|entry| format!("--ignore {}", word(entry))));
-    let text = Message::new(keys::IGNORE_ACCEPT)
-        .with(
-            "order",
-            if is_alternative {
-                "alternative"
-            } else {
-                "first"
-            },
-        )
-        .with("more", u32_of(all.len() - options.len()));
-    let step = Step {
+    let more = all.len() - options.len();
+    (!all.is_empty()).then(|| Remedy::Accept {
+        options: options.join(" "),
+        more,
         is_alternative,
-        is_further: is_alternative,
-        ..Step::new(text).under(keys::IGNORE_ACCEPT_HEADING).routine()
-    };
-    (!all.is_empty()).then(|| step.running(Command::Options(options.join(" "))))
+        is_detail,
+    })
 }
 
 impl Answer {
     /// Ends the steps with the options that would accept these subjects.
     #[must_use]
     pub fn accepting(mut self, subjects: &[Subject]) -> Self {
-        self.steps
-            .extend(acceptance(subjects, !self.steps.is_empty()));
+        let remedy = acceptance(subjects, !self.steps.is_empty(), false);
+        remedy.inspect(|remedy| self.advise(remedy));
         self
     }
 
@@ -363,11 +357,8 @@ impl Answer {
     /// so they are given only on request.
     #[must_use]
     pub fn accepting_on_request(mut self, subjects: &[Subject]) -> Self {
-        let step = acceptance(subjects, !self.steps.is_empty());
-        self.steps.extend(step.map(|step| Step {
-            is_detail: true,
-            ..step
-        }));
+        let remedy = acceptance(subjects, !self.steps.is_empty(), true);
+        remedy.inspect(|remedy| self.advise(remedy));
         self
     }
 }

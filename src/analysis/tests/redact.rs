@@ -247,7 +247,11 @@ fn printed(steps: Vec<Step>) -> String {
         format!(
             "{} {}\n",
             step.text.text(),
-            String::from_iter(step.command.map(|command| command.text(&Target::default())))
+            String::from_iter(
+                step.command
+                    .clone()
+                    .map(|command| command.text(&Target::default()))
+            )
         )
     };
     steps.into_iter().map(print).collect()

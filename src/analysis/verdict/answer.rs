@@ -116,7 +116,7 @@ impl<'a> Draft<'a> {
             )
         };
         if assessment.status == Status::Incomplete && assessment.unchecked.iter().any(is_of_copy) {
-            draft.answer.steps.insert(0, Remedy::WholeCopy.step());
+            draft.answer.advise_first(&Remedy::WholeCopy);
         }
         draft
     }
@@ -175,7 +175,7 @@ impl<'a> Draft<'a> {
             match part_of(line, assessment, findings.first().copied(), in_steps) {
                 Part::Reason => reasons.push(text),
                 Part::Overview => overview.push(text),
-                Part::Step => answer.steps.push(Step::new(text)),
+                Part::Step => answer.advise(&Remedy::DescribeAgain),
                 Part::Limit => answer.limits.push(text),
                 Part::Note => answer.notes.push(text),
                 Part::Omitted => {}

@@ -7,7 +7,7 @@ use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::first_few;
 
-use crate::answer::{Command, Remedy, Step, repair_file, then};
+use crate::answer::{Remedy, Step, reassignment, then};
 use crate::keys;
 use crate::volume::{Finding, catalog::Id};
 
@@ -45,7 +45,7 @@ pub(super) fn explain(findings: &[&Finding], is_named: bool) -> (Vec<Message>, V
         [first, others @ ..] => {
             let mut steps = first.steps();
             if others.iter().any(|other| other.steps() != steps) {
-                steps.push(Step::new(keys::STEP_OTHER_FINDINGS));
+                steps.push(Remedy::OtherFindings.step());
             }
             (vec![first.message.clone()], steps)
         }
@@ -73,23 +73,4 @@ fn pin(finding: &Finding) -> Message {
         .with("group", finding.group().unwrap_or_default())
         .with("broker", finding.broker().unwrap_or_default())
         .with("state", if is_dead { "dead" } else { "gone" })
-}
-
-/// Any new assignment replaces every pin to an unavailable broker, and a broker's start causes one.
-fn reassignment(first: &Finding) -> Vec<Step> {
-    let (before_move, before_start): (Vec<_>, Vec<_>) =
-        (first.preconditions().iter()).partition(|repair| repair.is_of_reassignment());
-    let mut steps = vec![Remedy::SaveOffsets.step()];
-    steps.extend(before_move.into_iter().map(repair_file));
-    steps.push(Step::new(keys::STEP_RECOMPUTE).running(Command::Recompute));
-    if let (Id::ENTRY_NAMES_DEAD_BROKER, Some(broker)) = (first.kind.id, first.broker()) {
-        let repairs = before_start.iter().map(|repair| repair.message());
-        let start = Message::new(keys::STEP_OR_START)
-            .with("broker", broker)
-            .with("count", u32_of(repairs.len()));
-        let pod = Command::DescribePod((!first.is_redacted).then(|| broker.to_owned()));
-        steps.push(Step::alternative(repairs.fold(start, then)).running(pod));
-    }
-    steps.push(Remedy::CheckResult.step());
-    steps
 }

@@ -3,9 +3,8 @@
 use orrery_input::copy::Extras;
 use orrery_model::base::names::split_number;
 
-use crate::answer::{BrokerAction, Command, Remedy, Step, System};
+use crate::answer::{Action, Known, Step, shared};
 use crate::ignore::{BROKER_NOT_BACK, Field, ROLLOUT_UNFINISHED, Subject};
-use crate::keys;
 
 /// An upgrade that waits for these pods. One snapshot does not show whether they are still starting.
 #[derive(Clone)]
@@ -62,15 +61,16 @@ impl WaitingUpgrade {
             self.has_old_pods
                 .then(|| Subject::of(Field::Code, ROLLOUT_UNFINISHED)),
         );
-        let guarded = |action: BrokerAction| {
-            action.guarded(System::Kaas, accepted.iter().map(Subject::entry).collect())
+        let command = |action: Action| {
+            action.command(
+                [None, None, None],
+                accepted.iter().map(Subject::entry).collect(),
+            )
         };
-        vec![
-            Step::new(keys::STEP_CHECK_UPGRADE).running(Command::ListPods),
-            Step::new(keys::STEP_STOP_FOR_ROLLBACK),
-            Step::new(keys::STEP_ROLL_BACK).running(guarded(BrokerAction::RollBackRelease)),
-            Step::alternative(keys::STEP_OR_UNDO).running(guarded(BrokerAction::UndoRollout)),
-            Remedy::StartConsumers.step(),
-        ]
+        Known {
+            command: Some(&command),
+            ..Known::default()
+        }
+        .steps(shared::ROLL_BACK)
     }
 }

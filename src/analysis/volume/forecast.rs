@@ -14,7 +14,7 @@ use orrery_model::kaas::ownership::View;
 use orrery_model::protocol::rules::Rules;
 
 use super::Finding;
-use crate::answer::{Command, Step, then};
+use crate::answer::{Step, name_moved_groups};
 use crate::keys;
 use crate::overview::Effect;
 use crate::verdict::{NAMES_MAX, Redact, SAMPLE_MAX, listing};
@@ -53,9 +53,7 @@ impl RecomputeForecast {
     #[must_use]
     pub fn steps(&self, finding: &Finding) -> Vec<Step> {
         let mut steps = finding.steps();
-        if let Some(step) = step_in(&mut steps) {
-            self.add_to(step, Some(finding.kind.effect));
-        }
+        name_moved_groups(&mut steps, || self.moved(finding.kind.effect));
         steps
     }
 
@@ -67,31 +65,20 @@ impl RecomputeForecast {
         self
     }
 
-    /// Adds the groups to the step that forces the recompute. `effect` is that of the problem that it repairs.
-    pub(super) fn add_to(&self, step: &mut Step, effect: Option<Effect>) {
-        if let Some(moves) = self.message(effect) {
-            step.text = then(step.text.clone(), moves);
-        }
-        step.groups = self.0.clone().unwrap_or_default();
-        step.names_groups = step.groups.len() <= NAMES_MAX;
+    /// The groups, and a sentence on them. `effect` is that of the problem that the recompute repairs.
+    pub(super) fn moved(&self, effect: Effect) -> (Vec<String>, Option<Message>) {
+        (self.0.clone().unwrap_or_default(), self.message(effect))
     }
 
-    fn message(&self, effect: Option<Effect>) -> Option<Message> {
+    fn message(&self, effect: Effect) -> Option<Message> {
         match &self.0 {
             None => Some(keys::STEP_MOVES_UNKNOWN.into()),
-            Some(ids) if effect == Some(Effect::NoCoordinator) && ids.len() <= NAMES_MAX => {
+            Some(ids) if effect == Effect::NoCoordinator && ids.len() <= NAMES_MAX => {
                 listing(keys::STEP_ALSO_MOVES, ids)
             }
             Some(ids) => listing(keys::STEP_MOVES, ids),
         }
     }
-}
-
-/// The step that forces a recompute.
-pub(super) fn step_in(steps: &mut [Step]) -> Option<&mut Step> {
-    steps
-        .iter_mut()
-        .find(|step| step.command == Some(Command::Recompute))
 }
 
 /// Whether a recompute assigns other brokers to hashes, because it drops a repeated broker.

@@ -1,6 +1,6 @@
 //! The causes to check when the lines make none certain, each with what confirms it.
 
-use orrery_analysis::answer::{Step, Target};
+use orrery_analysis::answer::{CauseRemedy, Target};
 use orrery_model::base::messages::{Key, Message};
 
 use crate::incident::{Cause, ClientLibrary, Facts};
@@ -11,7 +11,7 @@ use crate::{Confidence, DiagnosedCause, Investigation, keys, rivals};
 const CANDIDATES_MAX: usize = 3;
 
 /// The steps that check the causes of the first symptom that has known causes.
-pub(super) fn of_symptoms(found: &Investigation) -> Vec<Step> {
+pub(super) fn of_symptoms(found: &Investigation) -> Vec<CauseRemedy> {
     for (kind, remark) in &found.remarks {
         let RemarkKind::Unexplained(symptom) = kind else {
             continue;
@@ -77,7 +77,7 @@ const fn lacks_poll_timeout(facts: &Facts) -> bool {
     matches!(facts.client, Some(Sarama | KafkaGo | FranzGo | Kafkajs))
 }
 
-pub(super) fn step(key: Key, cause: Cause, facts: &Facts, target: &Target) -> Step {
+pub(super) fn step(key: Key, cause: Cause, facts: &Facts, target: &Target) -> CauseRemedy {
     let cause = match cause {
         Cause::PollTimeout if lacks_poll_timeout(facts) => Cause::RebalanceTimeout,
         _ => cause,
@@ -85,5 +85,8 @@ pub(super) fn step(key: Key, cause: Cause, facts: &Facts, target: &Target) -> St
     let text = Message::new(key)
         .with("cause", vec![cause.title()])
         .with("code", cause.id());
-    Step::new(text.with("how", vec![cause.confirmation_for(facts, target)]))
+    CauseRemedy::new(
+        text.with("how", vec![cause.confirmation_for(facts, target)]),
+        None,
+    )
 }

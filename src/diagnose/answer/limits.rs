@@ -3,7 +3,7 @@
 //! Input that was not read can hide a worse fault, so it always counts. Input that was read but not
 //! understood counts unless a line states the cause.
 
-use orrery_analysis::answer::{Answer, Step};
+use orrery_analysis::answer::{Answer, CauseRemedy};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
@@ -40,7 +40,9 @@ pub(super) fn add(investigation: &Investigation, answer: &mut Answer) {
             _ => false,
         };
         if matches!(note, Note::NeedsLog) {
-            answer.steps.push(Step::new(note.message()));
+            answer
+                .steps
+                .extend(CauseRemedy::new(note.message(), None).steps());
         } else if explains && answer.reason.is_none() {
             answer.reason = Some(note.message());
         } else if is_limit(&note, investigation, is_stated) {

@@ -9,7 +9,7 @@ mod steps;
 mod values;
 mod volume;
 
-use orrery_analysis::answer::{Answer, Harm, Step, Tone, Urgency, sentence, then, under};
+use orrery_analysis::answer::{Answer, CauseRemedy, Harm, Tone, Urgency, sentence, then};
 use orrery_model::base::collect::grouped;
 use orrery_model::base::duration::approximate;
 use orrery_model::base::messages::Message;
@@ -34,16 +34,22 @@ impl Investigation {
                 let mut steps = candidates::of_symptoms(self);
                 let is_finding = |note: &Note| matches!(note, Note::TableFinding { .. });
                 if self.notes.iter().any(is_finding) {
-                    steps.push(Step::new(keys::STEP_ANALYZE_TABLES));
+                    steps.push(CauseRemedy::new(keys::STEP_ANALYZE_TABLES, None));
                 }
-                let restart = (self.has_ended_consumer())
-                    .then(|| Step::new(keys::STEP_RESTART_ENDED).under(keys::HEADING_RESTART));
+                let restart = (self.has_ended_consumer()).then(|| {
+                    CauseRemedy::new(keys::STEP_RESTART_ENDED, None).under(keys::HEADING_RESTART)
+                });
                 Answer {
                     marks_code: !steps.is_empty(),
                     urgency: restart.as_ref().map(|_| Urgency::ActNow),
                     steps: restart
                         .into_iter()
-                        .chain(under(&keys::HEADING_CANDIDATES.into(), steps))
+                        .chain(
+                            steps
+                                .into_iter()
+                                .map(|one| one.under(keys::HEADING_CANDIDATES)),
+                        )
+                        .flat_map(CauseRemedy::steps)
                         .collect(),
                     ..Answer::new(Tone::Warning, self.headline())
                 }

@@ -1,6 +1,6 @@
 //! Puts the advice for a cause in the order in which to follow it.
 
-use orrery_analysis::answer::{BrokerAction, Command, Remedy, Step, System, then};
+use orrery_analysis::answer::{BrokerAction, CauseRemedy, Command, Remedy, Step, System, then};
 use orrery_model::base::messages::Message;
 use orrery_scenario::Flavor;
 
@@ -21,7 +21,7 @@ enum Action {
 }
 
 /// The steps, and the advice that is only a note. Steps with `values` take the place of the first remedy.
-pub(super) fn of(found: &DiagnosedCause, values: Vec<Step>) -> (Vec<Step>, Vec<Message>) {
+pub(super) fn of(found: &DiagnosedCause, values: Vec<CauseRemedy>) -> (Vec<Step>, Vec<Message>) {
     let (mut actions, mut restart, mut notes) = (Vec::new(), None, Vec::new());
     for (index, advice) in found.advice().into_iter().enumerate() {
         match advice {
@@ -42,7 +42,7 @@ pub(super) fn of(found: &DiagnosedCause, values: Vec<Step>) -> (Vec<Step>, Vec<M
             action
                 .steps(found)
                 .into_iter()
-                .map(|step| Step { is_further, ..step }),
+                .map(|step| CauseRemedy { is_further, ..step }),
         );
         has_enough |= !action.is_precaution();
     }
@@ -55,19 +55,22 @@ pub(super) fn of(found: &DiagnosedCause, values: Vec<Step>) -> (Vec<Step>, Vec<M
             .into_iter()
             .map(|cause| check_instead(found, cause)),
     );
-    (steps, notes)
+    (
+        steps.into_iter().flat_map(CauseRemedy::steps).collect(),
+        notes,
+    )
 }
 
 /// `None` if the cause is certain.
-fn confirmation(found: &DiagnosedCause) -> Option<Step> {
+fn confirmation(found: &DiagnosedCause) -> Option<CauseRemedy> {
     let text = Message::new(keys::STEP_CONFIRM)
         .with("cause", vec![found.title()])
         .with("how", vec![found.diagnosis.fetch.clone()?]);
-    Some(Step::new(text).under(keys::HEADING_CONFIRM))
+    Some(CauseRemedy::new(text, None).under(keys::HEADING_CONFIRM))
 }
 
 /// Checks another cause that fits the evidence.
-fn check_instead(found: &DiagnosedCause, cause: Cause) -> Step {
+fn check_instead(found: &DiagnosedCause, cause: Cause) -> CauseRemedy {
     let known = &found.diagnosis.facts;
     let facts = Facts {
         client: known.client,
@@ -75,7 +78,7 @@ fn check_instead(found: &DiagnosedCause, cause: Cause) -> Step {
         group: known.group.clone(),
         ..Facts::default()
     };
-    Step {
+    CauseRemedy {
         is_alternative: true,
         ..candidates::step(keys::STEP_OTHER_CANDIDATE, cause, &facts, &found.target)
             .under(keys::HEADING_OTHER_CAUSES)
@@ -131,19 +134,21 @@ impl Action {
             .all(|advice| advice.purpose() == Precaution)
     }
 
-    fn steps(&self, found: &DiagnosedCause) -> Vec<Step> {
+    fn steps(&self, found: &DiagnosedCause) -> Vec<CauseRemedy> {
         match self {
             Self::SaveOffsets => {
-                let mut step = Remedy::SaveOffsets.step();
-                step.text = if_needed(found, step.text);
-                vec![step]
+                let step = Remedy::SaveOffsets.step();
+                vec![CauseRemedy::new(
+                    if_needed(found, step.text.clone()),
+                    step.command.clone(),
+                )]
             }
             Self::Follow(parts) => remedy(found, parts),
             Self::FollowInstead(_) if let Some(step) = values::of_pause(found) => vec![step],
             Self::FollowInstead(parts) => {
                 Vec::from_iter(remedy(found, parts).into_iter().map(|step| {
                     let text = Message::new(keys::STEP_ALTERNATIVE).with("remedy", vec![step.text]);
-                    Step::alternative(text).running(step.command)
+                    CauseRemedy::new(text, step.command).instead()
                 }))
             }
         }
@@ -151,14 +156,14 @@ impl Action {
 }
 
 /// The first action of a remedy with its remarks and its command, and then its later actions.
-fn remedy(found: &DiagnosedCause, parts: &[Advice]) -> Vec<Step> {
+fn remedy(found: &DiagnosedCause, parts: &[Advice]) -> Vec<CauseRemedy> {
     let facts = &found.diagnosis.facts;
     let (mut sentences, mut later, mut value) = (Vec::new(), Vec::new(), None);
     for advice in parts {
         let (text, rest) = advice.actions(facts, &found.target);
         later.extend(rest.into_iter().map(|text| match advice.purpose() {
-            MovesGroups => Step::new(if_needed(found, text)),
-            _ => Step::new(text),
+            MovesGroups => CauseRemedy::new(if_needed(found, text), None),
+            _ => CauseRemedy::new(text, None),
         }));
         match (advice, advice.purpose()) {
             (Advice::Suggestion { property }, _) => {
@@ -187,8 +192,8 @@ fn remedy(found: &DiagnosedCause, parts: &[Advice]) -> Vec<Step> {
         Tool::DescribeGroup => Command::Group(facts.group.clone(), ""),
         Tool::AnalyzeVolume => Command::Analyze,
     });
-    let first = sentences.into_iter().reduce(then).map(Step::new);
-    let first = first.map(|step| step.running(reset.or(tool).or(value)));
+    let first = sentences.into_iter().reduce(then);
+    let first = first.map(|text| CauseRemedy::new(text, reset.or(tool).or(value)));
     first.into_iter().chain(later).collect()
 }
 

@@ -1,6 +1,6 @@
 //! The values of settings that follow from the time between two polls or heartbeats.
 
-use orrery_analysis::answer::{Command, Step};
+use orrery_analysis::answer::{CauseRemedy, Command};
 use orrery_model::base::duration::seconds;
 use orrery_model::base::messages::{Key, Message};
 
@@ -9,7 +9,7 @@ use crate::timer::Basis;
 use crate::{DiagnosedCause, keys};
 
 /// The reason, and the steps that replace the general remedy. Either value leaves half of the interval spare.
-pub(super) fn of_slow_poll(found: &DiagnosedCause) -> Option<(Message, Vec<Step>)> {
+pub(super) fn of_slow_poll(found: &DiagnosedCause) -> Option<(Message, Vec<CauseRemedy>)> {
     let timer = found.timer?;
     let (gap, mut facts) = (timer.ms + timer.over_ms?, found.diagnosis.facts.clone());
     (facts.max_poll_interval_ms, facts.duration_ms) = (timer.ms.try_into().ok(), Some(gap));
@@ -31,7 +31,7 @@ pub(super) fn of_slow_poll(found: &DiagnosedCause) -> Option<(Message, Vec<Step>
             .with("basis", <&str>::from(timer.basis))
     };
     let raise = say(keys::STEP_LONGER_INTERVAL).with("records", records);
-    let mut steps = vec![Step::new(raise).running(Command::Setting(interval))];
+    let mut steps = vec![CauseRemedy::new(raise, Some(Command::Setting(interval)))];
     if records > 0 {
         let fitting = (records * timer.ms / 2 / gap).max(1);
         let fewer = fitting - fitting % 10_u64.pow(fitting.ilog10());
@@ -40,16 +40,25 @@ pub(super) fn of_slow_poll(found: &DiagnosedCause) -> Option<(Message, Vec<Step>
         let text = text.with("seconds", seconds(gap * fewer / records));
         let setting = Command::Setting(format!("{}={fewer}", client.batch));
         let raise = steps.pop()?;
-        steps.push(Step::alternative(raise.text).running(raise.command));
-        steps.insert(0, Step::new(text.with("fewer", fewer)).running(setting));
+        steps.push(raise.instead());
+        steps.insert(
+            0,
+            CauseRemedy::new(text.with("fewer", fewer), Some(setting)),
+        );
     }
     Some((say(keys::POLL_GAP), steps))
 }
 
 /// The step that replaces the general advice to raise the session timeout.
-pub(super) fn of_pause(found: &DiagnosedCause) -> Option<Step> {
+pub(super) fn of_pause(found: &DiagnosedCause) -> Option<CauseRemedy> {
     let gap = seconds(found.timer?.pause_ms?);
     let incident = Incident::new(found.diagnosis.cause, &found.diagnosis.facts);
-    let step = Step::alternative(Message::new(keys::STEP_LONGER_SESSION).with("gap", gap));
-    Some(step.running(Command::Setting(incident.session_of(gap * 2_000)?)))
+    let setting = Command::Setting(incident.session_of(gap * 2_000)?);
+    Some(
+        CauseRemedy::new(
+            Message::new(keys::STEP_LONGER_SESSION).with("gap", gap),
+            Some(setting),
+        )
+        .instead(),
+    )
 }

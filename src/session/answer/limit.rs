@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use orrery_analysis::answer::{Answer, Step};
+use orrery_analysis::answer::{Answer, Operation, Procedure, steps_of};
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::{first_few, shown};
@@ -109,21 +109,9 @@ pub(super) fn under(design: Design, message: Message) -> Message {
     )
 }
 
-/// A setting that avoids a harm.
-#[derive(Debug, PartialEq, Eq)]
-enum Remedy {
-    SwitchOn,
-    ReadFromStart,
-}
-
-impl Remedy {
-    fn step(self) -> Step {
-        match self {
-            Self::SwitchOn => Step::new(keys::OUTCOME_SWITCH_ON),
-            Self::ReadFromStart => Step::new(keys::OUTCOME_READ_FROM_START),
-        }
-    }
-}
+// The settings that avoid a harm.
+const SWITCH_ON: Procedure = &[Operation::Say(keys::OUTCOME_SWITCH_ON)];
+const READ_FROM_START: Procedure = &[Operation::Say(keys::OUTCOME_READ_FROM_START)];
 
 /// Adds `limits` to an answer, and then the limits and the remedies of the harms in `runs`.
 pub(super) fn qualify(
@@ -134,10 +122,10 @@ pub(super) fn qualify(
     let mut remedies = Vec::new();
     for (harms, _) in runs {
         if harms.switched_off.is_some() {
-            push_new(&mut remedies, Remedy::SwitchOn);
+            push_new(&mut remedies, SWITCH_ON);
         }
         if harms.misses_new_partitions() {
-            push_new(&mut remedies, Remedy::ReadFromStart);
+            push_new(&mut remedies, READ_FROM_START);
         }
     }
     let mut lacks_rates = false;
@@ -153,7 +141,7 @@ pub(super) fn qualify(
         }
         lacks_rates |= disruption.has_uncounted_records;
     }
-    answer.steps.extend(remedies.into_iter().map(Remedy::step));
+    answer.steps.extend(remedies.into_iter().flat_map(steps_of));
     answer.limits.extend(limits.into_iter().map(Limit::message));
     if lacks_rates {
         answer.notes.push(keys::OUTCOME_NO_RATES.into());

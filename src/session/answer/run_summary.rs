@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 
-use orrery_analysis::answer::{Amount, Answer, Costs, Metric, Step};
+use orrery_analysis::answer::{Amount, Answer, Costs, Metric, Operation, Step, steps_of};
 use orrery_analysis::wording::counted;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
@@ -162,7 +162,7 @@ impl RunSummary {
     }
 
     /// What to do about groups that a pin keeps on a broker that is down or does not exist.
-    fn pin_remedy(&self) -> Option<Step> {
+    fn pin_remedy(&self) -> Vec<Step> {
         let scene = self.run.scene();
         let has_alternative = scene
             .brokers
@@ -171,7 +171,10 @@ impl RunSummary {
         let is_stuck = self.is_measured
             && self.harms.switched_off.is_none()
             && scene.unavailable().any(|group| group.pinned);
-        (is_stuck && has_alternative).then(|| Step::new(keys::OUTCOME_MOVE_PIN))
+        match is_stuck && has_alternative {
+            true => steps_of(&[Operation::Say(keys::OUTCOME_MOVE_PIN)]),
+            false => Vec::new(),
+        }
     }
 
     /// The clauses of the conclusion: where groups have moved, and the worst harm. A lasting harm comes first.

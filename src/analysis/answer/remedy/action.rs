@@ -27,6 +27,10 @@ pub enum Action {
     ReplacePod,
     /// Deletes the pod of the controller, although brokers ignore its assignment.
     RestartController,
+    /// Rolls the Helm release back under `guard`.
+    RollBack,
+    /// Undoes the last change of the `StatefulSet` under `guard`.
+    Undo,
     /// Writes the producer id block of the problem's broker.
     NextBlock,
     /// Prints the log of the transaction coordinator or of the problem's broker.
@@ -70,8 +74,10 @@ impl Action {
     ) -> Option<Command> {
         let delete_pod = |broker, own_code: Option<&str>| {
             let own = own_code.map(|code| Subject::of(Field::Code, code).entry());
-            BrokerAction::DeletePods(vec![vec![broker]])
-                .guarded(System::Kaas, own.into_iter().chain(accepts).collect())
+            BrokerAction::DeletePods(vec![vec![broker]]).guarded(
+                System::Kaas,
+                own.into_iter().chain(accepts.clone()).collect(),
+            )
         };
         Some(match self {
             Self::Nothing | Self::Repair => return None,
@@ -85,6 +91,8 @@ impl Action {
             // Another broker that is not back must not keep this one from being replaced.
             Self::ReplacePod => delete_pod(broker, Some(BROKER_NOT_BACK)),
             Self::RestartController => delete_pod(broker, Some(ASSIGNMENT_IGNORED.name())),
+            Self::RollBack => BrokerAction::RollBackRelease.guarded(System::Kaas, accepts),
+            Self::Undo => BrokerAction::UndoRollout.guarded(System::Kaas, accepts),
             Self::NextBlock => {
                 Command::SetNextBlock(broker.map(|id| format!("producer_ids/{id}.json")))
             }

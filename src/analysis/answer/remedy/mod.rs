@@ -1,6 +1,8 @@
 //! What an answer can advise. The declarations of problems, the comparisons and the plans take their steps from here.
 
 mod action;
+mod cause;
+mod plan;
 mod procedure;
 pub(crate) mod restore;
 pub mod shared;
@@ -13,10 +15,13 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
 
 pub use self::action::Action;
-pub(crate) use self::procedure::{Known, actions, repair_file};
-pub use self::procedure::{Operation, Procedure};
+pub use self::cause::CauseRemedy;
+use self::procedure::repair_file;
+pub(crate) use self::procedure::{Known, actions};
+pub use self::procedure::{Operation, Procedure, steps_of};
 use super::{BrokerAction, Command, Election, Fix, HarmKind, Step, System, then};
 use crate::keys;
+use crate::verdict::NAMES_MAX;
 use crate::wording::{counted, listed};
 
 const NAMES_SHOWN: usize = 12;
@@ -48,6 +53,7 @@ pub enum Remedy<'a> {
     CompareWhenBack,
     /// Fills the time for which a guard has no snapshots.
     CheckGap,
+    DescribeAgain,
     EnterInterval,
     CompleteInput,
     /// The last step of a repair. Only a later commit shows which assignment the brokers use.
@@ -121,9 +127,16 @@ pub enum Remedy<'a> {
     StartConsumers,
     CheckConsumers,
 
-    // Further problems of the same kind
+    // Other problems
     OtherFindings,
     OtherProblems,
+    /// The options that accept known problems, and the number of those that are left out.
+    Accept {
+        options: String,
+        more: usize,
+        is_alternative: bool,
+        is_detail: bool,
+    },
 
     // The plan itself
     KeepBrokerRunning,
@@ -165,6 +178,7 @@ impl Remedy<'_> {
                 .step()
                 .under(HarmKind::BrokerNotBack.repair()),
             Self::CheckGap => Step::new(keys::WORSE_DO_CHECK_GAP).under(keys::HEADING_EVIDENCE),
+            Self::DescribeAgain => Step::new(keys::TABLES_NO_TREND),
             Self::EnterInterval => Step::new(keys::WORSE_DO_INTERVAL),
             Self::CompleteInput => Step::new(keys::PLAN_DO_WHOLE_INPUT),
             Self::CheckResult => run(keys::STEP_CHECK_RESULT, Command::Check),
@@ -306,6 +320,24 @@ impl Remedy<'_> {
             Self::StartConsumers => Step::new(keys::PLAN_DO_START_CONSUMERS),
             Self::CheckConsumers => run(keys::WORSE_DO_CONSUMERS, Command::Diagnose),
 
+            Self::Accept {
+                options,
+                more,
+                is_alternative,
+                is_detail,
+            } => {
+                let (order, make): (_, fn(Message) -> Step) = match is_alternative {
+                    true => ("alternative", Step::alternative),
+                    false => ("first", Step::new),
+                };
+                let text = Message::new(keys::IGNORE_ACCEPT)
+                    .with("order", order)
+                    .with("more", u32_of(*more));
+                let step = make(text).running(Command::Options(options.clone()));
+                step.under(keys::IGNORE_ACCEPT_HEADING)
+                    .routine()
+                    .detail_if(*is_detail)
+            }
             Self::OtherFindings => Step::new(keys::STEP_OTHER_FINDINGS),
             Self::OtherProblems => Step::new(keys::WORSE_DO_OTHERS),
 
@@ -343,7 +375,43 @@ fn repair_offsets(repairs: &[&OffsetsRepair]) -> Step {
     let edits = Vec::from_iter(edits.take(EDITS_MAX));
     if (1..repairs.len()).contains(&edits.len()) {
         let some = Message::new(keys::PLAN_DO_REPAIR_SOME).with("count", u32_of(edits.len()));
-        step.text = then(step.text, some);
+        step.0.text = then(step.0.text, some);
     }
     step.running((!edits.is_empty()).then_some(Command::All(edits)))
+}
+
+/// Any new assignment replaces every pin to an unavailable broker, and a broker's start causes one.
+pub(crate) fn reassignment(first: &crate::volume::Finding) -> Vec<Step> {
+    let (before_move, before_start): (Vec<_>, Vec<_>) =
+        (first.preconditions().iter()).partition(|repair| repair.is_of_reassignment());
+    let mut steps = vec![Remedy::SaveOffsets.step()];
+    steps.extend(before_move.into_iter().map(repair_file));
+    steps.push(Step::new(keys::STEP_RECOMPUTE).running(Command::Recompute));
+    if let (crate::volume::catalog::Id::ENTRY_NAMES_DEAD_BROKER, Some(broker)) =
+        (first.kind.id, first.broker())
+    {
+        let repairs = before_start.iter().map(|repair| repair.message());
+        let start = Message::new(keys::STEP_OR_START)
+            .with("broker", broker)
+            .with("count", u32_of(repairs.len()));
+        let pod = Command::DescribePod((!first.is_redacted).then(|| broker.to_owned()));
+        steps.push(Step::alternative(repairs.fold(start, then)).running(pod));
+    }
+    steps.push(Remedy::CheckResult.step());
+    steps
+}
+
+/// Adds to the step that forces a recompute the groups that it moves, and a sentence on them.
+pub(crate) fn name_moved_groups(
+    steps: &mut [Step],
+    moved: impl FnOnce() -> (Vec<String>, Option<Message>),
+) {
+    if let Some(step) = steps
+        .iter_mut()
+        .find(|step| step.command == Some(Command::Recompute))
+    {
+        let (groups, remark) = moved();
+        step.0.text = remark.into_iter().fold(step.text.clone(), then);
+        (step.0.names_groups, step.0.groups) = (groups.len() <= NAMES_MAX, groups);
+    }
 }

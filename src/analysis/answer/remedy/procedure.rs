@@ -114,7 +114,13 @@ impl Known<'_> {
     }
 }
 
-pub(crate) fn repair_file(file: &Precondition) -> Step {
+/// The steps of a procedure that needs no facts.
+#[must_use]
+pub fn steps_of(procedure: Procedure) -> Vec<Step> {
+    Known::default().steps(procedure)
+}
+
+pub(super) fn repair_file(file: &Precondition) -> Step {
     let repair = |fix| Command::RepairFile(Some(file.file.clone()), fix);
     Step::new(file.message()).running(file.fix.map(repair))
 }

@@ -9,7 +9,7 @@ use orrery_model::base::collect::grouped;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Key, Message};
 
-use crate::answer::{Command, Remedy, ResetTo, Step, System, then, under};
+use crate::answer::{Command, Remedy, ResetTo, Step, System, then};
 use crate::difference::Request;
 use crate::difference::restore::{LeftOut, Obstacle, Restore, SCRIPT, UNCLEARED};
 use crate::keys;
@@ -25,9 +25,9 @@ pub fn steps(restore: &Restore, request: &Request, has_changed_pods: bool) -> Ve
     }
     if request.is_redacted {
         let write = (!restore.groups.is_empty()).then(|| write(restore, "restore".to_owned()));
-        let write = write.map(|step| Step {
-            caveat: Some(keys::DIFF_UNLESS_INTENDED.into()),
-            ..step.under(keys::DIFF_HEADING_RESTORE_UNNAMED)
+        let write = write.map(|step| {
+            step.unless(keys::DIFF_UNLESS_INTENDED)
+                .under(keys::DIFF_HEADING_RESTORE_UNNAMED)
         });
         return Vec::from_iter(write);
     }
@@ -54,12 +54,15 @@ pub fn steps(restore: &Restore, request: &Request, has_changed_pods: bool) -> Ve
     steps.extend(has_changed_pods.then(|| Remedy::LoadOffsets.step()));
     steps.extend(has_consumers.then(|| Step::new(keys::DIFF_DO_START)));
     if let Some(first) = steps.first_mut() {
-        first.caveat = Some(Message::new(match restore.groups.is_empty() {
+        first.0.caveat = Some(Message::new(match restore.groups.is_empty() {
             true => keys::DIFF_UNLESS_READ,
             false => keys::DIFF_UNLESS_INTENDED,
         }));
     }
-    under(&heading, steps)
+    steps
+        .into_iter()
+        .map(|step| step.under(heading.clone()))
+        .collect()
 }
 
 /// The steps without a comparison, for a group of any name.

@@ -1,6 +1,6 @@
 //! The steps and procedures that the declarations of several problems share.
 
-use super::Operation::{Follow, On, RepairFiles, Run, Say, StopExposed, Unless, Use};
+use super::Operation::{Follow, On, Or, RepairFiles, Run, Say, StopExposed, Unless, Use};
 use super::{Action, Operation, Procedure, Remedy};
 use crate::answer::System;
 use crate::keys::*;
@@ -72,3 +72,12 @@ pub const LOST_TOPICS: Procedure = &[
 ];
 
 pub const RESEND_RECORDS: Procedure = &[Say(WORSE_DO_RESEND)];
+
+/// The way back from an upgrade of kaas whose new pods do not become Ready.
+pub const ROLL_BACK: Procedure = &[
+    Run(STEP_CHECK_UPGRADE, Action::Pods),
+    Say(STEP_STOP_FOR_ROLLBACK),
+    Run(STEP_ROLL_BACK, Action::RollBack),
+    Or(STEP_OR_UNDO, Action::Undo),
+    START_CONSUMERS,
+];

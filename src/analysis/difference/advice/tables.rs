@@ -4,7 +4,7 @@ use orrery_model::base::messages::Message;
 
 use super::trend::{self, Note};
 use super::{gated, offsets};
-use crate::answer::{Answer, HarmKind, Remedy, Step, Tone};
+use crate::answer::{Answer, Harm, HarmKind, Known, Step, Tone};
 use crate::difference::changes::offsets::OffsetDiff;
 use crate::difference::changes::tables::TableChanges;
 use crate::difference::meaning::checks::{Checked, Doubt};
@@ -62,10 +62,11 @@ fn of_trends(groups: &[GroupLag], reversed: bool) -> Answer {
         answer.reason = Some(named(worst));
     }
     if worst.trend() == Trend::Stalled {
-        answer.steps.push(
-            Remedy::CheckConsumers
-                .step()
-                .under(HarmKind::Stalled.repair()),
+        let steps = Known::default().steps_of(HarmKind::Stalled);
+        answer.steps.extend(
+            Harm::of(HarmKind::Stalled, Tone::Error, [])
+                .repaired_by(steps)
+                .steps,
         );
     }
     answer

@@ -1,12 +1,11 @@
-//! Selects the remedies that carry out a plan, and sorts all of a plan's remedies under headings.
+//! Selects the remedies that carry out a plan.
 
 use std::collections::BTreeSet;
 
 use orrery_model::base::cast::u32_of;
 
-use crate::answer::{BrokerAction, Election, Remedy, Step, System};
+use crate::answer::{BrokerAction, Election, Remedy, System};
 use crate::ignore::{BROKER_NOT_BACK, Field, Subject};
-use crate::keys;
 use crate::plan::action::StepKind;
 use crate::plan::facts::{Facts, Warning};
 use crate::plan::{Load, Plan};
@@ -101,31 +100,6 @@ impl<'a> Remedy<'a> {
                 | Self::OrLowerMinIsr
                 | Self::MoveReplicas
         )
-    }
-
-    /// The step, under the heading that says what it is for in a plan.
-    pub(in crate::plan) fn step_of_plan(&self) -> Step {
-        self.step().under(match self {
-            Self::KeepBrokerRunning | Self::KeepMajority | Self::StopFewerBrokers => {
-                keys::PLAN_HEADING_CHANGE
-            }
-            Self::SaveOffsets | Self::RepairOffsets(_) | Self::RepairProducerIds(_) => {
-                keys::PLAN_HEADING_REPAIR
-            }
-            Self::AddReplicas
-            | Self::AddReplicasOrAccept
-            | Self::OrLowerMinIsr
-            | Self::MoveReplicas => keys::PLAN_HEADING_REPLICAS,
-            Self::CompleteInput
-            | Self::CheckBrokers(_)
-            | Self::CheckInactiveBroker
-            | Self::CheckAllBrokers
-            | Self::ResolveErrors(_)
-            | Self::ResolveHold
-            | Self::AwaitRolloutAndPlan => keys::PLAN_HEADING_CHECK,
-            Self::PlanAgain(_) => keys::PLAN_HEADING_AGAIN,
-            _ => return self.step().under(keys::PLAN_HEADING_RUN).routine(),
-        })
     }
 }
 

@@ -121,7 +121,7 @@ impl Facts {
         }
         if let Some(advice) = Remedy::replace_voters(&self.replaced_voters)
             .into_iter()
-            .map(|step| step.text)
+            .map(|step| step.text.clone())
             .reduce(then)
         {
             return advice;

@@ -10,12 +10,13 @@ use orrery_model::kaas::ownership::View;
 
 use super::sections::group_report;
 use super::{Analysis, GroupReport, Options, Report};
+use crate::answer::name_moved_groups;
 use crate::ignore::Ignore;
 use crate::verdict::{Assessment, Draft, Redact, SAMPLE_MAX, Sample};
 use crate::volume::RecomputeForecast;
 use crate::volume::findings::{FindingList, Source};
 use crate::volume::groups::GroupRef;
-use crate::volume::{Finding, FindingKind, KindSummary, catalog, forecast};
+use crate::volume::{Finding, FindingKind, KindSummary, catalog};
 
 /// A report that builds groups and findings on demand, because together they need far more memory
 /// than the volume. Pass the analyzed volume to every method.
@@ -79,9 +80,7 @@ impl LazyReport {
         }));
         let forecast = LazyCell::new(|| RecomputeForecast::of(volume, self).redacted(redaction));
         Draft::new(&self.assessment, samples, redaction, |finding, steps| {
-            if let Some(step) = forecast::step_in(steps) {
-                forecast.add_to(step, Some(finding.kind.effect));
-            }
+            name_moved_groups(steps, || forecast.moved(finding.kind.effect));
         })
     }
 
