@@ -48,7 +48,7 @@ export interface Answer {
   urgency?: string;
   /** The command's first line, without the urgency and the name of its input. */
   conclusion: string;
-  /** The command's second line, if the steps begin with a repair. */
+  /** The command's second line, which has the action of step 1 if the steps begin with a repair. */
   firstAction?: string | null;
   reason: string | null;
   /** Every kind of harm in a real cluster or a plan, by urgency and then in the order of repair. It is empty for a simulation, whose harms are its `costs`. */
@@ -106,7 +106,16 @@ export interface Harm {
 export interface AnswerStep {
   /** From 1. Null for an alternative, and for a lone step. */
   number: number | null;
+  /** Its number as text, or its letter in an alternative that has several steps. */
+  marker?: string | null;
+  /** The `warning`, the `action` and the `note` as one paragraph. */
   text: string;
+  /** What to know before the action, such as what it can lose. */
+  warning?: string | null;
+  /** One sentence. */
+  action?: string;
+  /** How to do it, and what follows from it. */
+  note?: string | null;
   /** For bash or zsh, on one or more lines. A step that accepts a problem has only the `--ignore` options to add. */
   command: string | null;
   /** Whether it is another way than the steps before it. */
@@ -115,6 +124,8 @@ export interface AnswerStep {
   isFurther?: boolean;
   /** Whether the command prints it only with `--all`. */
   isDetail?: boolean;
+  /** Whether it is such a detail because it repairs a less urgent problem. */
+  isDeferred?: boolean;
   /** A sentence on each shell variable in `command`. */
   variables?: string[];
   /** What it achieves together with its neighbours, such as the repair of one harm. */

@@ -8,7 +8,15 @@ export type { Tone };
 export type Block =
   | { kind: "title" | "heading" | "line" | "prose"; text: string; tone?: Tone }
   | { kind: "items"; texts: Iterable<string>; numbered: boolean }
-  | { kind: "step"; number: number | null; text: string; groups: string[]; command: string | null; marksCode: boolean }
+  | {
+      kind: "step";
+      marker: string | null;
+      text: string;
+      note: string | null;
+      groups: string[];
+      command: string | null;
+      marksCode: boolean;
+    }
   /** Each label stands beside its texts. */
   | { kind: "facts"; rows: { label: string; texts: string[]; tone?: Tone }[] }
   | { kind: "table"; columns: string[]; rows: Iterable<string[]> }

@@ -33,6 +33,7 @@ export function* asText(document: Iterable<Block>): Generator<string> {
         const prefix = `  ${markerOf(block)}`;
         yield paragraph(prefix, block.text);
         for (const names of inRows(block.groups)) yield paragraph(" ".repeat(prefix.length + 2), names);
+        if (block.note !== null) yield paragraph(" ".repeat(prefix.length), block.note);
         for (const line of block.command?.split("\n") ?? [])
           yield `${" ".repeat(prefix.length + 2)}${paint(safe(line), "command")}\n`;
         break;
@@ -69,8 +70,10 @@ export function* asMarkdown(document: Iterable<Block>): Generator<string> {
         break;
       case "step": {
         const marker = markerOf(block);
-        yield `${marker}${(block.marksCode ? escapeAroundCode : escapeBlock)(block.text)}\n`;
+        const escaped = block.marksCode ? escapeAroundCode : escapeBlock;
+        yield `${marker}${escaped(block.text)}\n`;
         for (const names of inRows(block.groups)) yield `${" ".repeat(marker.length)}${escapeBlock(names)}\n`;
+        if (block.note !== null) yield `${" ".repeat(marker.length)}${escaped(block.note)}\n`;
         const fenced = block.command === null ? [] : ["```sh", ...block.command.split("\n").map(safe), "```"];
         yield* fenced.map((line) => `${" ".repeat(marker.length)}${line}\n`);
         break;
@@ -116,8 +119,8 @@ function* marked({ texts, numbered }: Extract<Block, { kind: "items" }>): Genera
   for (const text of texts) yield [numbered ? `${++number}.` : "-", text];
 }
 
-function markerOf({ number }: Extract<Block, { kind: "step" }>): string {
-  return number === null ? "" : `${number}. `;
+function markerOf({ marker }: Extract<Block, { kind: "step" }>): string {
+  return marker === null ? "" : `${marker}. `;
 }
 
 /** The texts are aligned beside the labels. If that would leave them too little room, they stand below. */

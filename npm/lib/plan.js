@@ -19,7 +19,7 @@ export const plan = /** @type {typeof import("./types.js").plan} */ (
  * @param {Parameters<typeof plan>[1]} changes
  * @param {Parameters<typeof plan>[2]} settings
  * @param {string} [style] The figure's options as JSON text. Without them there is no figure.
- * @returns {{ plan: Plan, svg: string, unconsumed: Amount[] }} `unconsumed` has the partition-seconds of each step.
+ * @returns {{ plan: Plan, svg: string, figures: Amount[][] }} `figures` has the cells of each step's row.
  */
 export function planWithFigure(files, changes, settings, style) {
   const options = check.options(settings, "options", [
@@ -72,7 +72,7 @@ export function planWithFigure(files, changes, settings, style) {
   const { answer, gate, ignored } = encoded;
   const plan = { answer, ...withMoves(encoded), ...(gate && { gate }), ...(ignored && { ignored }) };
   for (const [index, partitions] of encoded.unavailable.entries()) plan.steps[index].unavailable = partitions;
-  return { plan, svg: encoded.svg ?? "", unconsumed: encoded.unconsumed };
+  return { plan, svg: encoded.svg ?? "", figures: encoded.figures };
 }
 
 /**

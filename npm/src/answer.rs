@@ -1,7 +1,7 @@
 //! The `answer` of a result. Its type is `Answer` in npm/types.d.ts.
 
 use orrery::analysis::answer::{
-    Answer, Cost, Harm, Step, Target, each_variable, sections, variables,
+    Answer, Cost, Harm, Step, Target, each_variable, sections, then, variables,
 };
 use orrery::analysis::ignore::Subject;
 use orrery::analysis::verdict::Table;
@@ -148,20 +148,27 @@ struct Remedy {
 impl Remedy {
     fn new(steps: &[Step], target: &Target, locale: Locale) -> Self {
         let mut formatted = Vec::new();
+        let paragraph =
+            |parts: &[Message]| Some(parts.iter().cloned().reduce(then)?.text_in(locale));
         for section in sections(steps) {
             let heading = section.heading.text_in(locale);
             for (number, step) in section.steps {
                 let used = each_variable(std::slice::from_ref(step), target);
                 formatted.push(json!({
-                    "number": number,
-                    "text": step.text.text_in(locale),
+                    "number": number.filter(|_| !step.is_alternative),
+                    "marker": number.map(|number| step.marker(number)),
+                    "text": step.prose().text_in(locale),
+                    "warning": paragraph(&step.warnings),
+                    "action": step.action.text_in(locale),
+                    "note": paragraph(&step.notes),
                     "command": step.command.as_ref().map(|command| command.localized(target, locale)),
                     "isAlternative": step.is_alternative,
                     "isFurther": step.is_further,
-                    "isDetail": step.is_detail,
+                    "isDetail": !step.is_shown(),
+                    "isDeferred": step.is_deferred,
                     "variables": Vec::from_iter(used.iter().map(|one| one.text_in(locale))),
                     "heading": heading,
-                    "caveat": step.caveat.as_ref().map(|caveat| caveat.text_in(locale)),
+                    "caveat": step.condition.as_ref().map(|text| text.text_in(locale)),
                     "groups": step.groups,
                     "namesGroups": step.names_groups,
                 }));

@@ -178,7 +178,10 @@ pub fn encode(
     });
     let plan = &mut rollout.plan;
     let steps = plan.steps.iter();
-    let unconsumed = Vec::from_iter(steps.map(|step| step.bill.unconsumed(step.unserved)));
+    let figures = Vec::from_iter(steps.map(|step| {
+        step.bill
+            .figures(step.moved.len() as u64, step.unserved, &answer.costs)
+    }));
     let steps = plan.steps.iter_mut().map(|step| &mut step.moved);
     let moves = std::iter::once(&mut plan.moved).chain(steps);
     let moves: Vec<Vec<Move>> = moves.map(mem::take).collect();
@@ -201,7 +204,7 @@ pub fn encode(
         groups: groups.values,
         handovers: localized(handovers.values.into_iter().cloned().collect()),
         moves: indexes,
-        unconsumed,
+        figures,
         unavailable: planned.unavailable,
         svg,
     };
@@ -219,7 +222,7 @@ struct EncodedPlan<'a> {
     /// For the whole plan, then for each step: alternating indexes into `groups` and `handovers`.
     moves: Vec<Vec<usize>>,
     /// For each step, for the command's table.
-    unconsumed: Vec<Amount>,
+    figures: Vec<[Amount; 5]>,
     unavailable: Vec<Vec<plan::Unavailable>>,
     svg: Option<String>,
 }

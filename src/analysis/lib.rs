@@ -21,6 +21,8 @@ pub mod offset_rows;
 pub mod overview;
 pub mod ownership;
 pub mod plan;
+#[doc(hidden)]
+pub mod problems;
 pub mod redact;
 mod released;
 pub mod tables;

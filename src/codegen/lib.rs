@@ -20,6 +20,9 @@ pub type Result<T, E = Box<dyn Error>> = std::result::Result<T, E>;
 /// Catalogues whose ids are composed at run time. They have no constants.
 const COMPOSED: [&str; 4] = ["alerts", "errors", "findings", "rules"];
 
+/// The attributes of a message that is a step. `Part` in the crate `model` describes them.
+const PARTS: [&str; 6] = ["either", "or", "condition", "warning", "action", "note"];
+
 /// Writes `keys.rs` for a crate of the core, from `messages/LOCALE/CATALOGUE.ftl` in its directory.
 ///
 /// The file defines `translations`, `key` and the [`constants`]. It expects `Catalogue`, `Key` and
@@ -81,7 +84,7 @@ pub fn catalogues(directory: &Path) -> Result<Vec<PathBuf>> {
 
 /// Reads the message ids of a Fluent file.
 ///
-/// Fails on a syntax error, a duplicate id, or a message that has attributes or no value.
+/// Fails on a syntax error, a duplicate id, or a message that has neither only a value nor only the parts of a step.
 pub fn read_ids(path: &Path) -> Result<Ids, String> {
     fs::read_to_string(path)
         .map_err(|error| error.to_string())
@@ -105,8 +108,16 @@ pub fn parse_ids(source: &str) -> Result<Ids, String> {
             continue;
         };
         let id = message.id.name;
-        if message.value.is_none() || !message.attributes.is_empty() {
-            return Err(format!("message {id} must have a value and no attributes"));
+        let parts = Vec::from_iter(message.attributes.iter().map(|part| part.id.name));
+        let in_order = Vec::from_iter(PARTS.into_iter().filter(|part| parts.contains(part)));
+        let is_valid = match message.value {
+            Some(_) => parts.is_empty(),
+            None => parts == in_order && parts.contains(&"action"),
+        };
+        if !is_valid {
+            return Err(format!(
+                "message {id} must have a value and no attributes, or an action and other parts of {PARTS:?} in that order"
+            ));
         }
         let is_shared = message
             .comment

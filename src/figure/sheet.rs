@@ -92,8 +92,8 @@ impl Sheet {
             sheet.warning(&text(limit));
         }
         sheet.figures(figures);
-        for step in &answer.steps {
-            for line in step.caveat.iter().chain([&step.text]) {
+        for step in answer.steps.iter().filter(|step| step.is_shown()) {
+            for line in step.condition.iter().chain([&step.prose()]) {
                 sheet.note(&text(line));
             }
             let groups = step.listed_groups().iter().map(|id| quoted(id));

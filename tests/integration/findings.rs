@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use orrery::analysis::answer::{Target, numbered};
+use orrery::analysis::answer::{Target, sections, then};
 use orrery::base::messages::{Catalogue, Key, Locale};
 use orrery::volume::catalog::named_kinds;
 use orrery::volume::{Severity, command_legend};
@@ -14,7 +14,9 @@ use crate::messages::variables_by_id;
 
 #[test]
 fn findings_and_explanations_have_the_same_codes() {
-    let codes = named_kinds().into_iter().map(|kind| kind.name().to_owned());
+    let problems = orrery::analysis::problems::declared().into_iter();
+    let codes = named_kinds().into_iter().map(|kind| kind.name());
+    let codes = codes.chain(problems.map(|one| one.name)).map(str::to_owned);
     let explained: BTreeSet<String> = variables_by_id("en", "findings").into_keys().collect();
     assert_eq!(explained, codes.collect());
 }
@@ -79,7 +81,7 @@ fn reference(
         Vec::from_iter(shared.map(|kind| format!("`{}` (`{}`)", kind.name(), kind.code())));
     let introduction = introduction.replace("SHARED", &shared.join(", "));
     let mut table = format!("# {introduction}\n|---|---|---|\n");
-    let mut sections = String::new();
+    let mut entries = String::new();
     for kind in named_kinds() {
         let code = kind.name();
         let severity = match kind.severity {
@@ -89,23 +91,30 @@ fn reference(
         };
         let label = severity.trim_end_matches(['.', '。']);
         table += &format!("| [{code}](#{code}) | {label} | {} |\n", kind.row);
-        sections += &format!(
+        entries += &format!(
             "\n## {code}\n\n**{severity}** {}\n\n**{impact}** {}\n\n**{action}**\n",
             template(kind.message),
             orrery::messages::format(Catalogue::Findings, code, locale, &[]).unwrap(),
         );
-        for (number, step) in numbered(&kind.step_templates()) {
-            if let Some(caveat) = &step.caveat {
-                sections += &format!("\n{}\n", template(caveat.key));
+        let steps = kind.step_templates();
+        for (index, section) in sections(&steps).into_iter().enumerate() {
+            if index > 0 || steps.get(1).is_some_and(|step| step.is_alternative) {
+                entries += &format!("\n**{}**\n", section.heading.text_in(locale));
             }
-            let marker = number.map(|number| format!("{number}. "));
-            let marker = marker.unwrap_or_default();
-            sections += &format!("\n{marker}{}\n", template(step.text.key));
-            if let Some(command) = &step.command {
-                let command = command.text(&Target::default());
-                sections += &format!("\n{}    {command}\n", " ".repeat(marker.len()));
+            for (number, step) in section.steps {
+                for text in step.condition.iter().chain(&step.warnings) {
+                    entries += &format!("\n{}\n", text.text_in(locale));
+                }
+                let marker = number.map(|number| format!("{}. ", step.marker(number)));
+                let marker = marker.unwrap_or_default();
+                let text = step.notes.iter().cloned().fold(step.action.clone(), then);
+                entries += &format!("\n{marker}{}\n", text.text_in(locale));
+                if let Some(command) = &step.command {
+                    let command = command.text(&Target::default());
+                    entries += &format!("\n{}    {command}\n", " ".repeat(marker.len()));
+                }
             }
         }
     }
-    table + &sections
+    table + &entries
 }

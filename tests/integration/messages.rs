@@ -177,6 +177,11 @@ fn page_catalogues_use_their_prefix_and_are_fully_translated() {
 fn invalid_catalogues_fail_the_build() {
     let cases = [
         ("a = x\n .b = y", "message a must have a value and no"),
+        ("a =\n .note = y", "message a must have a value and no"),
+        (
+            "a =\n .action = x\n .warning = y",
+            "message a must have a value and no",
+        ),
         ("a = x\na = y", "duplicate message a"),
         ("a = x\nb = }", "line 2: "),
     ];
@@ -215,7 +220,20 @@ fn variables_in(path: &Path) -> BTreeMap<String, BTreeSet<String>> {
     let source = read(path);
     let resource = fluent_syntax::parser::parse(source).unwrap();
     let messages = resource.body.into_iter().filter_map(|entry| match entry {
-        Entry::Message(message) => Some((message.id.name, message.value?)),
+        Entry::Message(message) => {
+            let parts = message.attributes.into_iter().map(|part| part.value);
+            let elements = message
+                .value
+                .into_iter()
+                .chain(parts)
+                .flat_map(|pattern| pattern.elements);
+            Some((
+                message.id.name,
+                Pattern {
+                    elements: elements.collect(),
+                },
+            ))
+        }
         _ => None,
     });
     let patterns = BTreeMap::from_iter(messages);
@@ -281,4 +299,40 @@ fn chinese_has_one_word_for_an_offset() {
             );
         }
     }
+}
+
+#[test]
+fn a_step_has_the_same_parts_in_both_languages_and_one_sentence_as_its_action() {
+    let parts = |path: &Path| {
+        let resource = fluent_syntax::parser::parse(read(path)).unwrap();
+        BTreeSet::from_iter(resource.body.into_iter().flat_map(|entry| {
+            match entry {
+                Entry::Message(message) => Vec::from_iter(
+                    message
+                        .attributes
+                        .into_iter()
+                        .map(|part| (message.id.name.clone(), part.id.name)),
+                ),
+                _ => Vec::new(),
+            }
+        }))
+    };
+    let mut count = 0;
+    for directory in core_directories() {
+        for english in codegen::catalogues(&directory.join("en")).unwrap() {
+            let own = parts(&english);
+            assert_eq!(
+                own,
+                parts(&directory.join("zh").join(english.file_name().unwrap()))
+            );
+            count += own.len();
+            for action in read(&english)
+                .lines()
+                .filter(|line| line.starts_with("    .action = "))
+            {
+                assert!(!action.contains(". "), "{action}");
+            }
+        }
+    }
+    assert!(count > 100);
 }

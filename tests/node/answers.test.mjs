@@ -49,7 +49,11 @@ for (const [line, call] of Object.entries(CALLS)) {
       assert.ok(text.startsWith(squeezed(headline)), headline);
       const rows = answer.costs.rows.filter(({ isShown }) => isShown);
       const costs = rows.map(({ label, values }) => label + values.map((value) => value.text).join(""));
-      const steps = answer.steps.map((step) => step.text + (step.command ?? ""));
+      const steps = answer.steps.flatMap(({ warning, marker, action, note, command, text }) => {
+        assert.equal(squeezed(text), squeezed([warning, action, note].join("")));
+        // A long list of groups stands between the two.
+        return [[warning, marker && `${marker}.`, action].join(""), [note, command].join("")];
+      });
       for (const part of [answer.reason ?? "", ...costs, ...steps, ...answer.limits])
         assert.ok(text.includes(squeezed(part)), part);
       others.push(JSON.parse(output, (name, value) => (name === "answer" ? undefined : value)));

@@ -83,7 +83,7 @@ test("the verdict comes first and decides the exit code", () => {
 
 test("the fix follows the reason, and counts, consequences and the replay need --all", () => {
   const [short, whole] = [[], ["--all"]].map((flags) => cli(["diagnose", path("01"), ...flags]).stdout);
-  assert.match(short, /^.*\n.*\n.*\n\nMake each poll come in time\n {2}1\. Take fewer records/);
+  assert.match(short, /^.*\n.*\n.*\n\nEither .*\n {2}1\. Take fewer records/);
   for (const detail of [/Known messages: 17/, /Consequences/, /MEMBER_ID_REQUIRED/, /seconds stalled +603 +800\n/]) {
     assert.doesNotMatch(short, detail);
     assert.match(whole, detail);

@@ -30,13 +30,10 @@ test("a passed limit on service says if frozen brokers were not checked", () => 
   assert.equal(status, 0);
   assert.match(
     stdout,
-    /^Passed: .*\n {2}First: Check the cluster\.\n {2}Cannot tell whether the restart is safe.*would show a frozen broker/,
+    /^Passed: .*\n {2}First: Check that every broker responds.*\n {2}Cannot tell whether the restart is safe.*would show a frozen broker/,
   );
   const down = (path, limit) => run("plan", path, "--down=kaas-1", `--fail-on=${limit}`).stdout;
-  assert.match(
-    down("no-times", "unserved>0"),
-    /^Passed with a condition: .*Not checked without file times: frozen brokers/s,
-  );
+  assert.match(down("no-times", "unserved>0"), /^Passed with a condition: .*Not checked: frozen brokers/s);
   assert.doesNotMatch(down("no-times", "moved>99"), /frozen/);
   assert.doesNotMatch(restart(HEALTHY, "--fail-on=unserved>0").stdout, /frozen/);
 });
@@ -45,7 +42,7 @@ test("a limit names the frozen broker, unless names are redacted", () => {
   const { status, stdout, stderr } = restart(FROZEN, "--fail-on=unserved>0");
   assert.equal(status, 2);
   assert.match(stdout, /^Cannot tell: the limit on groups without a coordinator/);
-  assert.equal(stdout.match(/brokers respond: kaas-1/g).length, 1);
+  assert.equal(stdout.match(/^ {2}Check that these brokers respond: kaas-1/gm).length, 1);
   assert.equal((stdout + stderr).match(/may be frozen, but the plan/g).length, 1);
   const redacted = restart(FROZEN, "--fail-on=unserved>0", "--redact");
   assert.doesNotMatch(redacted.stdout + redacted.stderr, /kaas-\d/);
@@ -115,7 +112,7 @@ test("--fail-on explains an exit code that differs from the verdict", () => {
 test("a missing broker is counted and has an action", () => {
   assert.match(
     run("analyze", DEGRADED).stdout,
-    /kaas-1\. \[broker-not-back\]\n\nBring the brokers back\n.*kubectl describe pod.*\n {4}kubectl get pods/,
+    /kaas-1\. \[broker-not-back\]\n\nBring the brokers back\n.*\n.*\n.*kubectl describe pod.*\n {4}kubectl get pods/,
   );
   assert.match(run("analyze", DEGRADED, "--all").stdout, /2 of 3 brokers alive/);
 });

@@ -70,7 +70,7 @@ test("a failed gate lists its harms in the order of repair, with the brokers bef
     "Bring the brokers back",
     'Restore the offsets of "events-app"',
     "Get the groups consuming again",
-    "Accept a known problem",
+    "Or accept a known problem instead of repairing it",
   ]);
   assert.equal(answer.steps.filter(({ caveat }) => /^Skip this if/.test(caveat)).length, 2);
   assert.ok(answer.steps.every(({ text }) => !/on purpose|was intended/.test(text)));
@@ -154,7 +154,7 @@ test("kaas restarts a broker before it restores offsets, because a later move co
   const lowered = inJson("producer_ids/kaas-1.json", (file) => Object.assign(file, { nextBlock: 0 }));
   const erased = inJson("__consumer_offsets/billing.json", ({ offsets }) => delete offsets["orders/0"]);
   const answer = answerOf("diff", edited(KAAS), edited(KAAS, lowered, erased), GATE);
-  assert.deepEqual(headingsOf(answer).slice(0, 2), ["Keep producer ids unique", 'Restore the offsets of "billing"']);
+  assert.deepEqual(headingsOf(answer).slice(0, 2), ["Raise the next producer id", 'Restore the offsets of "billing"']);
   assert.match(answer.steps[0].text, /^Stop the consumers/);
   assert.match(answer.steps.find(({ command }) => /delete pod/.test(command)).command, /^kaas-orrery guard /);
 });
@@ -170,7 +170,7 @@ test("diagnose repairs a dead pin as analyze does, and deletes no pod", () => {
     commandsOf(),
     answerOf("analyze", volume).steps.map(({ command }) => command),
   );
-  const ofPin = answerOf("diagnose", volume).steps.filter(({ heading }) => heading === "Give the groups a coordinator");
+  const ofPin = answerOf("diagnose", volume).steps.filter(({ isDeferred }) => !isDeferred);
   assert.match(ofPin.map(({ command }) => command).join(), /^(?!.*delete pod).*orrery-recompute/s);
   assert.doesNotMatch(commandsOf("--redact").join(), /messy/);
   assert.ok(kindsOf(answerOf("analyze", volume)).includes("entry-names-dead-broker"));
@@ -186,8 +186,8 @@ test("the step for an offline partition names the broker that was last in sync, 
     ]) {
       const header = `Topic: ${topic}\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2`;
       const row = `\tTopic: ${topic}\tPartition: 0\tLeader: none\tReplicas: 1,2,3\t${columns}`;
-      const [{ text }] = answerOf("analyze", saved("topic.txt", `${header}\n${row}\n`)).steps;
-      assert.ok(text.startsWith(start), text);
+      const [{ action }] = answerOf("analyze", saved("topic.txt", `${header}\n${row}\n`)).steps;
+      assert.ok(action.startsWith(start), action);
     }
   }
 });
@@ -195,8 +195,8 @@ test("the step for an offline partition names the broker that was last in sync, 
 test("one step serves all replicas that are out of sync, and names the broker that is not back", () => {
   const { steps } = answerOf("diff", "several-harms/before.tar.gz", "several-harms/after.tar.gz", GATE);
   assert.deepEqual(
-    steps.flatMap(({ text }) => text.match(/^Check that brokers? .*? runs?/) ?? []),
-    ["Check that broker 2 runs"],
+    steps.flatMap(({ action }) => action.match(/^Start brokers? .*, unless/) ?? []),
+    ["Start broker 2, unless"],
   );
 });
 
@@ -230,7 +230,7 @@ test("a step that acts on many groups has all of them", () => {
     ],
   );
   for (const format of ["text", "md"]) {
-    const [, list] = /these 25 groups\.[^\n]*\n(.*?)\n+ *2\. /s.exec(
+    const [, list] = /these 25 groups\.\n(.*?)\n+ *They stay stopped/s.exec(
       run(...args, "--all", `--format=${format}`).stdout,
     );
     assert.deepEqual(list.trim().split(/,\s+/), groups);
@@ -258,13 +258,13 @@ test("a reassignment waits for the repair of an offsets file that it would load"
 });
 
 test("a plan's remedy is for the cause of its no-go", () => {
-  const remedies = (...args) => answerOf("plan", ...args).steps.map(({ text }) => text.split(" ", 3).join(" "));
+  const remedies = (...args) => answerOf("plan", ...args).steps.map(({ action }) => action.split(" ", 3).join(" "));
   assert.deepEqual(remedies("three-replicas.tar.gz", "--restart=all", "--batch=2"), ["Stop fewer brokers"]);
   assert.deepEqual(remedies("three-replicas.tar.gz", "--down=2,3"), ["Stop fewer brokers"]);
-  assert.deepEqual(remedies("offsets-too-few", "--down=1"), ["Reassign the failing", "Or, where a"]);
+  assert.deepEqual(remedies("offsets-too-few", "--down=1"), ["Reassign the failing", "Where a partition"]);
   assert.deepEqual(remedies("shrink.tar.gz", "--remove=3,4"), ["Reassign all replicas"]);
   const behind = edited(KAFKA, ["topic.txt", (text) => text.replace(/(Topic: archive\t.*Isr: 1,2),3/, "$1")]);
-  assert.deepEqual(remedies(behind, "--down=1"), ["Check that broker", "After the repairs,"]);
+  assert.deepEqual(remedies(behind, "--down=1"), ["Start broker 3,", "After the repairs,"]);
   assert.match(answerOf("plan", behind, "--down=1").reason, /out of sync before the first step/);
 });
 
@@ -309,7 +309,10 @@ test("a kaas topic that has fewer partitions is lost, and gets none of its old o
   const answer = answerOf("diff", "topic-recreated/before.tar.gz", "topic-recreated/after.tar.gz", GATE);
   assert.equal(answer.conclusion, "Failed: The records of topic skew are lost");
   assert.deepEqual(kindsOf(answer), ["topic-lost", "offset-lost"]);
-  assert.deepEqual(headingsOf(answer), ["Find out what happened to the topic", "Accept a known problem"]);
+  assert.deepEqual(headingsOf(answer), [
+    "Find out what happened to the topic",
+    "Or accept a known problem instead of repairing it",
+  ]);
 });
 
 // On real kaas, the group then missed and repeated no record.

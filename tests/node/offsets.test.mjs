@@ -151,7 +151,7 @@ test("diff says in steps how to restore lost offsets", () => {
   const { stdout } = run("diff before.tar.gz erased.tar.gz");
   assert.match(
     stdout,
-    /\n {2}1\. Stop .*"billing".*\n {2}2\. .*\n.* diff before.tar.gz erased.tar.gz --restore (\S+)\n {2}3\. .*\n +bash \1\/restore.sh/,
+    /\n {2}1\. Stop .*"billing".*\n {2}2\. .*\n.* diff before.tar.gz erased.tar.gz --restore (\S+)\n.*\n {2}3\. .*\n.*\n +bash \1\/restore.sh/,
   );
   assert.match(
     run("diff before.tar.gz erased.tar.gz --redact").stdout,
@@ -182,17 +182,14 @@ test("a group that commits without ever having members is not stalled", () => {
 test("advice to start a broker names the file to repair first", async () => {
   const files = await readVolume(join(cwd, "hidden-error.tar.gz"));
   const advice = (options) => analyze(files, options).findings[0].advice;
-  assert.match(advice(), /^Repair producer_ids\/kaas-1\.json before.*Bring kaas-1 back/);
-  assert.match(advice({ redact: true }), /^Repair producer_ids\/(broker-\d)\.json before.*Bring \1 back/);
+  assert.match(advice(), /^Repair producer_ids\/kaas-1\.json before.*Start kaas-1/);
+  assert.match(advice({ redact: true }), /^Repair producer_ids\/(broker-\d)\.json before.*Start \1/);
   assert.match(
     run("analyze hidden-error.tar.gz --lang zh").stdout,
-    /先修复损坏的文件，再恢复 kaas-1.*请先修复 producer_ids\/kaas-1\.json/,
+    /a\. .*producer_ids\/kaas-1\.json.*b\. 启动 kaas-1/s,
   );
   const damaged = files.map((file) => (file.path.endsWith(BILLING) ? { ...file, text: "{" } : file));
-  assert.match(
-    explain("search", damaged).findings[0].advice,
-    /billing\.json.* before kaas-1 starts.*Bring kaas-1 back/,
-  );
+  assert.match(explain("search", damaged).findings[0].advice, /billing\.json.* before kaas-1 starts.*Start kaas-1/);
 });
 
 test("findings come worst first, and the command names every code", () => {

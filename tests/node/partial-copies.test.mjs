@@ -28,7 +28,7 @@ for (const [line, status, stderr = /^$/] of [
   ["frozen", 0],
   ["frozen --fail-on error", 0],
   ["frozen --fail-on warning", 0],
-  ["frozen --fail-on warning --require-healthy", 2, /^--require-healthy.*\n.*without file times/],
+  ["frozen --fail-on warning --require-healthy", 2, /^--require-healthy.*\n.*lacks the times/],
   ["frozen/assignment.json", 0],
   ["frozen/assignment.json --fail-on none", 0],
   ["frozen/assignment.json --fail-on error --format json", 2, /Only assignment.json/],
@@ -48,10 +48,7 @@ test("a whole copy without modification times passes a gate, which says what was
   const healthy = join(tests, "snapshots/healthy.tar");
   const { status, stdout } = cli(["analyze", healthy, "--fail-on", "error"]);
   assert.equal(status, 0);
-  assert.match(
-    stdout,
-    /Not checked without file times: frozen brokers and recent transaction timeouts.*add --require-healthy/s,
-  );
+  assert.match(stdout, /Not checked: frozen brokers and recent transaction timeouts.*add --require-healthy/s);
   assert.equal(cli(["plan", healthy, "--restart=all", "--fail-on=moved>100", "--fail-on=unserved>0"]).status, 0);
 });
 

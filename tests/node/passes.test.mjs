@@ -69,9 +69,9 @@ test("a loss during a rollout begins with the command that pauses it", () => {
   assertSays(
     gate(helm("before"), erased),
     1,
-    /Pause the rollout\n {2}1\. .*\n.*patch sts\/prod-kaas .*"partition":3/,
-    /each group that uses assign\(\)/,
-    /stop the consumers of all groups.*\n.*guard .*"partition":0/,
+    /Pause the rollout\n {2}1\. .*\n.*\n.*patch sts\/prod-kaas .*"partition":3/,
+    /If a group uses assign\(\)/,
+    /Stop the consumers of all groups.*\n.*Resume.*\n(.*\n)?.*guard .*"partition":0/,
   );
 });
 

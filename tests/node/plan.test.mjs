@@ -149,7 +149,7 @@ test("the verdict comes first in both languages, and unknown time is not shown a
   );
   assert.deepEqual(
     numbered(restart(path).stdout).map((step) => step.split(" ", 3).join(" ")),
-    ["Stop the consumers", "Restart the brokers", "Then run this", "If no check"],
+    ["Stop the consumers", "Restart the brokers", "If a group", "If no check"],
   );
   const chinese = restart(path, "--lang", "zh").stdout;
   assert.match(chinese, /^先停止消费者。若消费者保持运行，全部 6 个消费者组都可能丢失/);
@@ -294,7 +294,7 @@ test("only a plan that may go ahead says to restart, under guard", () => {
   const steps = (...args) => cli(["plan", ...args, "--restart", "all"], { cwd }).stdout;
   const volume = "kaas-runs/broker-killed/snapshots/1-before.tar.gz";
   for (const path of [volume, "kafka-tables/healthy"]) {
-    assert.match(steps(path), /Restart the brokers.*(\n +kaas-orrery guard .*(\n +kafka-leader-election.*)?){3}/);
+    assert.match(steps(path), /Restart the brokers.*\n.*(\n +kaas-orrery guard .*(\n +kafka-leader-election.*)?){3}/);
   }
   for (const args of [
     ["../snapshots/messy.tar"],

@@ -76,10 +76,10 @@ test("every command gives a harm the same label, urgency and repair", async () =
 });
 
 test("the verdict and the first action are those of the first harm", () => {
-  const { conclusion, firstAction, harms } = answerOf("analyze", "kafka/lagging.tar.gz");
+  const { conclusion, firstAction, harms, steps } = answerOf("analyze", "kafka/lagging.tar.gz");
   assert.deepEqual(harms[0].kinds, ["under-replicated"]);
   assert.match(conclusion, /under-replicated/);
-  assert.equal(firstAction, `First: ${harms[0].repair}.`);
+  assert.deepEqual([firstAction, steps[0].heading], [`First: ${steps[0].action}`, harms[0].repair]);
 });
 
 test("scaling up stops the consumers first, and scales under guard", () => {
@@ -111,7 +111,8 @@ function upToRestart(...edits) {
   const directory = edited("repairs/kaas/three-brokers.tar.gz", ...edits);
   const { steps } = answerOf("analyze", directory);
   const restart = steps.findIndex(({ command }) => /delete pod/.test(command));
-  const stop = steps.findIndex(({ text }) => /^Stop the consumers of /.test(text));
+  // The edits come before the other groups are stopped.
+  const stop = steps.slice(0, restart).findLastIndex(({ action }) => /^Stop the consumers of /.test(action));
   assert.doesNotMatch(commandsOf({ steps: steps.slice(stop, restart) }), / sed /);
   for (const [, edit, file] of commandsOf({ steps: steps.slice(0, restart) }).matchAll(
     / -- (sed .*) \S+(\/__consumer_offsets\S+)/g,

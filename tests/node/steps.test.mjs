@@ -413,7 +413,12 @@ test("a plan names 13 frozen brokers once", () => {
   }));
   files.push({ path: "assignment.json", text: JSON.stringify(assignment), modifiedMs: at(0) });
   const { answer } = orrery.plan(files, { restart: ["kaas-0"] }, { failOn: "unserved>0" });
-  const lists = JSON.stringify(answer).match(/these brokers respond: [^"]*/g);
+  const lists = JSON.stringify([
+    answer.reason,
+    answer.limits,
+    answer.notes,
+    answer.steps.map(({ text }) => text),
+  ]).match(/these brokers respond: [^"]*/g);
   assert.deepEqual(
     lists.map((list) => list.match(/kaas-/g).length),
     [13],
@@ -482,7 +487,10 @@ test("no published command has a placeholder or a variable that may be unset", (
 test("every reset waits for an Empty group, and fails if the tool refuses", () => {
   const beyondEnd = commands(orrery.analyze(table("t 0 50 40"))).at(-1);
   assert.match(beyondEnd, /--group=g --reset-offsets --topic=t:0 /);
-  const resets = [beyondEnd, ...publishedCommands().filter((command) => command.includes("--reset-offsets"))];
+  const resets = [
+    beyondEnd,
+    ...publishedCommands().filter((command) => / --reset-offsets (?!--all-groups)/.test(command)),
+  ];
   assert.equal(resets.length, 7);
   const values = {
     GROUP: "g",

@@ -53,7 +53,7 @@ test("while analyze says to wait, a plan has no restart unless its entries are g
   const lagging = (topic) =>
     edited("scale-down", { "topic.txt": (text) => text.replace(new RegExp(`(${topic}.*Isr: 100,101),102`), "$1") });
   for (const copy of [lagging("firings"), lagging("__consumer_offsets")]) {
-    assert.match(run(`analyze ${copy}`).stdout, /Wait until/);
+    assert.match(run(`analyze ${copy}`).stdout, /Stop no other broker/);
     // An ignored replica stays out of sync, so only its own broker can be spared.
     const line = `plan ${copy} --restart 102 --fail-on no-go`;
     const held = run(line);

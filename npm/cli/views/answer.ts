@@ -10,8 +10,10 @@ const GROUPS_MAX = 50;
 
 /** `source` names the input. The notes are shown only with `all`. */
 export function answerBlocks(answer: Answer, all: boolean, source?: string): Block[] {
-  const { variables, limits, notes, marksCode } = answer;
+  const { limits, notes, marksCode } = answer;
   const steps = answer.steps.filter(({ isDetail }) => all || !isDetail);
+  const variables = [...new Set(steps.flatMap((step) => step.variables ?? []))];
+  const hidden = answer.steps.filter((step) => !steps.includes(step));
   const paragraph = marksCode ? prose : line;
   const { isAvoidable } = answer.costs;
   const facts = [...harmBlocks(answer), ...(isAvoidable ? [] : costBlocks(answer))];
@@ -20,23 +22,28 @@ export function answerBlocks(answer: Answer, all: boolean, source?: string): Blo
   return [
     ...opening(answer, source),
     ...facts,
-    ...steps.flatMap((step, index) => [
-      ...(step.heading && step.heading !== steps[index - 1]?.heading ? [heading(step.heading)] : []),
-      ...oneStep(step, all, marksCode),
-    ]),
-    ...apart(variables === null ? [] : [line(variables, "dim")]),
+    ...underHeadings(steps, all, marksCode),
+    ...apart(variables.length === 0 ? [] : [line(variables.join(" "), "dim")]),
     ...(isAvoidable ? costBlocks(answer) : []),
     // Without anything in between, the limits continue the reason.
     ...(steps.length > 0 ? section(sentence("answer-limits"), limitLines) : []),
     ...(steps.length > 0 ? [] : facts.length > 0 ? apart(limitLines) : limitLines),
     ...apart(noteLines),
-    ...(steps.length < answer.steps.length ? [withheld(sentence("answer-acceptance"))] : []),
+    ...hidden.map(({ isDeferred }) => withheld(sentence(isDeferred ? "answer-other-repairs" : "answer-acceptance"))),
   ];
 }
 
-/** The steps of one finding, which need no heading. */
+/** The steps of one finding. Only a choice between them has headings, which are lines. */
 export function stepBlocks({ steps }: Remedy, all: boolean): Block[] {
-  return steps.flatMap((step) => oneStep(step, all, false));
+  const blocks = underHeadings(steps, all, false).slice(steps[1]?.isAlternative ? 0 : 1);
+  return blocks.map((block) => (block.kind === "heading" ? line(block.text, "strong") : block));
+}
+
+function underHeadings(steps: AnswerStep[], all: boolean, marksCode: boolean): Block[] {
+  return steps.flatMap((step, index) => [
+    ...(step.heading && step.heading !== steps[index - 1]?.heading ? [heading(step.heading)] : []),
+    ...oneStep(step, all, marksCode),
+  ]);
 }
 
 /** The harms, unless they would only repeat the conclusion. */
@@ -87,12 +94,14 @@ function costBlocks({ costs }: Answer): Block[] {
 }
 
 function oneStep(step: AnswerStep, all: boolean, marksCode: boolean): Block[] {
-  const { number, text, command, caveat, namesGroups = true } = step;
+  const { caveat, warning, action = step.text, note = null, marker = null, command, namesGroups = true } = step;
+  const paragraph = marksCode ? prose : line;
   const listed = namesGroups ? [] : (step.groups ?? []);
   const groups = (all ? listed : listed.slice(0, GROUPS_MAX)).map((id) => named(id, all));
   return [
-    ...(caveat ? [(marksCode ? prose : line)(caveat)] : []),
-    { kind: "step", number, text, groups, command, marksCode },
+    ...(caveat ? [paragraph(caveat)] : []),
+    ...(warning ? [paragraph(warning, "warning")] : []),
+    { kind: "step", marker, text: action, note, groups, command, marksCode },
     ...omitted(listed.length - groups.length),
   ];
 }

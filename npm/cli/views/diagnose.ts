@@ -20,7 +20,7 @@ export function diagnosisDocument({ answer, causes, sections, timeline: events }
   };
   return [
     ...(first ? described(first, all) : answerBlocks(answer, all)),
-    ...further.flatMap((one) => asSection(described(one, all))),
+    ...further.flatMap((one) => asSection(described(all ? one : withoutSteps(one), all))),
     ...section(sentence("diagnose-others"), others(causes.filter((one) => !isFirst(one)))),
     ...sections
       .filter(({ isDetail }) => all || !isDetail)
@@ -35,6 +35,12 @@ export function diagnosisDocument({ answer, causes, sections, timeline: events }
       ),
     ...(all ? section(sentence("diagnose-timeline"), timeline(events)) : []),
   ];
+}
+
+/** Only the most urgent cause has its steps. */
+function withoutSteps(cause: AnsweredCause): AnsweredCause {
+  const steps = cause.answer.steps.map((step) => ({ ...step, isDetail: true, isDeferred: true }));
+  return { ...cause, answer: { ...cause.answer, steps } };
 }
 
 function described(diagnosis: AnsweredCause, all: boolean): Block[] {

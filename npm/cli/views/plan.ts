@@ -9,10 +9,10 @@ import { moveTable } from "./diff.ts";
 
 const STEP_MOVES_MAX = 10;
 
-/** A plan with the partition-seconds that each step leaves unconsumed. */
+/** A plan with the moves, rebalances, unserved groups, errors and unconsumed partition-seconds of each step. */
 interface Planned {
   plan: Plan;
-  unconsumed: Amount[];
+  figures: Amount[][];
 }
 
 export function planDocument(planned: Planned, path: string, options: OutputOptions, isKafka: boolean): Block[] {
@@ -43,20 +43,17 @@ export function planDocument(planned: Planned, path: string, options: OutputOpti
   ];
 }
 
-function stepTable({ plan, unconsumed }: Planned, all: boolean, isKafka: boolean): Block[] {
+function stepTable({ plan, figures }: Planned, all: boolean, isKafka: boolean): Block[] {
   const brokers = [...new Set([plan, ...plan.steps].flatMap(({ load }) => load.map(({ broker }) => broker)))];
   const groups = (loads: Load[]) =>
     brokers.map((id) => {
       const load = loads.find(({ broker }) => broker === id);
       return load === undefined ? "-" : count(load.entries + load.hash);
     });
-  const rows = plan.steps.map(({ action, moved, bill, unserved, load }, index) => [
-    index + 1,
-    action,
-    ...[moved.length, bill.rebalances, unserved].map(count),
-    amount(unconsumed[index]),
-    ...groups(load),
-  ]);
+  const rows = plan.steps.map(({ action, load }, index) => {
+    const [moves, rebalances, unserved, , unconsumed] = figures[index].map(amount);
+    return [index + 1, action, moves, rebalances, unserved, unconsumed, ...groups(load)];
+  });
   const costs = columns(">moves", ">rebalances", isKafka ? ">cannot-commit" : ">unserved", ">unconsumed");
   const names = [...columns("step"), "", ...costs];
   const start = ["", sentence("plan-start"), "", "", "", "", ...groups(plan.load)];

@@ -2,7 +2,7 @@
 
 use orrery_model::base::messages::Message;
 
-use super::{Answer, Command, Harm, Remedy, Stage, Step, Urgency};
+use super::{Answer, Command, Harm, Remedy, Stage, Step, Tone, Urgency};
 use crate::keys;
 
 /// Sorts harms by urgency, and then in the order of their repair.
@@ -25,6 +25,8 @@ pub fn in_order_of_repair(mut harms: Vec<Harm>) -> Vec<Harm> {
 impl Answer {
     /// Lists the harms, and puts their repairs before the answer's own steps. If the answer says how urgent it is, that is
     /// raised to its most urgent harm.
+    ///
+    /// The repairs after that of the most urgent problem are deferred, unless the answer's own steps must wait for them.
     #[must_use]
     pub fn with_harms(mut self, harms: Vec<Harm>) -> Self {
         self.harms = in_order_of_repair(harms);
@@ -33,18 +35,24 @@ impl Answer {
         {
             self.urgency = Some(own.min(first.urgency));
         }
+        self.qualify_pass();
         let mut steps = Vec::new();
         let has_restore = self
             .harms
             .iter()
             .any(|harm| harm.stage == Stage::Offsets && !harm.steps.is_empty());
-        for harm in &mut self.harms {
+        let last_shown = self
+            .harms
+            .iter()
+            .rposition(|harm| harm.is_described || harm.is_pressing);
+        for (index, harm) in self.harms.iter_mut().enumerate() {
+            let is_deferred = index > last_shown.unwrap_or(0) && !steps.is_empty();
             let mut repair = std::mem::take(&mut harm.steps);
             // Consumers must stay stopped until their offsets are restored.
             let starts = repair
                 .iter_mut()
-                .filter(|step| has_restore && step.text == Remedy::StartConsumers.step().text);
-            starts.for_each(|step| step.0.text = keys::WORSE_DO_START_OTHERS.into());
+                .filter(|step| has_restore && step.action == Remedy::StartConsumers.step().action);
+            starts.for_each(|step| step.0.action = keys::WORSE_DO_START_OTHERS.into());
             // One check of the replicas serves all brokers.
             if harm.stage == Stage::Brokers {
                 repair.retain(|step| !step.is_among(&steps));
@@ -53,12 +61,39 @@ impl Answer {
             if !repair.iter().any(|step| step.saves_file_edited_by(&steps)) {
                 let is_edit = |step: &Step| matches!(step.command, Some(Command::RepairFile(..)));
                 repair.retain(|step| !is_edit(step) || !step.is_among(&steps));
+                repair
+                    .iter_mut()
+                    .for_each(|step| step.0.is_deferred = is_deferred);
                 steps.extend(repair);
             }
         }
         self.steps.retain(|step| !step.is_among(&steps));
+        if !self.steps.is_empty() {
+            steps.iter_mut().for_each(|step| step.0.is_deferred = false);
+        }
         self.steps.splice(..0, steps);
         self
+    }
+
+    /// The conditions of a gate can hold during an outage, which the first line must then say too.
+    pub(super) fn qualify_pass(&mut self) {
+        let urgent = self
+            .harms
+            .iter()
+            .find(|harm| harm.urgency == Urgency::ActNow);
+        if let Some(harm) = urgent.filter(|_| self.is_plain_pass) {
+            let qualified =
+                Message::new(keys::ANSWER_BUT_URGENT).with("label", vec![harm.label.clone()]);
+            self.conclusion = qualified.with("rest", vec![self.conclusion.clone()]);
+            (self.tone, self.is_plain_pass) = (Tone::Warning, false);
+        }
+    }
+
+    /// For an answer that goes on once all of its harms are repaired.
+    pub(crate) fn show_all_repairs(&mut self) {
+        self.steps
+            .iter_mut()
+            .for_each(|step| step.0.is_deferred = false);
     }
 
     /// Adds a step at the end, unless the answer has it already.
@@ -74,11 +109,11 @@ impl Answer {
         self.steps.insert(0, remedy.step());
     }
 
-    /// The second line, which names the first repair. `None` if the steps begin with none.
+    /// The second line, which has the action of step 1. `None` unless that begins a repair.
     #[must_use]
     pub fn first_action(&self) -> Option<Message> {
         let first = self.steps.first().filter(|step| !step.is_routine)?;
-        Some(Message::new(keys::ANSWER_FIRST).with("rest", vec![first.heading.clone()?]))
+        Some(Message::new(keys::ANSWER_FIRST).with("rest", vec![first.action.clone()]))
     }
 
     /// The harms to show, by urgency. There are none if they would only repeat the conclusion.
@@ -137,7 +172,7 @@ impl Step {
     fn is_among(&self, others: &[Self]) -> bool {
         others.iter().any(|other| match self.command {
             Some(_) => other.command == self.command,
-            None => other.text == self.text,
+            None => other.action == self.action,
         })
     }
 }

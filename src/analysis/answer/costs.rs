@@ -48,6 +48,18 @@ impl Costs {
         self.scope.as_ref().filter(|_| !self.rows.is_empty())
     }
 
+    /// Whether no amount of this figure is unknown or only a lower bound.
+    #[must_use]
+    pub fn is_exact(&self, metric: Metric) -> bool {
+        let rows = self
+            .rows
+            .iter()
+            .chain(&self.hidden_rows)
+            .filter(|row| row.metric == metric);
+        rows.flat_map(|row| &row.values)
+            .all(|amount| amount.number.is_some() && !amount.is_lower_bound)
+    }
+
     /// Adds a row with one amount per run.
     pub fn add(&mut self, metric: Metric, values: impl IntoIterator<Item = Amount>) {
         self.add_as(metric, metric, values);

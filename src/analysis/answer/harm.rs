@@ -19,6 +19,8 @@ pub struct Harm {
     pub facts: Vec<Message>,
     /// Whether the conclusion and its reason already say all of this.
     pub is_described: bool,
+    /// Whether its steps are shown even if the conclusion does not describe it.
+    pub is_pressing: bool,
     /// What its steps achieve.
     pub repair: Message,
     /// [`Answer::with_harms`](super::Answer::with_harms) moves them to the steps of the answer.
@@ -35,6 +37,8 @@ impl Harm {
         let words = [kind.label(), kind.repair()];
         Self {
             stage: kind.stage(),
+            // The longer a loss goes unrepaired, the more is skipped.
+            is_pressing: kind.is_loss() || kind.loses_records(),
             ..Self::of_log(kind.code(), words, kind.urgency(), tone, facts)
         }
     }
@@ -60,6 +64,7 @@ impl Harm {
             label,
             facts,
             is_described: false,
+            is_pressing: false,
             repair,
             steps: Vec::new(),
         }
@@ -76,10 +81,11 @@ impl Harm {
 
     /// Sets the steps. Those without a heading get that of the repair.
     #[must_use]
-    pub fn repaired_by(self, mut steps: Vec<Step>) -> Self {
-        for step in &mut steps {
-            step.0.heading.get_or_insert_with(|| self.repair.clone());
-        }
+    pub fn repaired_by(self, steps: Vec<Step>) -> Self {
+        let steps = steps
+            .into_iter()
+            .map(|step| step.under(self.repair.clone()))
+            .collect();
         Self { steps, ..self }
     }
 

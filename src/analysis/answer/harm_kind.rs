@@ -61,7 +61,7 @@ struct Declaration {
 
 macro_rules! harms {
     ($($name:ident { urgency: $urgency:ident, restart: $restart:ident, outage: $outage:ident, stage: $stage:ident, loss: $loss:ident
-        $(, code: $code:literal)? $(, steps: $steps:expr)? })+) => {
+        $(, code: $code:literal)? $(, only_in: $system:expr, steps: $steps:expr)? })+) => {
         /// Its name in kebab case selects its sentences in `harm-label`, `harm-repair` and `verdict-worst`.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, strum::IntoStaticStr, strum::VariantArray)]
         #[strum(serialize_all = "kebab-case")]
@@ -85,6 +85,15 @@ macro_rules! harms {
             pub const fn steps(self) -> Option<Procedure> {
                 match self {
                     $($(Self::$name => Some($steps),)?)+
+                    _ => None,
+                }
+            }
+
+            /// The system that has it, unless both do or it comes from findings.
+            #[must_use]
+            pub const fn system(self) -> Option<System> {
+                match self {
+                    $($(Self::$name => $system,)?)+
                     _ => None,
                 }
             }
@@ -159,39 +168,39 @@ harms! {
 
     // No single finding shows these, so they have steps of their own.
     TopicLost            { urgency: ActNow,  restart: Allows, outage: No,       stage: Topics, loss: Topics,
-                           steps: LOST_TOPICS }
+                           only_in: None, steps: LOST_TOPICS }
     VolumeWentBack       { urgency: ActNow,  restart: Allows, outage: No,       stage: Topics, loss: No,
-                           steps: &[Say(WORSE_DO_CHECK_VOLUME)] }
+                           only_in: Some(System::Kaas), steps: &[Say(WORSE_DO_CHECK_VOLUME)] }
     OffsetsTopicGrown    { urgency: ActNow,  restart: Allows, outage: No,       stage: Topics, loss: No,
-                           steps: &[Run(WORSE_DO_SAVE_GROWN, Action::Export), Say(WORSE_DO_RESTART_GROWN), Run(WORSE_DO_COMMIT_GROWN, Action::Import), START_CONSUMERS] }
+                           only_in: Some(System::Kafka), steps: &[Say(WORSE_DO_STOP_ALL), Run(WORSE_DO_SAVE_GROWN, Action::Export), Say(WORSE_DO_RESTART_GROWN), Run(WORSE_DO_COMMIT_GROWN, Action::Import), START_CONSUMERS] }
     UnlistedLeader       { urgency: ActNow,  restart: Allows, outage: No,       stage: Files, loss: No,
-                           steps: &[SAVE_OFFSETS, RECOMPUTE, Use(Remedy::CompareAgain(System::Kaas))] }
+                           only_in: Some(System::Kaas), steps: &[SAVE_OFFSETS, RECOMPUTE, Use(Remedy::CompareAgain(System::Kaas))] }
     LogTruncated         { urgency: ActNow,  restart: Allows, outage: No,       stage: Records, loss: Records,
-                           steps: &[Say(WORSE_DO_TRUNCATED), Follow(RESEND_RECORDS)] }
+                           only_in: Some(System::Kafka), steps: &[Say(WORSE_DO_TRUNCATED), Follow(RESEND_RECORDS)] }
     OffsetLost           { urgency: ActNow,  restart: Allows, outage: No,       stage: Offsets, loss: Past,
-                           steps: &[Restore] }
+                           only_in: None, steps: &[Restore] }
     OffsetReset          { urgency: ActNow,  restart: Allows, outage: No,       stage: Offsets, loss: Past,
-                           steps: &[Restore] }
+                           only_in: None, steps: &[Restore] }
     BrokerNotBack        { urgency: Check,   restart: Holds,  outage: Other,    stage: Brokers, loss: No,
-                           steps: &[On(System::Kaas, &[Use(Remedy::CheckPods)]), On(System::Kafka, &[StartBrokers])] }
+                           only_in: None, steps: &[On(System::Kaas, &[Use(Remedy::CheckPods)]), On(System::Kafka, &[StartBrokers])] }
     Stalled              { urgency: ActNow,  restart: Allows, outage: No,       stage: Consumers, loss: No, code: "consumption-stopped",
-                           steps: &[Use(Remedy::CheckConsumers)] }
+                           only_in: None, steps: &[Use(Remedy::CheckConsumers)] }
     TransactionStateLost { urgency: ActNow,  restart: Allows, outage: No,       stage: Rest, loss: Past,
-                           steps: &[Say(WORSE_DO_PRODUCERS)] }
+                           only_in: Some(System::Kaas), steps: &[Say(WORSE_DO_PRODUCERS)] }
     ProducerIdsReset     { urgency: ActSoon, restart: Allows, outage: No,       stage: Files, loss: Past,
-                           steps: &[StopExposed, Run(WORSE_DO_NEXT_BLOCK, Action::NextBlock), Run(STEP_RESTART_BROKER, Action::Restart), START_CONSUMERS] }
+                           only_in: Some(System::Kaas), steps: &[StopExposed, Run(WORSE_DO_NEXT_BLOCK, Action::NextBlock), Run(STEP_RESTART_BROKER, Action::Restart), START_CONSUMERS] }
     Interrupted          { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: Past,
-                           steps: &[Run(WORSE_DO_AVOID_OUTAGE, Action::Topics("--under-replicated-partitions"))] }
+                           only_in: Some(System::Kafka), steps: &[Run(WORSE_DO_AVOID_OUTAGE, Action::Topics("--under-replicated-partitions"))] }
     ReplicasReduced      { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: No,
-                           steps: &[Unless(WORSE_UNLESS_REDUCED), Run(WORSE_DO_ADD_REPLICAS, Action::Reassign)] }
+                           only_in: Some(System::Kafka), steps: &[Unless(WORSE_UNLESS_REDUCED), Run(WORSE_DO_ADD_REPLICAS, Action::Reassign)] }
     VotersRemoved        { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: No,
-                           steps: &[Unless(WORSE_UNLESS_VOTERS), AddVoters] }
+                           only_in: Some(System::Kafka), steps: &[Unless(WORSE_UNLESS_VOTERS), AddVoters] }
     VotersLeft           { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: No,
-                           steps: &[Run(STEP_REMOVE_VOTERS, Action::Quorum)] }
+                           only_in: Some(System::Kafka), steps: &[Run(STEP_REMOVE_VOTERS, Action::Quorum)] }
     OffsetsAtRisk        { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: No,
-                           steps: &[StopExposed, Run(STEP_RESTART_COORDINATOR, Action::Restart), Use(Remedy::LoadOffsets), START_CONSUMERS] }
+                           only_in: Some(System::Kaas), steps: &[StopExposed, Run(STEP_RESTART_COORDINATOR, Action::Restart), Use(Remedy::LoadOffsets), START_CONSUMERS] }
     ReplicasLeft         { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: No,
-                           steps: &[Use(Remedy::MoveReplicas)] }
+                           only_in: Some(System::Kafka), steps: &[Use(Remedy::MoveReplicas)] }
 }
 
 impl HarmKind {

@@ -5,7 +5,7 @@ use orrery_model::base::markdown::escape_markup;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names::visible;
 
-use super::{Answer, Step, sections, variables};
+use super::{Answer, Step, sections, then, variables};
 
 impl Answer {
     /// All parts, with the conclusion as a heading of this level.
@@ -47,7 +47,7 @@ impl Answer {
                 text(&section.heading)
             ));
             for (number, step) in section.steps {
-                blocks.extend(step.caveat.iter().map(text));
+                blocks.extend(step.condition.iter().chain(&step.warnings).map(text));
                 blocks.push(self.step(number, step, locale));
             }
         }
@@ -62,10 +62,12 @@ impl Answer {
     }
 
     fn step(&self, number: Option<usize>, step: &Step, locale: Locale) -> String {
-        let marker = number.map(|number| format!("{number}. "));
+        let marker = number.map(|number| format!("{}. ", step.marker(number)));
         let marker = marker.unwrap_or_default();
         let indent = " ".repeat(marker.len());
-        let mut parts = vec![marker + &self.prose(&step.text, locale)];
+        let mut parts = vec![marker + &self.prose(&step.action, locale)];
+        let notes = step.notes.iter().cloned().reduce(then);
+        parts.extend(notes.map(|notes| self.prose(&notes, locale)));
         let groups = step.listed_groups().iter();
         let groups = groups.map(|id| escape_markup(&visible(&quoted(id))));
         parts.extend(groups.reduce(|list, id| list + ", " + &id));

@@ -34,11 +34,11 @@ pub use self::remedy::{
     Action, CauseRemedy, OffsetsRepair, Operation, Procedure, Remedy, Throttle, shared, steps_of,
 };
 pub(crate) use self::remedy::{
-    EDITS_MAX, Known, actions, name_moved_groups, reassignment, restore,
+    EDITS_MAX, FileRepair, Files, Known, MOVED_NAMED_MAX, Restoration, actions, name_moved_groups,
 };
 pub use self::shell::{Shell, Target, Variable, path_word, word};
 pub use self::side::{Side, Worse};
-pub use self::step::{Section, Step, StepParts, each_variable, numbered, sections, variables};
+pub use self::step::{Section, Step, StepParts, each_variable, sections, variables};
 pub use self::urgency::Urgency;
 use crate::keys;
 
@@ -47,6 +47,8 @@ use crate::keys;
 pub struct Answer {
     /// How the conclusion bears on consumers.
     pub tone: Tone,
+    /// Whether the conclusion says that a gate has passed, and nothing about its harms.
+    pub is_plain_pass: bool,
     /// Whether to act, for input from a real cluster.
     pub urgency: Option<Urgency>,
     /// The worst effect on consumers, without a full stop. In a comparison: the worse side.
@@ -105,6 +107,7 @@ impl Answer {
     pub fn new(tone: Tone, conclusion: impl Into<Message>) -> Self {
         Self {
             tone,
+            is_plain_pass: false,
             urgency: None,
             conclusion: conclusion.into(),
             reason: None,
@@ -132,6 +135,7 @@ impl Answer {
     /// conclusion, and the former conclusion becomes the reason.
     #[must_use]
     pub fn gated(mut self, status: GateStatus, cause: Option<Message>) -> Self {
+        self.is_plain_pass = status == GateStatus::Passed;
         let (tone, status) = match status {
             GateStatus::Passed => (Tone::Ok, "passed"),
             GateStatus::Failed => (Tone::Error, "failed"),
@@ -148,6 +152,7 @@ impl Answer {
         self.conclusion = Message::new(keys::ANSWER_GATE)
             .with("status", status)
             .with("rest", vec![self.conclusion]);
+        self.qualify_pass();
         self
     }
 }

@@ -4,10 +4,10 @@ use std::ops::Deref;
 
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::json::quoted;
-use orrery_model::base::messages::Message;
+use orrery_model::base::messages::{Message, Part};
 use orrery_model::base::names::first_few;
 
-use super::{Command, Shell, Target};
+use super::{Command, Shell, System, Target, sentence, then};
 use crate::keys;
 
 /// The text of a step names at most this many groups.
@@ -27,22 +27,30 @@ impl Deref for Step {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StepParts {
-    /// An instruction, with what it can lose.
-    pub text: Message,
+    /// When to skip this step and the later ones under its heading.
+    pub condition: Option<Message>,
+    /// What to know before the action, such as what it can lose.
+    pub warnings: Vec<Message>,
+    /// One sentence, with the names that the input has.
+    pub action: Message,
+    /// How to do it, and what follows from it.
+    pub notes: Vec<Message>,
     /// What to run. See [`variables`].
     pub command: Option<Command>,
-    /// Whether this step is an alternative to the preceding steps. It then has no number, and its text begins with "Or".
+    /// Whether this step is part of an alternative to the preceding steps. Its heading then begins with "Or".
     pub is_alternative: bool,
     /// Whether the preceding steps are safe without this step.
     pub is_further: bool,
     /// Whether it repairs nothing, as when it carries out a plan or accepts a problem.
     pub is_routine: bool,
-    /// Whether it is shown only on request.
+    /// Whether it is shown only on request, because it would hide a harm that more evidence can show.
     pub is_detail: bool,
+    /// Whether it repairs a less urgent problem, and is shown only on request for that reason.
+    pub is_deferred: bool,
     /// What it achieves together with its neighbours, such as the repair of one harm. See [`sections`].
     pub heading: Option<Message>,
-    /// When to skip this step and the later ones under its heading.
-    pub caveat: Option<Message>,
+    /// The heading of the step that this alternative replaces, which begins with "Either".
+    pub(super) either: Option<Message>,
     /// All groups that it acts on.
     pub groups: Vec<String>,
     /// Whether the text names all of `groups`. Otherwise they are listed below it.
@@ -50,16 +58,22 @@ pub struct StepParts {
 }
 
 impl Step {
+    /// A step with the parts of this message.
     pub(super) fn new(text: impl Into<Message>) -> Self {
+        let text = text.into();
         Self(StepParts {
-            text: text.into(),
+            condition: text.part(Part::Condition),
+            warnings: Vec::from_iter(text.part(Part::Warning)),
+            notes: Vec::from_iter(text.part(Part::Note)),
+            action: text.part(Part::Action).unwrap_or(text),
             command: None,
             is_alternative: false,
             is_further: false,
             is_routine: false,
             is_detail: false,
+            is_deferred: false,
             heading: None,
-            caveat: None,
+            either: None,
             groups: Vec::new(),
             names_groups: true,
         })
@@ -83,13 +97,25 @@ impl Step {
     }
 
     pub(super) fn alternative(text: impl Into<Message>) -> Self {
-        let mut step = Self::new(text);
-        (step.0.is_alternative, step.0.is_further) = (true, true);
-        step
+        let text = text.into();
+        Self::new(text.clone()).instead(&text)
     }
 
+    /// Makes it a step of the alternative whose headings this message has.
+    pub(super) fn instead(mut self, choice: &Message) -> Self {
+        (self.0.is_alternative, self.0.is_further) = (true, true);
+        (self.0.either, self.0.heading) = (choice.part(Part::Either), choice.part(Part::Or));
+        self
+    }
+
+    /// Sets the heading, unless it has one.
     pub(super) fn under(mut self, heading: impl Into<Message>) -> Self {
-        self.0.heading = Some(heading.into());
+        self.0.heading.get_or_insert_with(|| heading.into());
+        self
+    }
+
+    pub(super) fn noting(mut self, notes: impl IntoIterator<Item = impl Into<Message>>) -> Self {
+        self.0.notes.extend(notes.into_iter().map(Into::into));
         self
     }
 
@@ -103,14 +129,66 @@ impl Step {
         self
     }
 
-    pub(super) fn unless(mut self, caveat: impl Into<Message>) -> Self {
-        self.0.caveat = Some(caveat.into());
+    pub(super) fn unless(mut self, condition: impl Into<Message>) -> Self {
+        let own = self.0.condition.take();
+        self.0.condition = Some(own.into_iter().fold(condition.into(), then));
         self
+    }
+
+    pub(super) fn only_on(self, system: System) -> Self {
+        let name = match system {
+            System::Kaas => "kaas",
+            System::Kafka => "Kafka",
+        };
+        self.unless(Message::new(keys::STEP_ONLY_ON).with("system", name))
     }
 
     pub(super) fn running(mut self, command: impl Into<Option<Command>>) -> Self {
         self.0.command = command.into();
         self
+    }
+
+    /// The warnings, the action and the notes as one paragraph.
+    #[must_use]
+    pub fn prose(&self) -> Message {
+        let text = self.notes.iter().cloned().fold(self.action.clone(), then);
+        self.warnings
+            .iter()
+            .cloned()
+            .rfold(text, |text, warning| then(warning, text))
+    }
+
+    /// All parts in one paragraph, for a list of remedies without a layout. The command stands in backticks.
+    #[must_use]
+    pub fn paragraph(&self, target: &Target) -> Message {
+        let heading = self
+            .heading
+            .clone()
+            .filter(|_| self.is_alternative)
+            .map(sentence);
+        let command = self.command.as_ref().map(|command| {
+            Message::new(keys::STEP_INLINE).with("command", command.text(target).replace('\n', " "))
+        });
+        let text = command.into_iter().fold(self.prose(), then);
+        heading
+            .into_iter()
+            .chain(self.condition.clone())
+            .rfold(text, |text, first| then(first, text))
+    }
+
+    /// How its number in a [`Section`] is written. An alternative has letters, so that no number stands twice.
+    #[must_use]
+    pub fn marker(&self, number: usize) -> String {
+        match ('a'..='z').nth(number - 1).filter(|_| self.is_alternative) {
+            Some(letter) => letter.to_string(),
+            None => number.to_string(),
+        }
+    }
+
+    /// Whether it is shown without a request.
+    #[must_use]
+    pub fn is_shown(&self) -> bool {
+        !self.is_detail && !self.is_deferred
     }
 
     /// The groups that a layout lists below the text.
@@ -123,40 +201,53 @@ impl Step {
 /// Consecutive steps with the same heading.
 pub struct Section<'a> {
     pub heading: Message,
-    /// See [`numbered`]. The numbers continue from one section to the next.
+    /// Each step with its number. The numbers continue from one section to the next, but an alternative begins at 1.
+    /// A step that is alone, in the answer or in its alternative, has none.
     pub steps: Vec<(Option<usize>, &'a Step)>,
 }
 
 /// Divides the steps by their headings. Those without one stand under "What to do".
 #[must_use]
 pub fn sections(steps: &[Step]) -> Vec<Section<'_>> {
-    let mut rest = numbered(steps);
-    let runs = steps.chunk_by(|one, next| one.heading == next.heading);
-    runs.map(|run| {
-        let heading = run.first().and_then(|step| step.heading.clone());
-        Section {
-            heading: heading.unwrap_or_else(|| keys::STEPS_HEADING.into()),
-            steps: rest.by_ref().take(run.len()).collect(),
+    let runs = steps.chunk_by(|one, next| {
+        (&one.heading, one.is_alternative) == (&next.heading, next.is_alternative)
+    });
+    let (mut all, mut count, mut repair) = (Vec::<Section<'_>>::new(), 0, None);
+    for (run, first) in runs.filter_map(|run| Some((run, run.first()?))) {
+        let mut heading = first.heading.clone();
+        let (start, is_alone) = match first.is_alternative {
+            true => (0, run.len() == 1),
+            false => (count, steps.len() == 1),
+        };
+        if !first.is_alternative {
+            count += run.len();
+            if repair.replace(&first.heading) == Some(&first.heading) {
+                heading = Some(keys::HEADING_EITHER_CASE.into());
+            }
+        } else if let Some(either) = &first.either
+            && let Some(replaced) = all.last_mut().and_then(|section| section.steps.pop())
+        {
+            all.retain(|section| !section.steps.is_empty());
+            all.push(Section {
+                heading: either.clone(),
+                steps: vec![replaced],
+            });
         }
-    })
-    .collect()
-}
-
-/// Each step with its number, from 1. An alternative has none, and neither has a lone step.
-pub fn numbered(steps: &[Step]) -> impl Iterator<Item = (Option<usize>, &Step)> {
-    steps.iter().scan(0, move |number, step| {
-        *number += usize::from(!step.is_alternative);
-        Some((
-            (!step.is_alternative && steps.len() > 1).then_some(*number),
-            step,
-        ))
-    })
+        all.push(Section {
+            heading: heading.unwrap_or_else(|| keys::STEPS_HEADING.into()),
+            steps: (start + 1..)
+                .map(|number| (!is_alone).then_some(number))
+                .zip(run)
+                .collect(),
+        });
+    }
+    all
 }
 
 /// Explains the shell variables that the commands use.
 #[must_use]
 pub fn variables(steps: &[Step], target: &Target) -> Option<Message> {
-    each_variable(steps, target).into_iter().reduce(super::then)
+    each_variable(steps, target).into_iter().reduce(then)
 }
 
 /// Like [`variables`], with a sentence for each.

@@ -20,7 +20,7 @@ pub(crate) mod changes;
 pub mod guard;
 pub(crate) mod meaning;
 pub mod overview;
-pub(crate) mod restore;
+mod restore;
 mod tables;
 mod volumes;
 

@@ -85,20 +85,6 @@ pub struct RestoreFile {
 type Rows<'c> = BTreeMap<(&'c str, u32), [Option<u64>; 2]>;
 
 impl Restore {
-    /// For the steps of the runbook.
-    pub(crate) fn of_unnamed_group(is_kaas: bool) -> Self {
-        let group = GroupOffsets {
-            id: "$GROUP".into(),
-            csv: String::new(),
-            is_listed: true,
-        };
-        Self {
-            groups: vec![group],
-            is_kaas,
-            ..Self::default()
-        }
-    }
-
     pub(crate) fn of_volumes(
         inputs: &Inputs<'_, Volume>,
         history: &OffsetHistory,

@@ -173,7 +173,7 @@ impl ComparedTables {
             offsets: Some(&self.offsets),
             has_moves: !self.changes.moved.is_empty(),
             restore: &self.restore,
-            restore_steps: crate::answer::restore::steps(&self.restore, &self.request, false),
+            restore_steps: advice::restore::steps(&self.restore, &self.request, false),
         };
         advice::answer(&incident, judgement, &self.request, |checked| {
             let restore = incident.restore_steps.clone();

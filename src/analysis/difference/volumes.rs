@@ -113,7 +113,7 @@ impl ComparedVolumes {
             offsets,
             has_moves: !self.diff.without_created_and_deleted().1.is_empty(),
             restore: &self.restore,
-            restore_steps: crate::answer::restore::steps(
+            restore_steps: advice::restore::steps(
                 &self.restore,
                 &self.request,
                 self.has_changed_pods,

@@ -11,6 +11,7 @@ use serde::Serialize;
 
 use super::Plan;
 use super::failover::{Consumers, Failover, FailoverEstimate};
+use crate::answer::{Costs, Metric};
 
 /// The estimated impact on the consumers of all affected groups.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -96,6 +97,26 @@ impl Impact {
     pub fn errors(&self, unserved: u32) -> Amount {
         let count = self.refusals.iter().map(|errors| errors.count).sum();
         Amount::new(count, unserved == 0)
+    }
+
+    /// The moves, rebalances, groups without a coordinator, error responses and unconsumed partition-seconds of a
+    /// step or a plan. None of them is exact if the answer's `costs` cannot count every group.
+    #[must_use]
+    #[doc(hidden)]
+    pub fn figures(&self, moves: u64, unserved: u32, costs: &Costs) -> [Amount; 5] {
+        let exact = [moves, self.rebalances.into(), unserved.into()].map(Amount::Exact);
+        let [moves, rebalances, groups] = exact;
+        [
+            moves,
+            rebalances,
+            groups,
+            self.errors(unserved),
+            self.unconsumed(unserved),
+        ]
+        .map(|amount| match amount {
+            Amount::Exact(counted) => Amount::new(counted, costs.is_exact(Metric::Moves)),
+            partial => partial,
+        })
     }
 
     pub(super) fn record(&mut self, failover: Failover, size: GroupCount) {

@@ -304,6 +304,13 @@ impl PlanStep {
 }
 
 impl Plan {
+    /// Whether the cluster has one broker from its start to its end.
+    #[must_use]
+    #[doc(hidden)]
+    pub fn has_one_broker(&self) -> bool {
+        self.load.len() == 1 && self.steps.iter().all(|step| step.load.len() <= 1)
+    }
+
     /// The peak number of groups without a running coordinator.
     #[must_use]
     pub fn unserved(&self) -> u32 {

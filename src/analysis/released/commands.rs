@@ -56,11 +56,9 @@ impl FindingKind {
 
     /// The first command of its steps that concerns the finding itself. One that needs a value from the user does not count.
     fn main_action(&self) -> Option<Action> {
-        let all = actions(self.steps);
-        let moves_group = all.contains(&Action::Recompute);
-        let mut own = all.into_iter().filter(|action| {
-            *action != Action::Snapshot && !(moves_group && *action == Action::Pod)
-        });
+        let mut own = actions(self.steps)
+            .into_iter()
+            .filter(|action| *action != Action::Snapshot);
         own.next().filter(|action| *action != Action::NextBlock)
     }
 }

@@ -19,6 +19,12 @@ impl Finding {
         let mut advice = self.facts().advice(self.kind);
         // The released advice has every argument of the message, also those that it does not show.
         advice.args.clone_from(&self.message.args);
+        // Its steps can also name the file.
+        let missing = self
+            .names()
+            .into_iter()
+            .filter(|(name, _)| self.message.args.iter().all(|(own, _)| own != name));
+        advice = missing.fold(advice, |advice, (name, value)| advice.with(name, value));
         for precondition in self.preconditions().iter().rev() {
             advice = Message::new(keys::ADVICE_AFTER)
                 .with("first", vec![precondition.message()])

@@ -203,8 +203,7 @@ fn an_answer_names_its_groups_and_has_one_remedy_for_all() {
         both.notes[0].text(),
         "Finding: entry-names-dead-broker at assignment.json:1:1745."
     );
-    let first = (both.steps.iter()).take_while(|step| step.heading == both.steps[0].heading);
-    let main = first.filter(|step| !step.is_alternative);
+    let main = (both.steps.iter()).filter(|step| step.heading == both.steps[0].heading);
     assert_eq!(
         Vec::from_iter(main.filter_map(|step| step.command.clone())),
         [
@@ -219,12 +218,12 @@ fn an_answer_names_its_groups_and_has_one_remedy_for_all() {
             .concat()
             .contains(r#""shift-pay""#)
     );
-    assert!(both.steps[2].text.text().contains("producer_ids/kaas-3"));
+    assert!(both.steps[2].prose().text().contains("producer_ids/kaas-3"));
 
     let files = answer("messy", "code=entry-*\ncode=fence-*");
     assert!(files.reason.unwrap().text().contains(r#"include "bom", "#));
     let mut repair = (files.steps.iter()).take_while(|step| step.heading == files.steps[0].heading);
-    assert!(repair.any(|step| step.text.text().contains("other findings")));
+    assert!(repair.any(|step| step.prose().text().contains("other findings")));
 }
 
 #[test]
@@ -283,7 +282,7 @@ fn a_rebalance_elsewhere_does_not_hide_a_stalled_group() {
 fn recompute_step(answer: &Answer) -> String {
     let mut steps = answer.steps.iter();
     let step = steps.find(|step| step.command == Some(Command::Recompute));
-    step.unwrap().text.text()
+    step.unwrap().prose().text()
 }
 
 #[test]
@@ -304,7 +303,10 @@ fn a_single_finding_names_the_working_groups_that_move() {
     let report = LazyReport::of(&volume, Options::default());
     let mut found = report.findings_of(&volume, |kind| kind.code() == "entry-names-unknown-broker");
     let steps = RecomputeForecast::of(&volume, &report).steps(&found.next().unwrap());
-    assert!(steps[1].text.text().contains("roaster-alarm"), "{steps:?}");
+    assert!(
+        steps[1].prose().text().contains("roaster-alarm"),
+        "{steps:?}"
+    );
 }
 
 #[test]

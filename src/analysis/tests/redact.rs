@@ -56,7 +56,7 @@ fn steps_and_advice_have_the_pseudonyms_of_the_message() {
         Redaction::of(&[&volume]).report(&mut report);
         for (original, finding) in originals.iter().zip(&report.findings) {
             for step in finding.steps() {
-                assert!(finding.advice().contains(&step.text.text()), "{step:?}");
+                assert!(finding.advice().contains(&step.prose().text()), "{step:?}");
             }
             let steps = printed(finding.steps());
             let template = printed(finding.kind.step_templates());
@@ -246,7 +246,7 @@ fn printed(steps: Vec<Step>) -> String {
     let print = |step: Step| {
         format!(
             "{} {}\n",
-            step.text.text(),
+            step.prose().text(),
             String::from_iter(
                 step.command
                     .clone()

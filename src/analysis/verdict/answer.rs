@@ -1,4 +1,4 @@
-//! The answer to an analysis of a volume or of admin tables: every harm, and the repairs of the first few.
+//! The answer to an analysis of a volume or of admin tables: every harm, and its repair.
 
 use orrery_input::volume::Volume;
 use orrery_model::base::messages::{Key, Message};
@@ -10,9 +10,6 @@ use crate::answer::{
 use crate::keys;
 use crate::overview::Effect;
 use crate::volume::{Finding, Precondition, Severity, catalog};
-
-/// An analysis gives the steps for this many harms, and for the one in its conclusion.
-const REPAIRS_MAX: usize = 3;
 
 /// An answer, and the finding that it describes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -108,7 +105,9 @@ impl<'a> Draft<'a> {
             all.push(harm);
         }
         draft.note_hold(&samples);
-        draft.answer = draft.answer.with_harms(with_first_repairs(all, assessment));
+        draft.answer = draft
+            .answer
+            .with_harms(with_certain_repairs(all, assessment));
         let is_of_copy = |check: &Unchecked| {
             matches!(
                 check,
@@ -231,15 +230,11 @@ impl<'a> Draft<'a> {
     }
 }
 
-/// Keeps the steps of the first few harms. In a damaged copy, a harm may be due to the damage, so only urgent ones keep theirs.
-fn with_first_repairs(harms: Vec<Harm>, assessment: &Assessment) -> Vec<Harm> {
-    let lowest = match assessment.headline {
-        Headline::VolumeDamaged => Urgency::ActNow,
-        _ => Urgency::Wait,
-    };
+/// In a damaged copy, a harm may be due to the damage, so only urgent ones keep their steps.
+fn with_certain_repairs(harms: Vec<Harm>, assessment: &Assessment) -> Vec<Harm> {
     let mut harms = in_order_of_repair(harms);
-    for (index, harm) in harms.iter_mut().enumerate() {
-        if !harm.is_described && (index >= REPAIRS_MAX || harm.urgency > lowest) {
+    for harm in &mut harms {
+        if assessment.headline == Headline::VolumeDamaged && harm.urgency > Urgency::ActNow {
             harm.steps.clear();
         }
     }

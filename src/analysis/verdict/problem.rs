@@ -7,7 +7,7 @@ use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::first_few;
 
-use crate::answer::{Remedy, Step, reassignment, then};
+use crate::answer::{Remedy, Step, then};
 use crate::keys;
 use crate::volume::{Finding, catalog::Id};
 
@@ -39,7 +39,8 @@ pub(super) fn explain(findings: &[&Finding], is_named: bool) -> (Vec<Message>, V
             };
             (
                 vec![pins, keys::VERDICT_UNSERVED.into()],
-                reassignment(first),
+                // One new assignment replaces every pin to an unavailable broker.
+                first.steps(),
             )
         }
         [first, others @ ..] => {

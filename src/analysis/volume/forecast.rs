@@ -14,10 +14,10 @@ use orrery_model::kaas::ownership::View;
 use orrery_model::protocol::rules::Rules;
 
 use super::Finding;
-use crate::answer::{Step, name_moved_groups};
+use crate::answer::{MOVED_NAMED_MAX, Step, name_moved_groups};
 use crate::keys;
 use crate::overview::Effect;
-use crate::verdict::{NAMES_MAX, Redact, SAMPLE_MAX, listing};
+use crate::verdict::{Redact, SAMPLE_MAX, listing};
 use crate::volume::counts::distinct_brokers;
 use crate::volume::groups::Group;
 use crate::volume::report::LazyReport;
@@ -73,7 +73,7 @@ impl RecomputeForecast {
     fn message(&self, effect: Effect) -> Option<Message> {
         match &self.0 {
             None => Some(keys::STEP_MOVES_UNKNOWN.into()),
-            Some(ids) if effect == Effect::NoCoordinator && ids.len() <= NAMES_MAX => {
+            Some(ids) if effect == Effect::NoCoordinator && ids.len() <= MOVED_NAMED_MAX => {
                 listing(keys::STEP_ALSO_MOVES, ids)
             }
             Some(ids) => listing(keys::STEP_MOVES, ids),

@@ -1,12 +1,14 @@
 //! The runbook: every cause that a diagnosis can name, the lessons about other symptoms, tasks on a group,
-//! kaas' alerts and Kafka's errors.
+//! kaas' alerts, every problem that an answer can name, and Kafka's errors.
 
 mod error_text;
 mod question;
 mod tasks;
 mod terms;
 
-use orrery_diagnose::incident::{Cause, Remedy, essential_remedies, remedies};
+use orrery_analysis::answer::{Procedure, Step, System, Target, shared, steps_of};
+use orrery_analysis::problems::{self, DeclaredProblem};
+use orrery_diagnose::incident::{Cause, Remedy, essential_remedies, remedies, remedies_of_entry};
 use orrery_input::log::{KafkaError, Program};
 use orrery_model::base::messages::{Catalogue, Locale, Message};
 use orrery_scenario::Flavor;
@@ -68,7 +70,7 @@ pub fn search_runbook(query: &str, locale: Locale) -> RunbookMatches {
     RunbookMatches { entries, is_guess }
 }
 
-/// The causes, the lessons that explain no cause, the alerts, and the tasks.
+/// The causes, the lessons that explain no cause, the alerts, the tasks, and the problems of snapshots.
 fn entries(locale: Locale) -> Vec<RunbookEntry> {
     let mut entries: Vec<_> = Cause::ALL
         .iter()
@@ -83,30 +85,38 @@ fn entries(locale: Locale) -> Vec<RunbookEntry> {
                 .map(|(number, lesson)| RunbookEntry::of_lesson(section, number, lesson, locale)),
         );
     }
-    entries.extend(ALERTS.map(|(id, name)| RunbookEntry::of_alert(id, name, locale)));
+    entries.extend(ALERTS.map(|(id, name, steps)| RunbookEntry::of_alert(id, name, steps, locale)));
     entries.extend(tasks::entries(locale));
+    entries.extend(
+        problems::declared()
+            .into_iter()
+            .map(|problem| RunbookEntry::of_problem(&problem, locale)),
+    );
     entries
 }
 
-/// The Prometheus alerts of kaas' Helm chart, with the ids of their entries.
-const ALERTS: [(&str, &str); 8] = [
-    ("kaas-byte-opacity-violated", "KaasByteOpacityViolated"),
-    ("kaas-self-fencing", "KaasSelfFencing"),
+/// The Prometheus alerts of kaas' Helm chart, with the ids of their entries and the steps that they share with findings.
+const ALERTS: [(&str, &str, Procedure); 8] = [
+    ("kaas-byte-opacity-violated", "KaasByteOpacityViolated", &[]),
+    ("kaas-self-fencing", "KaasSelfFencing", &[]),
     (
         "kaas-stale-controller-writing",
         "KaasStaleControllerWriting",
+        shared::NEW_ASSIGNMENT,
     ),
-    ("kaas-no-current-controller", "KaasNoCurrentController"),
-    ("kaas-broker-count-mismatch", "KaasBrokerCountMismatch"),
+    ("kaas-no-current-controller", "KaasNoCurrentController", &[]),
+    ("kaas-broker-count-mismatch", "KaasBrokerCountMismatch", &[]),
     (
         "kaas-assignment-file-write-failing",
         "KaasAssignmentFileWriteFailing",
+        &[],
     ),
     (
         "kaas-assignment-file-size-approaching-cap",
         "KaasAssignmentFileSizeApproachingCap",
+        &[],
     ),
-    ("kaas-heartbeat-rtt-high", "KaasHeartbeatRTTHigh"),
+    ("kaas-heartbeat-rtt-high", "KaasHeartbeatRTTHigh", &[]),
 ];
 
 /// One cause or symptom. Its texts mark code with backticks.
@@ -138,6 +148,11 @@ fn scoped(Remedy { scope, text }: Remedy, locale: Locale) -> String {
         true => text,
     };
     message.text_in(locale)
+}
+
+fn paragraphs(steps: &[Step], locale: Locale) -> Vec<String> {
+    let text = |step: &Step| step.paragraph(&Target::default()).text_in(locale);
+    steps.iter().map(text).collect()
 }
 
 /// Clients that have the same remedy share a line.
@@ -205,20 +220,57 @@ impl RunbookEntry {
         }
     }
 
-    fn of_alert(id: &'static str, name: &'static str, locale: Locale) -> Self {
-        let text = |part| {
-            keys::translations(Catalogue::Alerts)
-                .and_then(|alerts| alerts.format(&format!("alert-{id}-{part}"), locale, &[]))
-                .unwrap_or_default()
+    fn of_alert(id: &'static str, name: &'static str, steps: Procedure, locale: Locale) -> Self {
+        let own = |part| {
+            keys::translations(Catalogue::Alerts)?.format(
+                &format!("alert-{id}-{part}"),
+                locale,
+                &[],
+            )
         };
+        let text = |part| own(part).unwrap_or_default();
+        // A diagnosis of the same fault has the same steps.
+        let mut remedies = Vec::from_iter(own("remedy"));
+        remedies.extend(
+            remedies_of_entry(id)
+                .iter()
+                .map(|text| text.text_in(locale)),
+        );
+        remedies.extend(paragraphs(&steps_of(steps), locale));
         Self {
             id,
             title: text("title"),
             systems: Message::new(keys::RUNBOOK_KAAS).text_in(locale),
             errors: vec![name],
             explanation: text("explanation"),
-            remedies: vec![text("remedy")],
+            remedies,
             checks: vec![text("check")],
+            lesson: None,
+        }
+    }
+
+    fn of_problem(problem: &DeclaredProblem, locale: Locale) -> Self {
+        let systems = match problem.system {
+            None => keys::RUNBOOK_BOTH,
+            Some(System::Kafka) => keys::RUNBOOK_KAFKA,
+            Some(System::Kaas) => keys::RUNBOOK_KAAS,
+        };
+        let check = match problem.is_finding {
+            true => keys::RUNBOOK_CHECK_FINDING,
+            false => keys::RUNBOOK_CHECK_HARM,
+        };
+        Self {
+            id: problem.name,
+            title: problem.label.text_in(locale),
+            systems: Message::new(systems).text_in(locale),
+            errors: Vec::new(),
+            explanation: problem.explanation.text_in(locale),
+            remedies: paragraphs(&problem.steps, locale),
+            checks: vec![
+                Message::new(check)
+                    .with("name", problem.name)
+                    .text_in(locale),
+            ],
             lesson: None,
         }
     }

@@ -16,6 +16,8 @@ const TEXT_WEIGHT: f32 = 0.5;
 const COMMON_FACTOR: f32 = 1.25;
 /// The factor for a problem that only kaas has, unless the question names kaas.
 const KAAS_FACTOR: f32 = 0.6;
+/// The factor for an entry without symptoms. It is looked up by the code that an answer prints, and its few words would outweigh the others.
+const CODE_FACTOR: f32 = 0.4;
 /// The factor for an entry whose title has the words of the question as they stand.
 const TITLE_FACTOR: f32 = 1.5;
 /// An entry needs more than this share of the best score.
@@ -80,6 +82,10 @@ pub(super) fn rank(question: &str) -> (Vec<usize>, bool) {
     let scores = parts.map(|(((entry, line), summary), text)| {
         let prior = match entry {
             Indexed {
+                has_symptoms: false,
+                ..
+            } => CODE_FACTOR,
+            Indexed {
                 is_of_kaas: true, ..
             } if !names_kaas => KAAS_FACTOR,
             Indexed {
@@ -127,6 +133,7 @@ struct Indexed {
     /// Whether only kaas has the problem.
     is_of_kaas: bool,
     is_common: bool,
+    has_symptoms: bool,
     /// In lower case.
     title: String,
     /// The terms of its lines.
@@ -156,6 +163,7 @@ impl Index {
             let set = |terms: &str| BTreeSet::from_iter(terms.split(' ').map(str::to_owned));
             indexed.push(Indexed {
                 title: entry.title.to_lowercase(),
+                has_symptoms: symptoms.contains_key(entry.id),
                 is_common: COMMON.contains(&entry.id),
                 is_of_kaas: only_kaas.contains(&entry.systems),
                 summary: set(&summary),

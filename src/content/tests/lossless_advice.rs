@@ -13,10 +13,22 @@ const LOCALES: [Locale; 2] = [Locale::English, Locale::Chinese];
 /// The advice of the runbook, lessons, findings and `explain`, and that for a framework with its
 /// own offsets. Each text is in English and in Chinese.
 fn all_advice() -> Vec<(String, String)> {
+    let declared = Vec::from_iter(
+        orrery_analysis::problems::declared()
+            .iter()
+            .map(|one| one.name),
+    );
     let [english, chinese] = LOCALES.map(|locale| {
         let mut texts: Vec<String> = Vec::new();
         for entry in runbook("", locale) {
-            texts.extend(entry.remedies);
+            // The steps of a procedure are followed in order, so each is read with those before it.
+            let is_procedure = entry.id.starts_with("kaas-") || declared.contains(&entry.id);
+            for (index, remedy) in entry.remedies.iter().enumerate() {
+                texts.push(match is_procedure {
+                    true => entry.remedies[..=index].join(" "),
+                    false => remedy.clone(),
+                });
+            }
         }
         for lesson in lessons() {
             texts.push(lesson.remedy.get(locale).to_owned());

@@ -1,12 +1,14 @@
 //! What to do about each cause, by client library, group protocol and system.
 
-use orrery_analysis::answer::{Command, ResetTo, Shell, Target, Variable, then};
+use orrery_analysis::answer::{
+    CauseRemedy, Command, ResetTo, Shell, Target, Variable, steps_of, then,
+};
 use orrery_model::base::messages::{Key, Message};
 use orrery_scenario::Flavor;
 
 use super::catalogue::{Case, entry};
 use super::instruction::Condition::{self, GaveUp, UnknownClient, UnknownSystem, Variant};
-use super::instruction::{Instruction, Purpose};
+use super::instruction::{Instruction, Purpose, Tool};
 use super::parameters::is_plain_name;
 use super::{Cause, ClientLibrary, Facts, Incident};
 use crate::keys;
@@ -114,17 +116,28 @@ impl Advice {
         })
     }
 
-    pub fn message(&self, facts: &Facts, target: &Target) -> Message {
-        paragraph(self.actions(facts, target))
+    pub const fn has_reset(&self) -> bool {
+        matches!(self, Self::Remedy(Instruction { reset: Some(_), .. }))
     }
 
-    /// The first action, and the later ones.
-    pub fn actions(&self, facts: &Facts, target: &Target) -> (Message, Vec<Message>) {
+    pub const fn tool(&self) -> Option<Tool> {
+        match self {
+            Self::Remedy(instruction) => instruction.tool,
+            _ => None,
+        }
+    }
+
+    /// All of its actions in one paragraph.
+    pub fn message(&self, facts: &Facts, target: &Target) -> Message {
+        paragraph(self.remedy(facts, target), target)
+    }
+
+    /// Its actions, without a command.
+    pub fn remedy(&self, facts: &Facts, target: &Target) -> CauseRemedy {
         let only = match self {
             Self::Remedy(instruction) => {
                 let of_settings = facts.has_settings.then_some(ClientLibrary::Java);
-                let library = facts.client.or(of_settings);
-                return actions(instruction, library, facts, target);
+                return actions(instruction, facts.client.or(of_settings), facts, target);
             }
             Self::RestartConsumer => keys::ADVICE_RESTART_CONSUMER.into(),
             Self::Suggestion { property } => {
@@ -132,8 +145,21 @@ impl Advice {
             }
             Self::UnknownClient => keys::ADVICE_UNKNOWN_CLIENT.into(),
         };
-        (only, Vec::new())
+        CauseRemedy::new(only, None)
     }
+}
+
+/// The remedies of the cases that name this entry of the runbook, in the order in which to follow them.
+#[doc(hidden)]
+#[must_use]
+pub fn remedies_of_entry(id: &str) -> Vec<Message> {
+    let (facts, target) = (Facts::default(), Target::default());
+    let first = Case::all().find(|case| case.entry == Some(id));
+    let instructions = first
+        .into_iter()
+        .flat_map(|case| case.remedies.iter().copied().flatten());
+    let steps = instructions.flat_map(|one| actions(one, None, &facts, &target).steps());
+    steps.map(|step| step.paragraph(&target)).collect()
 }
 
 /// Every remedy of a cause, for the runbook.
@@ -212,7 +238,7 @@ fn scoped(instruction: &'static Instruction) -> Remedy {
     let library = Some(client.unwrap_or_default());
     let (facts, target) = (Facts::default(), &Target::default());
     let reset = Advice::Remedy(instruction).reset(&facts, &[], None);
-    let text = paragraph(actions(instruction, library, &facts, target));
+    let text = paragraph(actions(instruction, library, &facts, target), target);
     let text = with_reset(text, reset, target);
     Remedy { scope, text }
 }
@@ -222,16 +248,20 @@ fn actions(
     library: Option<ClientLibrary>,
     facts: &Facts,
     target: &Target,
-) -> (Message, Vec<Message>) {
+) -> CauseRemedy {
     let worded = |key: &Key| remedy(*key, library, facts, target);
-    (
-        worded(&instruction.text),
-        instruction.later.iter().map(worded).collect(),
-    )
+    CauseRemedy {
+        procedure: instruction.procedure,
+        later: instruction.later.iter().map(worded).collect(),
+        ..CauseRemedy::new(worded(&instruction.text), None)
+    }
 }
 
-fn paragraph((first, later): (Message, Vec<Message>)) -> Message {
-    later.into_iter().fold(first, then)
+fn paragraph(remedy: CauseRemedy, target: &Target) -> Message {
+    let shared = steps_of(remedy.procedure)
+        .into_iter()
+        .map(|step| step.paragraph(target));
+    shared.chain(remedy.later).fold(remedy.text, then)
 }
 
 /// A remedy in a client's own names for its settings, or else in words.

@@ -1,7 +1,7 @@
 //! A remedy as the catalogue lists it: when it applies, and how it relates to the other remedies.
 
 use Condition::{NoVariant, Not, Variant};
-use orrery_analysis::answer::ResetTo;
+use orrery_analysis::answer::{Procedure, ResetTo};
 use orrery_model::base::messages::Key;
 use orrery_scenario::Flavor;
 
@@ -10,6 +10,8 @@ use super::{ClientLibrary, Detail, Incident, Protocol};
 pub(crate) struct Instruction {
     pub purpose: Purpose,
     pub(super) text: Key,
+    /// The steps after its first action that other problems have too.
+    pub(super) procedure: Procedure,
     /// Its further actions. Each is a step of its own, and the runbook has them in one paragraph.
     pub(super) later: &'static [Key],
     pub(super) conditions: &'static [Condition],
@@ -27,9 +29,6 @@ pub(crate) struct Instruction {
 pub(crate) enum Tool {
     DescribeGroup,
     AnalyzeVolume,
-    Recompute,
-    /// Restarts the pod that the user names.
-    RestartPod,
 }
 
 impl Instruction {
@@ -40,6 +39,11 @@ impl Instruction {
 
     pub(super) const fn then(mut self, later: &'static [Key]) -> Self {
         self.later = later;
+        self
+    }
+
+    pub(super) const fn following(mut self, procedure: Procedure) -> Self {
+        self.procedure = procedure;
         self
     }
 
@@ -64,8 +68,6 @@ impl Instruction {
 pub(crate) enum Purpose {
     /// Is a step of its own.
     Action,
-    /// Moves groups in kaas, so the offsets must be saved first.
-    MovesGroups,
     /// Resets offsets, which on kaas needs a [`Self::ResetMethod`].
     Reset,
     /// Says how to do the last reset before it.
@@ -74,7 +76,7 @@ pub(crate) enum Purpose {
     Alternative,
     /// Is both an [`Self::Alternative`] and a [`Self::Reset`].
     AlternativeReset,
-    /// Must be done before the remedies that are listed before it.
+    /// Prepares the first reset before it. Without one, it is a warning before the first remedy.
     Precaution,
     /// Explains the remedy before it, and is nothing to do by itself.
     Remark,
@@ -86,6 +88,7 @@ impl Purpose {
         Instruction {
             purpose: self,
             text,
+            procedure: &[],
             later: &[],
             conditions,
             names_poll_interval: false,

@@ -32,9 +32,9 @@ pub(crate) use self::advice::{Advice, about, with_reset};
 pub(crate) use self::catalogue::{Case, Ending, STATEMENTS};
 pub(crate) use self::instruction::{Purpose, Tool};
 pub use crate::released::replay::{FixedReplay, Replay, replay};
-#[doc(hidden)]
-pub use advice::essential_remedies;
 pub use advice::{Remedy, advice, remedies};
+#[doc(hidden)]
+pub use advice::{essential_remedies, remedies_of_entry};
 pub(crate) use catalogue::Severity;
 pub use cause::Cause;
 #[doc(hidden)]

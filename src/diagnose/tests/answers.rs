@@ -1,6 +1,6 @@
 //! The answer to a diagnosis, and to a replay.
 
-use orrery_analysis::answer::{Answer, Step, Tone, Urgency};
+use orrery_analysis::answer::{Answer, Step, Tone, Urgency, sections};
 use orrery_diagnose::activity::State;
 use orrery_diagnose::incident::{Cause, ClientLibrary, Detail, Facts, Reproduction, advice};
 use orrery_diagnose::{Confidence, DiagnosedCause, Options};
@@ -18,10 +18,10 @@ fn steps(answer: &Answer) -> Vec<String> {
     let printed = |step: &Step| match &step.command {
         Some(command) => format!(
             "{} `{}`",
-            step.text.text(),
+            step.prose().text(),
             command.text(&answer.target).replace('\n', " ")
         ),
-        None => step.text.text(),
+        None => step.prose().text(),
     };
     answer.steps.iter().map(printed).collect()
 }
@@ -153,13 +153,13 @@ fn an_unsure_cause_is_hedged_and_confirmed_first() {
         let starts = steps(&answer).into_iter().map(|text| text[..9].to_owned());
         assert_eq!(
             Vec::from_iter(starts),
-            ["Confirm t", "Check the", "Close the", "Or: To to"]
+            ["Confirm t", "Check the", "Close the", "Raise the"]
         );
     }
 }
 
 #[test]
-fn the_steps_keep_all_advice_and_only_alternatives_begin_with_or() {
+fn the_steps_keep_all_advice_and_only_alternatives_stand_under_or() {
     let details = [
         Detail::Unreachable,
         Detail::SameBrokerRefuses,
@@ -189,27 +189,45 @@ fn the_steps_keep_all_advice_and_only_alternatives_begin_with_or() {
                         ..Facts::default()
                     };
                     let answer = found(*cause, facts.clone()).answer();
-                    let all = [steps(&answer), texts(&answer.notes)].concat().join(" ");
+                    let paragraphs = answer
+                        .steps
+                        .iter()
+                        .map(|step| step.paragraph(&answer.target).text());
+                    let all = [paragraphs.collect(), texts(&answer.notes)]
+                        .concat()
+                        .join(" ")
+                        .replace('\n', " ");
                     for remedy in advice(*cause, &facts) {
-                        let remedy = remedy.with("saved", "yes").text().replace(
-                            "Save the offsets files first, because a failover can lose offsets.",
-                            "$POD is its pod.",
+                        // In an answer, these words of a reset are steps of their own.
+                        let remedy = remedy.text().replace(
+                            "Stop the consumers first, and start them only if this command succeeds; it waits until the group is Empty",
+                            match remedy.text().contains("NEW_GROUP") {
+ true => "",
+ false => "Stop the. waits until the group is Empty. start the consumers",
+},
                         );
-                        // In a step, remarks stand between a reset and its command, and before later actions.
-                        for part in remedy.split(" Stop the consumers first") {
-                            let mut rest = all.as_str();
-                            for sentence in part.split(". ") {
-                                rest = rest.split_once(sentence).expect(&remedy).1;
-                            }
+                        // The heading of an alternative is left out if nothing precedes it.
+                        for sentence in remedy.split(". ").filter(|text| !text.starts_with("Or ")) {
+                            assert!(
+                                all.contains(sentence.trim_end_matches('.')),
+                                "{sentence}\n{all}"
+                            );
                         }
                     }
-                    for step in &answer.steps {
-                        assert_eq!(step.is_alternative, step.text.text().starts_with("Or"));
+                    for section in sections(&answer.steps) {
+                        let is_or = section.heading.text().starts_with("Or ");
+                        assert!(
+                            section
+                                .steps
+                                .iter()
+                                .all(|(_, step)| step.is_alternative == is_or),
+                            "{all}"
+                        );
                     }
                     assert!(!answer.steps[0].is_alternative && !answer.steps[0].is_further);
                     let is_restart = |text: String| text.starts_with("Restart the consumer once");
                     let mut kept = answer.steps.iter().filter(|step| !step.is_further);
-                    assert!(kept.any(|step| is_restart(step.text.text())));
+                    assert!(kept.any(|step| is_restart(step.prose().text())));
                     for locale in [Locale::English, Locale::Chinese] {
                         assert!(!answer.markdown(1, locale).contains("{$"));
                     }
@@ -227,7 +245,6 @@ fn each_action_of_a_remedy_is_a_step_and_a_summary_keeps_those_of_the_first() {
     };
     let answer = found(Cause::CoordinatorUnavailable, facts).answer();
     let starts = [
-        "If the cluster runs kaas, save",
         "If the named coordinator",
         "Then restart the client",
         "If that fails",
@@ -235,50 +252,54 @@ fn each_action_of_a_remedy_is_a_step_and_a_summary_keeps_those_of_the_first() {
     assert_eq!(answer.steps.len(), starts.len());
     for (step, start) in answer.steps.iter().zip(starts) {
         assert!(
-            step.text.text().starts_with(start) && !step.is_further,
+            step.action.text().starts_with(start) && !step.is_further,
             "{start}"
         );
     }
+    assert!(
+        answer.steps[0].warnings[0]
+            .text()
+            .starts_with("If the cluster runs kaas, save")
+    );
 }
 
 #[test]
 fn offsets_are_saved_before_a_step_that_can_lose_them() {
     let (kaas, unknown) = (Some(Flavor::Kaas), None);
-    for (cause, flavor, detail, (index, guarded)) in [
-        (Cause::CoordinatorUnavailable, kaas, None, (1, "delete pod")),
+    for (cause, flavor, detail, guarded) in [
+        (
+            Cause::CoordinatorUnavailable,
+            kaas,
+            None,
+            "kubectl delete pod",
+        ),
         (
             Cause::BrokerUnreachable,
             kaas,
             Some(Detail::LoopbackAddress),
-            (1, "restarts the brokers"),
+            "restarts the brokers",
         ),
         (
             Cause::CoordinatorUnavailable,
             unknown,
             Some(Detail::Unreachable),
-            (3, "Restart the broker"),
+            "Restart the broker",
         ),
-        (
-            Cause::OffsetOutOfRange,
-            unknown,
-            None,
-            (1, "--reset-offsets"),
-        ),
-        (Cause::OffsetsDeleted, unknown, None, (1, "--reset-offsets")),
+        (Cause::OffsetOutOfRange, unknown, None, "--reset-offsets"),
+        (Cause::OffsetsDeleted, unknown, None, "--reset-offsets"),
     ] {
         let facts = Facts {
             flavor,
             detail,
             ..Facts::default()
         };
-        let steps = steps(&found(cause, facts).answer());
-        let saves = Vec::from_iter(steps.iter().map(|text| text.contains("ave the offsets")));
-        assert_eq!(
-            saves,
-            Vec::from_iter((0..steps.len()).map(|at| at == 0)),
-            "{steps:?}"
-        );
-        assert!(steps[index].contains(guarded), "{steps:?}");
+        let all = steps(&found(cause, facts).answer())
+            .join(" ")
+            .to_lowercase()
+            .replace("saves the", "save the");
+        let (before, _) = all.split_once(&guarded.to_lowercase()).expect(&all);
+        assert!(before.contains("save the offsets"), "{all}");
+        assert_eq!(all.matches("save the offsets").count(), 1, "{all}");
     }
 }
 

@@ -206,7 +206,7 @@ fn advice_suits_the_system_and_the_client() {
     for cause in [Cause::OffsetOutOfRange, Cause::PoisonRecord] {
         let is_warned = |flavor| {
             let text = text(cause, &on(flavor));
-            text.contains("--from-file") || text.contains("save the offsets of all")
+            text.contains("--from-file") || text.contains("Save the offsets of all")
         };
         assert_eq!(
             [Some(Flavor::Kafka), Some(Flavor::Kaas), None].map(is_warned),

@@ -6,8 +6,16 @@ const JAVA: &str = "INFO [Consumer clientId=c, groupId=g]";
 
 fn said(log: impl AsRef<[u8]>) -> String {
     let answer = investigate(&[log]).answer();
-    let steps = answer.steps.iter().map(|step| &step.text);
-    Vec::from_iter(answer.reason.iter().chain(steps).map(|text| text.text())).join("\n")
+    let steps = answer.steps.iter().map(|step| step.prose());
+    Vec::from_iter(
+        answer
+            .reason
+            .iter()
+            .cloned()
+            .chain(steps)
+            .map(|text| text.text()),
+    )
+    .join("\n")
 }
 
 fn kafkajs(fields: &str) -> String {
@@ -149,11 +157,20 @@ fn an_unserved_rebalance_lasts_until_its_end_or_the_last_line_of_its_consumer() 
 
 #[test]
 fn a_recovered_coordinator_is_replaced_only_if_it_fails_again() {
-    let text = said(case("reasons/consumer.log"));
-    for action in ["Save the offsets", "delete pod", "$POD is"] {
-        let step = text.lines().find(|step| step.contains(action)).unwrap();
-        assert!(step.starts_with("Only if"), "{step}");
-    }
+    let steps = investigate(&[case("reasons/consumer.log")]).answer().steps;
+    let deletion = steps
+        .iter()
+        .find(|step| step.action.text().starts_with("Delete the pod"))
+        .unwrap();
+    // A condition applies to all later steps under its heading.
+    let first = steps
+        .iter()
+        .find(|step| step.heading == deletion.heading)
+        .unwrap();
+    assert_eq!(
+        first.condition.as_ref().unwrap().text(),
+        "Go on only if the coordinator fails again."
+    );
 }
 
 #[test]

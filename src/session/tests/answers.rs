@@ -186,7 +186,7 @@ fn a_failover_that_is_switched_off_names_the_setting() {
         assert!(reason(&answer).contains(setting), "{head}");
         assert!(
             answer.steps[0]
-                .text
+                .prose()
                 .text()
                 .contains(r#""failover": "auto""#)
         );
@@ -314,7 +314,7 @@ fn added_partitions_play_until_the_group_finds_them_and_the_answer_names_the_rem
     assert!(reason(&answer).starts_with("A new partition has no committed offset"));
     assert!(
         answer.steps[0]
-            .text
+            .prose()
             .text()
             .contains("auto.offset.reset=earliest")
     );

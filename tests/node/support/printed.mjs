@@ -2,12 +2,15 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
-const NUMBERED_STEP = /^ {2}\d+\. (.*)\n((?: {7}.*\n)*)/gm;
-const ONLY_STEP = /^ {2}(?!Or,)([A-Z].*)\n((?: {4}\S.*\n)+)/gm;
+const NUMBERED_STEP = /^ {2}\d+\. (.*)\n(?: {5,6}\S.*\n)?((?: {7}.*\n)*)/gm;
+/** Its text is that of its note, if it has one. */
+const ONLY_STEP = /^ {2}([A-Z].*)\n((?: {4}\S.*\n)+)/gm;
+const ALTERNATIVE = /^Or .*\n(?: .*\n)*/gm;
 
 /** The steps as `{text, command}`, without alternatives. A step without a command has an empty one. */
 export function printedSteps(output) {
-  const steps = [...output.matchAll(NUMBERED_STEP), ...output.matchAll(ONLY_STEP)];
+  const main = output.replace(ALTERNATIVE, "");
+  const steps = [...main.matchAll(NUMBERED_STEP), ...main.matchAll(ONLY_STEP)];
   return steps.map(([, text, lines]) => ({ text, command: lines.replace(/^ +/gm, "").trimEnd() }));
 }
 
@@ -21,9 +24,12 @@ function inlineCommands(text) {
   return spans.filter((code) => code.includes(".sh --bootstrap-server"));
 }
 
-/** Those of all entries that `runbook()` returns, once each. */
+/** These need the files or the state of their own incident. */
+const OF_INCIDENT = /restore\.sh|all-offsets\.csv|--reassignment-json-file|add-controller/;
+
+/** Those of all entries that `runbook()` returns which can run on any cluster, once each. */
 export function runbookCommands(value) {
-  if (typeof value === "string") return inlineCommands(value);
+  if (typeof value === "string") return inlineCommands(value).filter((command) => !OF_INCIDENT.test(command));
   return [...new Set(Object.values(value ?? {}).flatMap(runbookCommands))];
 }
 

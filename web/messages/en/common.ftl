@@ -10,6 +10,7 @@ common-browser-error = The browser refused the operation.
 common-privacy = Everything is computed in this browser. Nothing is uploaded.
 common-and-more = and { $count } more
 common-more-details = Details
+common-other-repairs = Steps for the other problems
 common-fields = Values for the commands
 common-to-steps = Go to the steps
 common-from-copy = From the snapshot.

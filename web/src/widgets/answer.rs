@@ -68,7 +68,8 @@ pub fn answer(
 ) -> Html {
     let reason = answer.unlisted_reason().map(|reason| text(answer, reason));
     let codes = answer.unlisted_codes();
-    let steps = Vec::from_iter(answer.steps.iter().filter(|step| !step.is_detail).cloned());
+    let steps = Vec::from_iter(answer.steps.iter().filter(|step| step.is_shown()).cloned());
+    let deferred = Vec::from_iter(answer.steps.iter().filter(|step| step.is_deferred).cloned());
     let is_long = answer.harms.len() > FEW_HARMS;
     let figure = html! { <div class="stack answer-figure" aria-live="off">{ figure }</div> };
     html! {
@@ -94,6 +95,9 @@ pub fn answer(
             if !answer.costs.is_avoidable { { costs(&answer.costs) } }
             if !is_long { { figure } }
             { steps_under_headings(&steps, &answer.target, answer.marks_code, controls.unwrap_or(&|_| None)) }
+            if !deferred.is_empty() {
+                <Fold title={t(keys::COMMON_OTHER_REPAIRS)}>{ steps_under_headings(&deferred, &answer.target, answer.marks_code, controls.unwrap_or(&|_| None)) }</Fold>
+            }
             if answer.costs.is_avoidable { { costs(&answer.costs) } }
             if !answer.limits.is_empty() {
                 <p class="answer-limits">for limit in &answer.limits { <span>{ text(answer, limit) }</span>{ " " } }if !answer.can_erase_offsets { { link } }</p>

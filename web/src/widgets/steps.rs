@@ -1,12 +1,12 @@
-//! Lays out the steps of a remedy. The first sentence of each is its heading, and an alternative with a command is folded.
+//! Lays out the steps of a remedy. A condition and a warning stand before the action, and a note and the command after it.
 
-use orrery::analysis::answer::{
-    Command, Entered, Fields, Filled, Step, Target, numbered, sections,
-};
+use orrery::analysis::answer::{Command, Entered, Fields, Step, Target, Tone, sections, then};
+use orrery::base::messages::Message;
 use orrery::base::names::shown;
 use yew::prelude::*;
 
 use crate::app::messages::{keys, locale, t, tell};
+use crate::widgets::answer::tone_icon;
 use crate::widgets::fields::{self, use_entered};
 use crate::widgets::fold::disclosure;
 use crate::widgets::ui;
@@ -51,35 +51,24 @@ struct StepsProps {
 #[component]
 fn Steps(props: &StepsProps) -> Html {
     let (entered, mut of_cluster) = (use_entered(), Fields::new());
-    let items = numbered(&props.steps)
-        .enumerate()
-        .map(|(index, (number, step))| {
-            let (mut text, command) = filled(step, props, &entered);
-            of_cluster.extend(
-                text.fields
-                    .extract_if(.., |variable, _| variable.is_of_cluster()),
-            );
-            let body = item(
-                step,
-                text,
-                command,
-                props.controls.get(index).cloned().flatten(),
-                props.marks_code,
-            );
-            html! { <li value={number.map(|number| number.to_string())}>{ body }</li> }
-        });
+    let all = sections(&props.steps);
+    let numbered = all.iter().flat_map(|section| &section.steps);
+    let items = numbered.enumerate().map(|(index, (number, step))| {
+        let control = props.controls.get(index).cloned().flatten();
+        let (body, fields) = item(step, *number, props, &entered, control);
+        of_cluster.extend(fields);
+        body
+    });
     let mut items = Vec::from_iter(items).into_iter();
     let mut commands = props.steps.iter().filter_map(|step| step.command.as_ref());
     let runs_orrery = commands.any(|command| command.text(&props.target).contains("kaas-orrery "));
     // The fields for the cluster stand once, below the first heading.
     let mut first_fields = Some(fields::row(of_cluster));
-    let sections = sections(&props.steps).into_iter().map(|section| {
+    let has_choice = props.steps.iter().any(|step| step.is_alternative);
+    let sections = all.iter().map(|section| {
         html! {
             <>
-                if props.has_headings { <h2 class="answer-label">{ tell(&section.heading) }</h2> }
-                for caveat in section.steps.iter().filter_map(|(_, step)| step.caveat.as_ref()) {
-                    <p class="answer-caveat">{ ui::sentence(&tell(caveat), props.marks_code) }</p>
-                }
+                if props.has_headings { <h2 class="answer-label">{ tell(&section.heading) }</h2> } else if has_choice { <p class="answer-label">{ tell(&section.heading) }</p> }
                 { first_fields.take() }
                 <ol class="answer-steps">{ for items.by_ref().take(section.steps.len()) }</ol>
             </>
@@ -88,52 +77,60 @@ fn Steps(props: &StepsProps) -> Html {
     html! { <div class="answer-remedy" aria-live="off" tabindex="-1">{ for sections }if runs_orrery { <p class="hint">{ t(keys::COMMON_INSTALL_HINT) }</p> }</div> }
 }
 
-/// A step's text with all its fields, and its command.
-fn filled(step: &Step, props: &StepsProps, entered: &Entered) -> (Filled, Option<String>) {
-    let mut text = match props.marks_code {
-        true => props.target.filled_sentence(&tell(&step.text), entered),
-        false => Filled {
-            text: tell(&step.text),
-            ..Filled::default()
-        },
-    };
-    let command = step.command.as_ref().map(|command| {
-        let command = command.filled(&props.target, entered, locale());
-        text.fields.extend(command.fields);
-        command.text
-    });
-    (text, command)
-}
-
+/// One step, and the fields of its commands that lead to the cluster.
 fn item(
     step: &Step,
-    Filled { text, fields }: Filled,
-    command: Option<String>,
+    number: Option<usize>,
+    props: &StepsProps,
+    entered: &Entered,
     control: Option<Html>,
-    marks_code: bool,
-) -> Html {
-    let (first, rest) = text.split_at(sentence_end(&text));
-    let heading =
-        html! { <b class="step-text">{ ui::sentence(first.trim_end(), marks_code) }{ " " }</b> };
-    let code = text.split('`').skip(1).step_by(2).filter(|_| marks_code);
-    let quoted = code
-        .filter(|code| code.contains(" --") || code.starts_with("kubectl "))
-        .map(ui::copy_button);
-    let command = html! { <>{ fields::row(fields) }{ command.as_deref().map(ui::command) }</> };
-    let body = html! {
-        <>
-            { for quoted }<span class="step-text">{ ui::sentence(rest, marks_code) }</span>{ groups(step) }
-            if let Some(control) = control {
-                <div class="row step-control">{ control }{ disclosure(t(keys::COMMON_AS_COMMAND).into(), command) }</div>
-            } else {
-                { command }
-            }
-        </>
+) -> (Html, Fields) {
+    let (mut fields, mut buttons) = (Fields::new(), Vec::new());
+    let mut text = |parts: &[Message]| {
+        let mut text = tell(&parts.iter().cloned().reduce(then)?);
+        if props.marks_code {
+            let filled = props.target.filled_sentence(&text, entered);
+            fields.extend(filled.fields);
+            text = filled.text;
+            let code = text.split('`').skip(1).step_by(2);
+            buttons.extend(
+                code.filter(|code| code.contains(" --") || code.starts_with("kubectl "))
+                    .map(ui::copy_button),
+            );
+        }
+        Some(ui::sentence(&text, props.marks_code))
     };
-    match step.is_alternative && step.command.is_some() {
-        true => disclosure(heading, body),
-        false => html! { <>{ heading }{ body }</> },
-    }
+    let [condition, warning, action, note] = [
+        step.condition.as_slice(),
+        &step.warnings,
+        std::slice::from_ref(&step.action),
+        &step.notes,
+    ]
+    .map(&mut text);
+    let command = step.command.as_ref().map(|command| {
+        let command = command.filled(&props.target, entered, locale());
+        fields.extend(command.fields);
+        ui::command(&command.text)
+    });
+    let of_cluster = fields
+        .extract_if(.., |variable, _| variable.is_of_cluster())
+        .collect();
+    let command = html! { <>{ fields::row(fields) }{ command }</> };
+    let item = html! {
+        <li value={number.map(|number| number.to_string())}>
+            if let Some(condition) = condition { <p class="answer-caveat">{ condition }</p> }
+            if let Some(warning) = warning { <p class="step-warning">{ tone_icon(Tone::Warning) }{ warning }</p> }
+            <div class="step" data-number={number.map(|number| step.marker(number))}>
+                <b class="step-text">{ action }{ " " }</b>{ for buttons }<span class="step-text">{ note }</span>{ groups(step) }
+                if let Some(control) = control {
+                    <div class="row step-control">{ control }{ disclosure(t(keys::COMMON_AS_COMMAND).into(), command) }</div>
+                } else {
+                    { command }
+                }
+            </div>
+        </li>
+    };
+    (item, of_cluster)
 }
 
 /// The groups that the text only counts.
@@ -141,37 +138,4 @@ fn groups(step: &Step) -> Html {
     let names = Vec::from_iter(step.listed_groups().iter().map(|id| shown(id)));
     let list = html! { <div class="step-groups"><p>{ names.join(", ") }</p></div> };
     html! { if !names.is_empty() { { disclosure(t(keys::COMMON_STEP_GROUPS).into(), list) } } }
-}
-
-/// Where the first sentence ends, outside code and quoted names.
-fn sentence_end(text: &str) -> usize {
-    let (mut chars, mut quote) = (text.char_indices(), None);
-    while let Some((_, ch)) = chars.next() {
-        match (quote, ch) {
-            (Some('"'), '\\') => _ = chars.next(),
-            (Some(open), _) if open == ch => quote = None,
-            (None, '"' | '`') => quote = Some(ch),
-            (None, '。') => return chars.offset(),
-            (None, '.') if chars.as_str().starts_with(' ') => return chars.offset() + 1,
-            _ => {}
-        }
-    }
-    text.len()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_heading_does_not_end_inside_a_name_or_code() {
-        for (first, rest) in [
-            ("Stop \"a. b\". ", "Wait."),
-            ("Run `ls . x`.", ""),
-            (r#"Stop "a\"`b". "#, "Wait."),
-            ("停止。", "等待。"),
-        ] {
-            assert_eq!(sentence_end(&format!("{first}{rest}")), first.len());
-        }
-    }
 }

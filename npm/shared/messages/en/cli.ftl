@@ -468,6 +468,7 @@ summary-urgent = { $urgency }. { $conclusion }
 answer-limits = Keep in mind
 run-simulated = in this simulation
 answer-acceptance = The entries for --ignore
+answer-other-repairs = The steps for the other problems
 show-shortened = { $name }… ({ $count } characters)
 show-unknown = unknown
 show-state = { $health ->

@@ -474,6 +474,7 @@ summary-urgent = { $urgency }。{ $conclusion }
 answer-limits = 注意
 run-simulated = 本次模拟
 answer-acceptance = 可用于 --ignore 的条目
+answer-other-repairs = 其他问题的处理步骤
 show-shortened = { $name }…（{ $count } 个字符）
 show-unknown = 未知
 show-state = { $health ->

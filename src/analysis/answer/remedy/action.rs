@@ -1,8 +1,6 @@
 //! The commands of declared steps, without their names.
 
-use crate::answer::{BrokerAction, Command, ResetTo, System};
-use crate::ignore::{BROKER_NOT_BACK, Field, Subject};
-use crate::volume::catalog::ASSIGNMENT_IGNORED;
+use crate::answer::{BrokerAction, Command, HarmKind, ResetTo, System};
 
 /// What the command of a declared step does. The problem supplies the names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,8 +23,8 @@ pub enum Action {
     Pod,
     /// Deletes that pod, although it is not Ready.
     ReplacePod,
-    /// Deletes the pod of the controller, although brokers ignore its assignment.
-    RestartController,
+    /// Deletes that pod, although the finding with this name holds a restart.
+    RestartDespite(&'static str),
     /// Rolls the Helm release back under `guard`.
     RollBack,
     /// Undoes the last change of the `StatefulSet` under `guard`.
@@ -73,7 +71,7 @@ impl Action {
         accepts: Vec<String>,
     ) -> Option<Command> {
         let delete_pod = |broker, own_code: Option<&str>| {
-            let own = own_code.map(|code| Subject::of(Field::Code, code).entry());
+            let own = own_code.map(|code| format!("code={code}"));
             BrokerAction::DeletePods(vec![vec![broker]]).guarded(
                 System::Kaas,
                 own.into_iter().chain(accepts.clone()).collect(),
@@ -89,8 +87,8 @@ impl Action {
             Self::Pods => Command::ListPods,
             Self::Pod => Command::DescribePod(broker),
             // Another broker that is not back must not keep this one from being replaced.
-            Self::ReplacePod => delete_pod(broker, Some(BROKER_NOT_BACK)),
-            Self::RestartController => delete_pod(broker, Some(ASSIGNMENT_IGNORED.name())),
+            Self::ReplacePod => delete_pod(broker, Some(HarmKind::BrokerNotBack.code())),
+            Self::RestartDespite(code) => delete_pod(broker, Some(code)),
             Self::RollBack => BrokerAction::RollBackRelease.guarded(System::Kaas, accepts),
             Self::Undo => BrokerAction::UndoRollout.guarded(System::Kaas, accepts),
             Self::NextBlock => {

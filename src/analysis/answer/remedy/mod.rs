@@ -4,7 +4,7 @@ mod action;
 mod cause;
 mod plan;
 mod procedure;
-pub(crate) mod restore;
+mod restore;
 pub mod shared;
 
 use std::sync::Arc;
@@ -16,15 +16,16 @@ use orrery_model::base::names::first_few;
 
 pub use self::action::Action;
 pub use self::cause::CauseRemedy;
-use self::procedure::repair_file;
-pub(crate) use self::procedure::{Known, actions};
+pub(crate) use self::procedure::{FileRepair, Known, actions};
 pub use self::procedure::{Operation, Procedure, steps_of};
-use super::{BrokerAction, Command, Election, Fix, HarmKind, Step, System, then};
+pub(crate) use self::restore::{Files, Restoration};
+use super::{BrokerAction, Command, Election, Fix, HarmKind, Step, System};
 use crate::keys;
-use crate::verdict::NAMES_MAX;
 use crate::wording::{counted, listed};
 
 const NAMES_SHOWN: usize = 12;
+/// The sentence on the groups that a recompute moves names this many.
+pub(crate) const MOVED_NAMED_MAX: usize = 3;
 /// More edits than these are too long to paste.
 pub(crate) const EDITS_MAX: usize = 100;
 
@@ -120,6 +121,8 @@ pub enum Remedy<'a> {
 
     // Clients
     StopConsumers(&'a [String]),
+    /// Comes before the restart of the only broker of kaas.
+    StopAllConsumers,
     /// Comes before the restart of one kaas broker. The groups that this can move are not always known.
     StopExposed(Option<&'a [String]>),
     /// What a consumer with `assign()` needs after a restart of kaas.
@@ -228,12 +231,9 @@ impl Remedy<'_> {
                     Some(guard),
                     (*election != Election::None).then_some(keys::TABLES_PLAN_DO_ELECT),
                 ];
-                let text = remarks
-                    .into_iter()
-                    .flatten()
-                    .map(Message::new)
-                    .fold(text, then);
-                Step::new(text).running(command.clone())
+                Step::new(text)
+                    .noting(remarks.into_iter().flatten())
+                    .running(command.clone())
             }
             Self::Scale(pods, accepts) => {
                 let text = Message::new(keys::PLAN_DO_SCALE).with("count", *pods);
@@ -314,6 +314,7 @@ impl Remedy<'_> {
             }
 
             Self::StopConsumers(ids) => Step::for_groups(keys::PLAN_DO_STOP_CONSUMERS, *ids),
+            Self::StopAllConsumers => Step::new(keys::PLAN_DO_STOP_ALL),
             Self::StopExposed(None) => Step::new(keys::STEP_STOP_EXPOSED),
             Self::StopExposed(Some(ids)) => Step::for_groups(keys::STEP_STOP_NAMED, *ids),
             Self::LoadOffsets => run(keys::STEP_LOAD_OFFSETS, Command::LoadOffsets),
@@ -326,15 +327,12 @@ impl Remedy<'_> {
                 is_alternative,
                 is_detail,
             } => {
-                let (order, make): (_, fn(Message) -> Step) = match is_alternative {
-                    true => ("alternative", Step::alternative),
-                    false => ("first", Step::new),
+                let text = Message::new(keys::IGNORE_ACCEPT).with("more", u32_of(*more));
+                let step = match is_alternative {
+                    true => Step::alternative(text).under(keys::IGNORE_ACCEPT_HEADING_OR),
+                    false => Step::new(text).under(keys::IGNORE_ACCEPT_HEADING),
                 };
-                let text = Message::new(keys::IGNORE_ACCEPT)
-                    .with("order", order)
-                    .with("more", u32_of(*more));
-                let step = make(text).running(Command::Options(options.clone()));
-                step.under(keys::IGNORE_ACCEPT_HEADING)
+                step.running(Command::Options(options.clone()))
                     .routine()
                     .detail_if(*is_detail)
             }
@@ -362,7 +360,9 @@ fn remove_voters(voters: &[(u32, String)]) -> Command {
 }
 
 fn reassign(text: Message) -> Step {
-    Step::new(then(text, keys::TABLES_PLAN_COPYING.into())).running(Command::Reassign(Vec::new()))
+    Step::new(text)
+        .noting([keys::TABLES_PLAN_COPYING])
+        .running(Command::Reassign(Vec::new()))
 }
 
 fn repair_offsets(repairs: &[&OffsetsRepair]) -> Step {
@@ -375,30 +375,9 @@ fn repair_offsets(repairs: &[&OffsetsRepair]) -> Step {
     let edits = Vec::from_iter(edits.take(EDITS_MAX));
     if (1..repairs.len()).contains(&edits.len()) {
         let some = Message::new(keys::PLAN_DO_REPAIR_SOME).with("count", u32_of(edits.len()));
-        step.0.text = then(step.0.text, some);
+        step.0.notes.push(some);
     }
     step.running((!edits.is_empty()).then_some(Command::All(edits)))
-}
-
-/// Any new assignment replaces every pin to an unavailable broker, and a broker's start causes one.
-pub(crate) fn reassignment(first: &crate::volume::Finding) -> Vec<Step> {
-    let (before_move, before_start): (Vec<_>, Vec<_>) =
-        (first.preconditions().iter()).partition(|repair| repair.is_of_reassignment());
-    let mut steps = vec![Remedy::SaveOffsets.step()];
-    steps.extend(before_move.into_iter().map(repair_file));
-    steps.push(Step::new(keys::STEP_RECOMPUTE).running(Command::Recompute));
-    if let (crate::volume::catalog::Id::ENTRY_NAMES_DEAD_BROKER, Some(broker)) =
-        (first.kind.id, first.broker())
-    {
-        let repairs = before_start.iter().map(|repair| repair.message());
-        let start = Message::new(keys::STEP_OR_START)
-            .with("broker", broker)
-            .with("count", u32_of(repairs.len()));
-        let pod = Command::DescribePod((!first.is_redacted).then(|| broker.to_owned()));
-        steps.push(Step::alternative(repairs.fold(start, then)).running(pod));
-    }
-    steps.push(Remedy::CheckResult.step());
-    steps
 }
 
 /// Adds to the step that forces a recompute the groups that it moves, and a sentence on them.
@@ -411,7 +390,7 @@ pub(crate) fn name_moved_groups(
         .find(|step| step.command == Some(Command::Recompute))
     {
         let (groups, remark) = moved();
-        step.0.text = remark.into_iter().fold(step.text.clone(), then);
-        (step.0.names_groups, step.0.groups) = (groups.len() <= NAMES_MAX, groups);
+        step.0.notes.extend(remark);
+        (step.0.names_groups, step.0.groups) = (groups.len() <= MOVED_NAMED_MAX, groups);
     }
 }

@@ -2,9 +2,9 @@
 
 use orrery_model::base::messages::{Key, Message};
 
-use super::{Action, Remedy, Throttle, restore};
+use super::{Action, Remedy, Restoration, Throttle};
 use crate::answer::{Command, HarmKind, Step, System};
-use crate::volume::Precondition;
+use crate::keys;
 
 /// The steps of a repair in their order.
 pub type Procedure = &'static [Operation];
@@ -25,6 +25,10 @@ pub enum Operation {
     Advice(Action),
     /// Repairs the files that a moved group or a started broker would read.
     RepairFiles,
+    /// Repairs only the files of the groups that a new assignment moves.
+    RepairMovedFiles,
+    /// An alternative to the step before it, which repairs the files that the broker reads and then starts it.
+    OrStartBroker,
     /// Stops the consumers of the groups that the restart of a kaas broker can move.
     StopExposed,
     /// Brings the replicas of Kafka's brokers back in sync.
@@ -34,6 +38,14 @@ pub enum Operation {
     Restore,
 }
 
+/// A file to repair before a broker reads it.
+pub(crate) struct FileRepair {
+    pub text: Message,
+    pub command: Option<Command>,
+    /// Whether it precedes a new assignment, and not the start of one broker.
+    pub is_of_reassignment: bool,
+}
+
 /// What is known about one case of a problem. By default nothing is, and the commands have shell variables.
 #[derive(Default)]
 pub(crate) struct Known<'a> {
@@ -41,7 +53,7 @@ pub(crate) struct Known<'a> {
     /// The arguments of the sentences.
     pub arguments: Vec<(&'static str, String)>,
     pub advice: Option<Message>,
-    pub files: &'a [Precondition],
+    pub files: Vec<FileRepair>,
     pub exposed: Option<&'a [String]>,
     /// The nodes of Kafka that the steps act on.
     pub nodes: &'a [u32],
@@ -52,6 +64,25 @@ pub(crate) struct Known<'a> {
 }
 
 impl Known<'_> {
+    /// Has the shell variables of the commands as the names in the sentences.
+    pub fn unnamed() -> Self {
+        let names = [
+            ("broker", "$BROKER"),
+            ("group", "$GROUP"),
+            ("path", "$FILE"),
+            ("home", "$BROKER"),
+            ("partition", "$PARTITION"),
+            ("high", "$OLD_BLOCK"),
+            ("which", "any"),
+        ];
+        Self {
+            arguments: names
+                .map(|(name, variable)| (name, variable.to_owned()))
+                .into(),
+            ..Self::default()
+        }
+    }
+
     pub fn steps(&self, procedure: Procedure) -> Vec<Step> {
         let throttles = self
             .throttles
@@ -86,20 +117,37 @@ impl Known<'_> {
             Operation::Advice(action) => {
                 Vec::from_iter(self.advice.clone().map(|text| run(text, *action)))
             }
-            Operation::On(system, steps) if self.system.is_none_or(|own| own == *system) => {
-                self.follow(steps)
-            }
+            Operation::On(system, steps) if self.system == Some(*system) => self.follow(steps),
+            Operation::On(system, steps) if self.system.is_none() => self
+                .follow(steps)
+                .into_iter()
+                .map(|step| step.only_on(*system))
+                .collect(),
             Operation::On(..) => Vec::new(),
             Operation::AddVoters => vec![Remedy::AddVoters(self.nodes).step()],
-            Operation::Restore => restore::template(self.system),
+            Operation::Restore => Restoration::template(),
             Operation::RepairFiles => self.files.iter().map(repair_file).collect(),
+            Operation::RepairMovedFiles => self
+                .files
+                .iter()
+                .filter(|file| file.is_of_reassignment)
+                .map(repair_file)
+                .collect(),
+            Operation::OrStartBroker => {
+                let start = self.sentence(keys::STEP_START_BROKER);
+                let files = self.files.iter().filter(|file| !file.is_of_reassignment);
+                let steps = files
+                    .map(repair_file)
+                    .chain([run(start.clone(), Action::Pod)]);
+                steps.map(|step| step.instead(&start)).collect()
+            }
             Operation::StopExposed => vec![Remedy::StopExposed(self.exposed).step()],
             Operation::StartBrokers => vec![Remedy::StartBrokers(self.nodes.to_vec()).step()],
         };
         [own, later].concat()
     }
 
-    fn sentence(&self, key: Key) -> Message {
+    pub fn sentence(&self, key: Key) -> Message {
         let arguments = self.arguments.iter();
         arguments.fold(Message::new(key), |message, (name, value)| {
             message.with(name, value.as_str())
@@ -114,15 +162,14 @@ impl Known<'_> {
     }
 }
 
-/// The steps of a procedure that needs no facts.
+/// The steps of a procedure without the facts of a case. Shell variables stand for the names.
 #[must_use]
 pub fn steps_of(procedure: Procedure) -> Vec<Step> {
-    Known::default().steps(procedure)
+    Known::unnamed().steps(procedure)
 }
 
-pub(super) fn repair_file(file: &Precondition) -> Step {
-    let repair = |fix| Command::RepairFile(Some(file.file.clone()), fix);
-    Step::new(file.message()).running(file.fix.map(repair))
+fn repair_file(file: &FileRepair) -> Step {
+    Step::new(file.text.clone()).running(file.command.clone())
 }
 
 /// What the commands do that the procedure declares by their action, in order.

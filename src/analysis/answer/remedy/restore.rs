@@ -1,203 +1,134 @@
-//! The steps that restore lost offsets.
+//! The steps that give groups their lost offsets back.
 
-use std::collections::BTreeSet;
-use std::fmt::Display;
-
-use orrery_input::tables::UNNAMED_GROUP;
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::collect::grouped;
-use orrery_model::base::json::quoted;
-use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::messages::Message;
 
-use crate::answer::{Command, Remedy, ResetTo, Step, System, then};
-use crate::difference::Request;
-use crate::difference::restore::{LeftOut, Obstacle, Restore, SCRIPT, UNCLEARED};
+use super::Remedy;
+use crate::answer::{Command, Step, System};
 use crate::keys;
-use crate::wording::listed;
 
-/// More resets than these are too long to paste, and become one command with variables.
-const RESETS_MAX: usize = 100;
+/// What a comparison has found to restore.
+#[derive(Default)]
+pub(crate) struct Restoration {
+    pub groups: Vec<String>,
+    /// Those of them that may have consumers.
+    pub running: Vec<String>,
+    /// `None` if no group has older offsets that still fit its topics.
+    pub files: Option<Files>,
+    /// The resets of partitions whose records are gone, each with its sentence.
+    pub resets: Vec<(Message, Command)>,
+    /// An alternative to the last reset.
+    pub other_reset: Option<(Message, Command)>,
+    /// Whether a pod of kaas was replaced, added or removed.
+    pub has_changed_pods: bool,
+}
 
-/// `has_changed_pods` says whether a pod of kaas was replaced, added or removed between the copies.
-pub fn steps(restore: &Restore, request: &Request, has_changed_pods: bool) -> Vec<Step> {
-    if restore.is_wiped && restore.groups.is_empty() {
-        return Vec::new();
+/// The files with the older offsets.
+pub(crate) struct Files {
+    pub group_count: usize,
+    /// `None` if they have been written.
+    pub write: Option<Command>,
+    pub script: String,
+    /// Whether the snapshots would show that a topic was created again.
+    pub has_topic_ids: bool,
+    /// kaas can report success for a commit that it has not stored.
+    pub needs_check: bool,
+}
+
+impl Restoration {
+    /// The steps for a group of any name in either system.
+    pub(super) fn template() -> Vec<Step> {
+        let (groups, directory) = (vec!["$GROUP".to_owned()], "restore".to_owned());
+        let files = Files {
+            group_count: 1,
+            script: format!("{directory}/restore.sh"),
+            write: Some(Command::WriteRestore {
+                directory,
+                has_earlier: false,
+            }),
+            has_topic_ids: false,
+            needs_check: true,
+        };
+        let restoration = Self {
+            running: groups.clone(),
+            groups,
+            files: Some(files),
+            ..Self::default()
+        };
+        let steps = restoration.steps().into_iter();
+        steps
+            .map(|step| match step.command {
+                Some(Command::CheckRestore { .. }) => step.only_on(System::Kaas),
+                _ => step,
+            })
+            .collect()
     }
-    if request.is_redacted {
-        let write = (!restore.groups.is_empty()).then(|| write(restore, "restore".to_owned()));
-        let write = write.map(|step| {
-            step.unless(keys::DIFF_UNLESS_INTENDED)
-                .under(keys::DIFF_HEADING_RESTORE_UNNAMED)
-        });
-        return Vec::from_iter(write);
+
+    /// The only step for an answer that has no real names.
+    pub fn step_without_names(write: Command) -> Step {
+        let step = Step::new(keys::DIFF_DO_WRITE).running(write);
+        step.unless(keys::DIFF_UNLESS_INTENDED)
+            .under(keys::DIFF_HEADING_RESTORE_UNNAMED)
     }
-    let [recreated, truncated] =
-        [Obstacle::TopicRecreated, Obstacle::LogTruncated].map(|reason| left_out(restore, reason));
-    let mut groups = BTreeSet::from_iter(restore.groups.iter().map(|group| &*group.id));
-    groups.extend(recreated.iter().chain(&truncated).map(|row| &*row.group_id));
-    let Some(&first) = groups.first() else {
-        return Vec::new();
-    };
-    let heading = Message::new(match restore.groups.is_empty() {
-        true => keys::DIFF_HEADING_RESET,
-        false => keys::DIFF_HEADING_RESTORE,
-    })
-    .with("count", u32_of(groups.len()))
-    .with("group", first);
 
-    groups.retain(|id| !restore.idle.contains(*id));
-    let has_consumers = !groups.is_empty();
-    let mut steps =
-        Vec::from_iter(has_consumers.then(|| Step::for_groups(keys::DIFF_DO_STOP, groups)));
-    steps.extend(commit_files(restore, request));
-    steps.extend(resets(&recreated, &truncated, restore.has_topic_ids));
-    steps.extend(has_changed_pods.then(|| Remedy::LoadOffsets.step()));
-    steps.extend(has_consumers.then(|| Step::new(keys::DIFF_DO_START)));
-    if let Some(first) = steps.first_mut() {
-        first.0.caveat = Some(Message::new(match restore.groups.is_empty() {
-            true => keys::DIFF_UNLESS_READ,
-            false => keys::DIFF_UNLESS_INTENDED,
-        }));
-    }
-    steps
-        .into_iter()
-        .map(|step| step.under(heading.clone()))
-        .collect()
-}
-
-/// The steps without a comparison, for a group of any name.
-pub(super) fn template(system: Option<System>) -> Vec<Step> {
-    let restore = Restore::of_unnamed_group(system != Some(System::Kafka));
-    steps(&restore, &Request::default(), false)
-}
-
-/// How to restore the groups that are not cleared. Neither a redacted answer nor the page, which asks for times, has files for that.
-pub fn choice(request: &Request) -> Option<Message> {
-    let directory = request.restore_directory.as_deref();
-    let script = format!(
-        "{}/{UNCLEARED}/{SCRIPT}",
-        directory.unwrap_or("DIR").trim_end_matches('/')
-    );
-    let choice = Message::new(keys::WORSE_NOT_CLEARED_CHOICE)
-        .with("written", u32::from(directory.is_some()));
-    (!request.asks_for_times && !request.is_redacted).then(|| choice.with("path", script))
-}
-
-/// The offsets that the steps do not restore.
-pub fn omissions(restore: &Restore) -> impl Iterator<Item = Message> + use<> {
-    let [unknown, deleted] =
-        [Obstacle::NotInFirstCopy, Obstacle::TopicDeleted].map(|reason| left_out(restore, reason));
-    [
-        naming(keys::DIFF_LEFT_UNKNOWN, partitions(&unknown)),
-        naming(keys::DIFF_LEFT_DELETED, topics(&deleted)),
-    ]
-    .into_iter()
-    .flatten()
-}
-
-fn left_out(restore: &Restore, reason: Obstacle) -> Vec<&LeftOut> {
-    let rows = restore.left_out.iter();
-    rows.filter(|row| row.reason == reason).collect()
-}
-
-fn write(restore: &Restore, directory: String) -> Step {
-    Step::new(keys::DIFF_DO_WRITE).running(Command::WriteRestore {
-        directory,
-        has_earlier: restore.has_earlier,
-    })
-}
-
-/// Writes the files unless the caller has, commits them, and checks that kaas has stored them.
-fn commit_files(restore: &Restore, request: &Request) -> Vec<Step> {
-    if restore.groups.is_empty() {
-        return Vec::new();
-    }
-    let written = request.restore_directory.as_ref();
-    let directory = written.cloned().unwrap_or_else(|| restore.directory());
-    let script = format!("{}/{SCRIPT}", directory.trim_end_matches('/'));
-    let mut steps = Vec::from_iter(written.is_none().then(|| write(restore, directory)));
-    let mut text = Message::new(keys::DIFF_DO_RESTORE).with("count", u32_of(restore.groups.len()));
-    if !restore.has_topic_ids {
-        text = then(text, keys::DIFF_DO_EDIT.into());
-    }
-    steps.push(Step::new(text).running(Command::RunRestore {
-        script: script.clone(),
-    }));
-    if restore.is_kaas {
-        steps.push(Step::new(keys::DIFF_DO_CHECK).running(Command::CheckRestore { script }));
-    }
-    steps
-}
-
-/// Only topic ids tell for sure whether a topic was created again.
-fn resets(recreated: &[&LeftOut], truncated: &[&LeftOut], has_topic_ids: bool) -> Vec<Step> {
-    let of_topics = |key, rows| naming(key, topics(rows));
-    let key = match has_topic_ids {
-        true => keys::DIFF_DO_RECREATED,
-        false => keys::DIFF_DO_MAYBE_RECREATED,
-    };
-    let whole = of_topics(key, recreated).map(Step::new);
-    let partial = naming(keys::DIFF_DO_TRUNCATED, partitions(truncated)).map(Step::new);
-    let or_whole = of_topics(keys::DIFF_OR_RECREATED, truncated).filter(|_| !has_topic_ids);
-    [
-        (whole, recreated, ResetTo::TopicStart),
-        (partial, truncated, ResetTo::PartitionStart),
-        (
-            or_whole.map(Step::alternative),
-            truncated,
-            ResetTo::TopicStart,
-        ),
-    ]
-    .into_iter()
-    .filter_map(|(step, rows, to)| Some(step?.running(reset(rows, to))))
-    .collect()
-}
-
-/// Resets these partitions, or their whole topics, to their first offsets.
-fn reset(rows: &[&LeftOut], to: ResetTo) -> Command {
-    let command = |names: Option<(&str, &str)>, partitions| Command::Reset {
-        group: names
-            .map(|(id, _)| id.to_owned())
-            .filter(|id| id != UNNAMED_GROUP),
-        topic: names.map(|(_, topic)| topic.to_owned()),
-        partitions,
-        to,
-        offset: None,
-    };
-    let resets = grouped(
-        rows.iter()
-            .map(|row| ((&*row.group_id, &*row.topic), row.partition)),
-    );
-    match resets.len() {
-        ..=RESETS_MAX => {
-            let resets = resets.into_iter();
-            Command::All(
-                resets
-                    .map(|(names, own)| command(Some(names), own))
-                    .collect(),
-            )
+    pub fn steps(self) -> Vec<Step> {
+        let Some(first) = self.groups.first() else {
+            return Vec::new();
+        };
+        let (heading, condition) = match self.files {
+            Some(_) => (keys::DIFF_HEADING_RESTORE, keys::DIFF_UNLESS_INTENDED),
+            None => (keys::DIFF_HEADING_RESET, keys::DIFF_UNLESS_READ),
+        };
+        let heading = Message::new(heading)
+            .with("count", u32_of(self.groups.len()))
+            .with("group", first.as_str());
+        let has_consumers = !self.running.is_empty();
+        let mut steps = Vec::from_iter(
+            has_consumers.then(|| Step::for_groups(keys::DIFF_DO_STOP, self.running)),
+        );
+        steps.extend(self.files.into_iter().flat_map(Files::steps));
+        steps.extend(
+            self.resets
+                .into_iter()
+                .map(|(text, reset)| Step::new(text).running(reset)),
+        );
+        steps.extend(
+            self.other_reset
+                .map(|(text, reset)| Step::alternative(text).running(reset)),
+        );
+        steps.extend(self.has_changed_pods.then(|| Remedy::LoadOffsets.step()));
+        steps.extend(has_consumers.then(|| Step::new(keys::DIFF_DO_START)));
+        if let Some(first) = steps.first_mut() {
+            *first = first.clone().unless(condition);
         }
-        _ => command(None, Vec::new()),
+        steps
+            .into_iter()
+            .map(|step| step.under(heading.clone()))
+            .collect()
     }
 }
 
-/// Each group with each of its topics.
-fn topics<'r>(rows: &[&'r LeftOut]) -> Vec<(&'r str, &'r str)> {
-    let mut topics = Vec::from_iter(rows.iter().map(|row| (&*row.group_id, &*row.topic)));
-    topics.dedup();
-    topics
-}
-
-/// Each group with each of its partitions.
-fn partitions<'r>(rows: &[&'r LeftOut]) -> Vec<(&'r str, String)> {
-    let name = |row: &&'r LeftOut| (&*row.group_id, format!("{}-{}", row.topic, row.partition));
-    rows.iter().map(name).collect()
-}
-
-/// Lists topics or partitions with their groups. `None` without any.
-fn naming(key: Key, items: Vec<(&str, impl Display)>) -> Option<Message> {
-    let items = items
-        .into_iter()
-        .map(|(group, name)| format!("{name} ({})", quoted(group)));
-    Message::new(key).naming("items", listed(items))
+impl Files {
+    /// Writes the files, commits them, and checks that they are stored.
+    fn steps(self) -> impl Iterator<Item = Step> {
+        let write = self
+            .write
+            .map(|command| Step::new(keys::DIFF_DO_WRITE).running(command));
+        let mut commit =
+            Step::new(Message::new(keys::DIFF_DO_RESTORE).with("count", u32_of(self.group_count)));
+        commit
+            .0
+            .warnings
+            .extend((!self.has_topic_ids).then(|| keys::DIFF_DO_EDIT.into()));
+        let commit = commit.running(Command::RunRestore {
+            script: self.script.clone(),
+        });
+        let check = Step::new(keys::DIFF_DO_CHECK).running(Command::CheckRestore {
+            script: self.script,
+        });
+        write
+            .into_iter()
+            .chain([commit])
+            .chain(self.needs_check.then_some(check))
+    }
 }

@@ -81,3 +81,10 @@ pub const ROLL_BACK: Procedure = &[
     Or(STEP_OR_UNDO, Action::Undo),
     START_CONSUMERS,
 ];
+
+/// Restarts the controller of kaas, which can move any group.
+pub const RESTART_CONTROLLER: Procedure = &[
+    Say(STEP_STOP_FOR_CONTROLLER),
+    Run(STEP_RESTART_CONTROLLER, Action::Restart),
+    START_CONSUMERS,
+];

@@ -7,7 +7,7 @@ use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Message;
 
 use crate::answer::{
-    Action, Command, EDITS_MAX, Harm, HarmKind, Known, Remedy, Step, System, Tone,
+    Action, Answer, Command, EDITS_MAX, Harm, HarmKind, Known, Remedy, Step, System, Tone,
     in_order_of_repair, shared, then,
 };
 use crate::difference::Restore;
@@ -37,6 +37,7 @@ impl Incident<'_> {
     pub fn harms(&self) -> Vec<Harm> {
         let worse = || self.worse.with(Status::Worse);
         let can_show = |one: &Problem| self.worse.redaction.is_none() || !has_named_steps(one);
+        let stated = most_urgent(self.worse).and_then(|problem| problem.fault.harm());
         // One restore repairs both kinds of harm to offsets.
         let mut restore = self.restore_steps();
         let harms = by_kind(worse()).into_iter().map(|(kind, mut problems)| {
@@ -50,7 +51,8 @@ impl Incident<'_> {
                     .of_offsets(kind, changes)
                     .repaired_by(std::mem::take(&mut restore));
             }
-            let harm = of_problems(self.worse, kind, &problems);
+            let mut harm = of_problems(self.worse, kind, &problems);
+            harm.is_pressing |= stated == Some(kind);
             problems.retain(|one| can_show(one) && !self.is_reset(one));
             harm.repaired_by(repair(&problems, worse()))
         });
@@ -111,20 +113,19 @@ impl Incident<'_> {
             && problem.subjects.iter().all(is_left_out)
     }
 
-    /// Pauses a rollout that is still running before these steps, and resumes it after them.
-    pub fn pause_during(&self, steps: &mut Vec<Step>) {
+    /// Pauses a rollout that is still running before the steps of the answer, and resumes it after them.
+    pub fn pause_during(&self, answer: &mut Answer) {
         // Kubernetes itself waits for a broker that is not back.
         let has_other_harm = !self.worse.with(Status::Worse).all(can_move_groups);
         if let Some(rollout) = self.worse.unfinished_rollout()
             && rollout.is_rolling()
             && has_other_harm
         {
-            steps.insert(0, Remedy::PauseRollout(rollout).step());
-            steps.extend(
-                rollout
-                    .partition
-                    .map(|own| Remedy::ResumeRollout(own).step()),
-            );
+            answer.show_all_repairs();
+            answer.advise_first(&Remedy::PauseRollout(rollout));
+            rollout
+                .partition
+                .inspect(|own| answer.advise(&Remedy::ResumeRollout(*own)));
         }
     }
 }

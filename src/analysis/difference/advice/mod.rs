@@ -4,6 +4,7 @@ mod gated;
 pub mod harms;
 pub mod movement;
 mod offsets;
+pub mod restore;
 pub mod tables;
 pub mod trend;
 pub mod volumes;
@@ -15,7 +16,7 @@ use super::meaning::checks::Checked;
 use super::meaning::judgement::Judgement;
 use super::meaning::worse::Status;
 use super::meaning::worse::problem::{Fault, Problem};
-use crate::answer::{Answer, GateStatus, Side, Tone, Urgency, Worse, restore, then};
+use crate::answer::{Answer, GateStatus, Side, Tone, Urgency, Worse, then};
 use crate::coverage::Conclusion;
 use crate::ignore::Ignore;
 use crate::keys;
@@ -125,7 +126,7 @@ fn with_harms(answer: Answer, incident: &Incident<'_>, is_stated: bool) -> Answe
         _ => {}
     }
     let mut answer = answer.with_harms(harms);
-    incident.pause_during(&mut answer.steps);
+    incident.pause_during(&mut answer);
     if matches!(answer.tone, Tone::Ok | Tone::Neutral) {
         answer.tone = Tone::Warning;
     }

@@ -51,6 +51,8 @@ impl Guard {
             compared.as_ref().map(Compared::answer),
             gate.as_ref(),
         );
+        // The rollout can only go on once every harm is repaired.
+        answer.show_all_repairs();
         match ending {
             Ending::NotRun(_) | Ending::Harmed(_) => {}
             Ending::Unsettled(start, exit, cause) => {

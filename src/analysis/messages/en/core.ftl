@@ -7,7 +7,8 @@ answer-gate = { $status ->
 }: { $rest }
 answer-sentence = { $rest }.
 answer-then = { $first } { $rest }
-answer-first = First: { $rest }.
+answer-first = First: { $rest }
+answer-but-urgent = { $rest }. But act now: { $label }
 harm-label = { $variant ->
     [no-broker] No broker alive
     [no-assignment] assignment.json missing
@@ -188,6 +189,9 @@ harm-counted = { $count } { $noun }: { $items }
 harm-and = { $first }; { $rest }
 harm-sampled = { $count } findings, which include { $rest }
 steps-heading = What to do
+step-only-on = Only on { $system }:
+step-inline = `{ $command }`
+heading-either-case = Then, in either case
 heading-evidence = Get the missing evidence
 step-groups = { $named ->
     [1] { $items }
@@ -220,7 +224,9 @@ cost-count = { $count }
 cost-at-least = at least { $value }
 cost-unknown = unknown
 cost-name = { $name }
-step-save-offsets = Save the offsets files. Groups that move can lose offsets. Until all have moved, stop consumers that must not skip records.
+step-save-offsets =
+    .action = Save the offsets of all groups.
+    .note = A group that moves can lose its offsets, and only this snapshot then has them.
 step-variable = ${ $name } is { $name ->
     [RELEASE] the Helm release
     [STATE] /data/__cluster (/cluster with storage.controlPlane.enabled)
@@ -321,7 +327,9 @@ finding-assignment-missing-advice = { step-find-assignment } { step-save-offsets
 finding-assignment-refused = Brokers cannot parse assignment.json: { $reason } Running brokers keep their last assignment; a restarted broker coordinates no group.
 finding-assignment-refused-advice = { step-confirm-refused } { step-save-offsets } { step-recompute } { step-check-result }
 finding-assignment-unknown-field = assignment.json has fields that brokers ignore: { $items }.
-finding-assignment-unknown-field-advice = Check whether a newer kaas release wrote the file. If so, this report may not cover its behaviour.
+finding-assignment-unknown-field-advice =
+    .action = Check whether a newer kaas release wrote the file.
+    .note = If so, this report may not cover its behaviour.
 finding-assignment-unreadable = This tool could not read assignment.json: { $reason }.
 finding-broker-row-twice = Broker "{ $broker }" is listed { $rows } times. Each listing counts in the hash; the last one sets its health.
 finding-broker-row-twice-advice = { step-wait-for-rehash } { step-save-offsets } { step-recompute } { step-check-result }
@@ -338,7 +346,9 @@ finding-broker-not-ready-advice = { step-check-not-ready } { step-stop-exposed }
 finding-broker-listed-dead = The pod of { $broker } is Ready, but assignment.json has listed the broker as dead for at least { $duration }. It gets no groups and no partitions, and waiting does not change that.
 finding-broker-listed-dead-advice = { step-unless-just-ready } { step-stop-exposed } { step-replace-ready-pod } { plan-do-start-consumers } { step-check-result }
 finding-broker-without-recent-commits = No group on { $broker } stored a commit during the last { $duration } of commits on other brokers. Last active: { $items }.
-finding-broker-without-recent-commits-advice = No action is needed if its groups are idle. Otherwise check that the pod is Ready.
+finding-broker-without-recent-commits-advice =
+    .condition = Skip this if the broker's groups are idle.
+    .action = Check that the pod of { $broker } is Ready.
 finding-directory-named-like-group = The offsets file of group "{ $group }" is a directory, so its commits are not stored.
 finding-directory-named-like-group-advice = { step-confirm-directory } { step-rename-directory } { step-check-result }
 finding-dot-file-group = The offsets file of group "{ $group }" is hidden, because its name starts with a dot.
@@ -350,7 +360,7 @@ finding-entry-differs-from-hash-advice = No action is needed. The group moves wh
 finding-entry-for-empty-group-id = assignment.json pins a group whose id is empty.
 finding-entry-for-empty-group-id-advice = { step-find-members } { step-id-not-empty } { step-switch-id }
 finding-entry-names-dead-broker = Group "{ $group }" has no coordinator: it is pinned to { $broker }, which is listed as dead.
-finding-entry-names-dead-broker-advice = { step-save-offsets } { step-start-broker } { step-or-recompute } { step-check-result }
+finding-entry-names-dead-broker-advice = { step-save-offsets } { step-recompute } { step-start-broker } { step-check-result }
 finding-entry-names-draining-broker = Group "{ $group }" is pinned to { $broker }, which is draining and serves it only until it stops.
 finding-entry-names-draining-broker-advice = { step-unless-restarting } { step-save-offsets } { step-recompute } { step-check-result }
 finding-entry-names-unknown-broker = Group "{ $group }" has no coordinator: it is pinned to "{ $broker }", which is not in the broker list. FindCoordinator answers COORDINATOR_NOT_AVAILABLE.
@@ -358,7 +368,9 @@ finding-entry-names-unknown-broker-advice = { step-save-offsets } { step-recompu
 finding-entry-without-offsets-file = Group "{ $group }" is pinned but has no offsets file: it has stored no commit, or it was deleted.
 finding-entry-without-offsets-file-advice = No action is needed unless the group should have offsets.
 finding-fence-in-camel-case = The fence in the offsets file of group "{ $group }" uses camelCase ({ $items }), so kaas ignores it.
-finding-fence-in-camel-case-advice = Correct the tool that wrote the file. The group's next commit writes a valid fence.
+finding-fence-in-camel-case-advice =
+    .action = Correct the tool that wrote the file.
+    .note = The group's next commit writes a valid fence.
 finding-fence-key-not-a-number = Brokers skip these keys, which are not producer ids: { $items }.
 finding-fence-key-not-a-number-advice = No action is needed. The other keys still apply.
 finding-fence-newer-than-assignment = Every commit of group "{ $group }" fails with NOT_COORDINATOR: its offsets file is fenced at controller epoch/version { $stamp }, but the assignment is only { $assignment }.
@@ -370,14 +382,20 @@ finding-fences-of-unknown-broker-advice = Keep the file: the other brokers still
 finding-fences-refused = Brokers cannot parse the producer fences of { $broker }: { $reason } They ignore the file, and { $broker } cannot add to it.
 finding-fences-refused-advice = { step-save-file } { step-correct-fences } { step-check-result }
 finding-file-unreadable = This tool could not read the file: { $reason }.
-finding-file-unreadable-advice = Take a new snapshot. If that does not help, check this path's type and permissions on the volume.
+finding-file-unreadable-advice =
+    .action = Take a new snapshot.
+    .note = If that does not help, check this path's type and permissions on the volume.
 finding-folder-unreadable = This tool could not read all of { $folder }: { $reason }.
 finding-group-has-equal-entries = Group "{ $group }" has { $entries } entries in assignment.json. The first ({ $first }) and the last name the same broker.
-finding-group-has-equal-entries-advice = Find out what edited the file. The next assignment keeps one entry and does not move the group.
+finding-group-has-equal-entries-advice =
+    .action = Find out what edited the file.
+    .note = The next assignment keeps one entry and does not move the group.
 finding-group-has-two-entries = Group "{ $group }" has { $entries } conflicting entries. Brokers use the first ({ $first }); a controller that loads the file keeps the last ({ $last }).
 finding-group-has-two-entries-advice = { step-wait-for-rebalance } { step-save-offsets } { step-recompute } { step-check-result }
 finding-group-id-at-length-limit = This group id has { $bytes } bytes, the most for which kaas can store commits: "{ $group }".
-finding-group-id-at-length-limit-advice = The group works. Do not make its id longer.
+finding-group-id-at-length-limit-advice =
+    .action = The group works.
+    .note = Do not make its id longer.
 finding-group-id-ends-in-blank = The id of group "{ $group }" starts or ends with whitespace.
 finding-group-id-ends-in-blank-advice = Check that all its consumers spell group.id the same way.
 finding-group-id-ends-in-json = The id of group "{ $group }" itself ends in ".json".
@@ -394,19 +412,25 @@ finding-groups-by-hash = { $count ->
 } placed by hash, not pinned in assignment.json: { $items }.
 finding-groups-by-hash-advice = No action is needed. The next assignment pins the groups that are in a broker's memory.
 finding-groups-differ-in-case = Groups { $items } differ only in case. On a case-insensitive volume they share one offsets file.
-finding-groups-differ-in-case-advice = Check whether both ids are intended. Before changing a group.id, compare the offsets: its consumers continue from those of the new id.
+finding-groups-differ-in-case-advice =
+    .action = Check whether both ids are intended.
+    .note = Before changing a group.id, compare the offsets: its consumers continue from those of the new id.
 finding-groups-in-all = { $groups ->
     [one] 1 group
    *[other] { $groups } groups
 }: { $explicit } pinned in assignment.json ({ $unserved } to an unavailable broker), { $hash } placed by hash.
 finding-groups-in-all-advice = No action is needed.
 finding-groups-look-alike = Groups { $items } look the same but use different Unicode characters ({ $codes }).
-finding-groups-look-alike-advice = Find the consumers with the unintended spelling. Before changing a group.id, compare the offsets: its consumers continue from those of the new id.
+finding-groups-look-alike-advice =
+    .action = Find the consumers with the unintended spelling.
+    .note = Before changing a group.id, compare the offsets: its consumers continue from those of the new id.
 finding-groups-on-fallback = Until { $home } returns, { $broker } is the fallback broker for { $count ->
     [one] 1 group
    *[other] { $count } groups
 }: { $items }.
-finding-groups-on-fallback-advice = Expect a rebalance when { $home } returns, and save the offsets files first: a move can lose offsets. Do not reset the offsets of an idle group: OffsetFetch answers -1 until a member joins, and a commit or reset before that join erases the offsets of all other partitions.
+finding-groups-on-fallback-advice =
+    .warning = Do not reset the offsets of an idle group: OffsetFetch answers -1 until a member joins, and a commit or reset before that join erases the offsets of all other partitions.
+    .action = Expect a rebalance when { $home } returns, and save the offsets files first: a move can lose offsets.
 finding-leftover-temporary-file = A temporary file of { $target } exists. Brokers do not read it.
 finding-leftover-temporary-file-advice = No action is needed. The next write replaces it.
 finding-load-by-broker = Groups per coordinator: { $items }.
@@ -428,7 +452,9 @@ finding-marker-refused-advice = { step-keep-marker } { step-check-stuck }
 finding-marker-superseded = A queued marker of transaction "{ $transaction }" has producer epoch { $epoch }; the current epoch is { $present }.
 finding-marker-superseded-advice = If a second snapshot still has the file, look for marker watcher errors in the log of { $broker }.
 finding-metadata-without-offset = Group "{ $group }" has metadata but no offset for { $items }.
-finding-metadata-without-offset-advice = If the group reads these partitions, have a member seek to the first unprocessed record and commit; a later position skips records. Avoid --reset-offsets on an idle group: in kaas it can erase the offsets of other partitions.
+finding-metadata-without-offset-advice =
+    .warning = Avoid --reset-offsets on an idle group: in kaas it can erase the offsets of other partitions.
+    .action = If the group reads these partitions, have a member seek to the first unprocessed record and commit; a later position skips records.
 finding-nfs-tombstone = NFS keeps this deleted file because a process still has it open. It is not a group.
 finding-nfs-tombstone-advice = No action is needed. NFS removes it when it is closed.
 finding-no-broker-alive = No broker is alive ({ $rows } listed). Transactions and groups placed by hash have no coordinator.
@@ -436,19 +462,31 @@ finding-no-broker-alive-advice = Find out why the broker pods are not running.
 finding-not-a-group-file = kaas ignores this file, because its name does not end in ".json".
 finding-not-a-group-file-advice = No action is needed unless it is a group's renamed offsets file.
 finding-offset-below-zero = Group "{ $group }" has negative offsets: { $items }.
-finding-offset-below-zero-advice = If the group reads these partitions, have a member seek to the first unprocessed record and commit; a later position skips records. Avoid --reset-offsets on an idle group: in kaas it can erase the offsets of other partitions.
+finding-offset-below-zero-advice =
+    .warning = Avoid --reset-offsets on an idle group: in kaas it can erase the offsets of other partitions.
+    .action = If the group reads these partitions, have a member seek to the first unprocessed record and commit; a later position skips records.
 finding-offset-beyond-53-bits = Group "{ $group }" has offsets of 2^53 or more: { $items }.
-finding-offset-beyond-53-bits-advice = Compare them with the partitions' end offsets. Do not rewrite the file with a tool that rounds large numbers, such as jq 1.6.
+finding-offset-beyond-53-bits-advice =
+    .warning = Do not rewrite the file with a tool that rounds large numbers, such as jq 1.6.
+    .action = Compare these offsets with the partitions' end offsets.
 finding-offset-key-twice = The offsets file of group "{ $group }" has duplicate keys. kaas uses the last value: { $items }.
-finding-offset-key-twice-advice = Check that the last value is the intended one. The next commit removes the duplicates.
+finding-offset-key-twice-advice =
+    .action = Check that the last value is the intended one.
+    .note = The next commit removes the duplicates.
 finding-offset-key-unlikely = Group "{ $group }" has offsets with an invalid topic name or partition number: { $items }.
-finding-offset-key-unlikely-advice = Correct the client or tool that wrote them. The keys themselves are harmless.
+finding-offset-key-unlikely-advice =
+    .action = Correct the client or tool that wrote them.
+    .note = The keys themselves are harmless.
 finding-offset-key-unreachable = Group "{ $group }" has keys that OffsetFetch cannot return, because they are not TOPIC/PARTITION: { $items }.
-finding-offset-key-unreachable-advice = Correct the client or tool that wrote them. The keys themselves are harmless.
+finding-offset-key-unreachable-advice =
+    .action = Correct the client or tool that wrote them.
+    .note = The keys themselves are harmless.
 finding-offset-of-unknown-partition = Group "{ $group }" has offsets for partitions that are not in assignment.json: { $items }.
 finding-offset-of-unknown-partition-advice = No action is needed while these partitions do not exist. If you create them, have the group's consumers seek to the beginning.
 finding-offsets-by-position = The offsets file of group "{ $group }" is a JSON array. kaas reads it as offsets, metadata and fence.
-finding-offsets-by-position-advice = Find out what wrote the file. The next commit restores the normal format.
+finding-offsets-by-position-advice =
+    .action = Find out what wrote the file.
+    .note = The next commit restores the normal format.
 finding-offsets-file-refused = kaas cannot load the offsets of group "{ $group }": { $reason }
 finding-offsets-file-refused-advice = { step-stop-consumers } { step-save-file } { step-repair-offsets } { step-stop-exposed } { step-restart-coordinator } { plan-do-start-consumers } { step-check-result }
 finding-offsets-file-without-offsets = The offsets file of group "{ $group }" contains no offsets.
@@ -468,7 +506,9 @@ finding-producer-epoch-at-limit-advice = Check whether the producer restarts in 
 finding-producer-id-beyond-block = After a restart, { $broker } may reuse the producer id of "{ $transaction }". That id is number { $number } of its range, but nextBlock in { $blockfile } is { $comes }.
 finding-producer-id-beyond-block-advice = { step-stop-exposed } { step-next-block } { step-restart-broker } { plan-do-start-consumers } { step-check-result }
 finding-producer-id-shared = Transactional ids { $items } share producer id { $producer }.
-finding-producer-id-shared-advice = Resolve any findings in producer_ids first. Then shut down all but one of these producers cleanly, and start each with a new transactional.id.
+finding-producer-id-shared-advice =
+    .warning = Resolve any findings in producer_ids first.
+    .action = Shut down all but one of these producers cleanly, and start each with a new transactional.id.
 finding-producer-ids-missing = { $blockfile } is missing although "{ $transaction }" has a producer id from { $broker }. After a restart, { $broker } would assign the same ids again.
 finding-producer-ids-missing-advice = { step-create-block } { step-stop-exposed } { step-next-block } { step-restart-broker } { plan-do-start-consumers } { step-check-result }
 finding-producer-ids-refused = kaas cannot parse the producer id block of { $broker }: { $reason } If { $broker } starts with this file, it counts ids from 1 and may reuse them.
@@ -493,7 +533,10 @@ finding-transaction-group-elsewhere = Offsets that transaction "{ $transaction }
     [nobody] no broker
    *[other] { $owner }
 }.
-finding-transaction-group-elsewhere-advice = This is a kaas defect. After each commitTransaction(), have the consumer call commitSync(offsets) with the offsets given to sendOffsetsToTransaction(), and make processing tolerate duplicates. Without arguments, commitSync() commits everything that poll() returned, and a crash or an abort then loses the records outside the transaction.
+finding-transaction-group-elsewhere-advice =
+    .warning = Without arguments, commitSync() commits everything that poll() returned, and a crash or an abort then loses the records outside the transaction.
+    .action = After each commitTransaction(), have the consumer call commitSync(offsets) with the offsets given to sendOffsetsToTransaction(), and make processing tolerate duplicates.
+    .note = This is a kaas defect.
 finding-transaction-in-wrong-slot = Transactional id "{ $transaction }" is stored in slot { $slot }, but with { $slots } slots kaas looks for it in slot { $right }.
 finding-transaction-in-wrong-slot-advice = { step-print-slots } { step-analyze-slots } { step-old-producer }
 finding-transaction-ongoing = Transaction "{ $transaction }" on { $coordinator ->
@@ -503,82 +546,159 @@ finding-transaction-ongoing = Transaction "{ $transaction }" on { $coordinator -
     [unknown] is open; its age cannot be determined from this snapshot
    *[other] has been open for at least { $duration }
 }. Its timeout is { $timeout } s.
-finding-transaction-ongoing-advice = kaas normally aborts a transaction within 10 s after its timeout. If in doubt, analyze a new snapshot then.
+finding-transaction-ongoing-advice =
+    .action = kaas normally aborts a transaction within 10 s after its timeout.
+    .note = If in doubt, analyze a new snapshot then.
 finding-transaction-overdue = Transaction "{ $transaction }" on { $coordinator ->
     [nobody] no broker
    *[other] { $coordinator }
 } has been open for at least { $duration }. It should have been aborted within 10 s after its timeout of { $timeout } s.
-finding-transaction-overdue-advice = If a second snapshot shows the same, check that the coordinator is running and can write to the volume. In kaas, restarting the producer does not abort the transaction.
+finding-transaction-overdue-advice =
+    .action = If a second snapshot shows the same, check that the coordinator is running and can write to the volume.
+    .note = In kaas, restarting the producer does not abort the transaction.
 finding-transaction-owes-markers = Transaction "{ $transaction }" is in { $state }, with markers pending for { $items }.
 finding-transaction-owes-markers-advice = { step-await-retry } { step-read-marker-log }
 finding-transaction-stuck-prepared = Transaction "{ $transaction }" is in { $state } without partitions, a state that kaas does not complete by itself. Its producer gets CONCURRENT_TRANSACTIONS.
-finding-transaction-stuck-prepared-advice = If a second snapshot shows the same, stop the producer and start it with a new transactional.id. A restart with the same id does not clear the state.
+finding-transaction-stuck-prepared-advice =
+    .action = If a second snapshot shows the same, stop the producer and start it with a new transactional.id.
+    .note = A restart with the same id does not clear the state.
 finding-transaction-without-timeout = Transaction "{ $transaction }" is open without a { $missing ->
     [start] start time
    *[other] timeout
 }, so it never times out.
-finding-transaction-without-timeout-advice = If its producer is gone, start one with the same transactional.id, send a record, flush, and call abortTransaction(). A commit would also commit the abandoned records.
+finding-transaction-without-timeout-advice =
+    .warning = A commit would also commit the abandoned records.
+    .action = If its producer is gone, start one with the same transactional.id, send a record, flush, and call abortTransaction().
 
 # The steps of that advice. volume/findings/remedy.rs lists them in the same order.
 
-step-recompute = Force a reassignment: create and delete a topic.
-step-restart-controller = Restart the controller, { $broker }. Its groups move. This line saves the offsets, and fails if any are lost.
+step-recompute =
+    .warning = Until the groups have moved, stop the consumers that must not skip records.
+    .action = Create and delete a topic, which makes the controller write a new assignment.
+step-restart-controller =
+    .action = Restart the controller, { $broker }.
+    .note = Its groups move. This line saves the offsets, and fails if any are lost.
+step-stop-for-controller =
+    .action = Stop the consumers of all groups.
+    .note = The restart of the controller moves groups, and a move can erase the offsets of a running group.
 step-moves = Working groups that can move ({ $count }): { $items }.
 step-moves-unknown = The input does not show which other groups move.
 step-also-moves = This also moves { $items }.
-step-or-recompute = Or leave { $broker } down. Once the offsets are saved, create and delete a topic, which moves the group.
-step-or-start = Or { $count ->
-    [0] bring { $broker } back
-   *[other] repair the damaged files and bring { $broker } back
-}. That also reassigns all these groups.
 step-check-result = Check again after a minute, with consumers running.
-step-other-findings = Then resolve the other findings of this kind. The list of all findings has the steps for each.
+step-other-findings =
+    .action = Then resolve the other findings of this kind.
+    .note = The list of all findings has the steps for each.
 step-whole-copy = Take a complete snapshot, and analyze that.
-step-save-file = Save this file before you edit it.
-step-start-broker = Bring { $broker } back. The events of its pod show why it is down.
-step-find-assignment = Check whether the volume has the file. With storage.controlPlane.enabled it is in /cluster. Go on only if it is missing there too, and do not restart brokers.
-step-confirm-refused = Do not restart brokers. Go on only if a second snapshot shows the same error.
+step-save-file = Save { $path } before you edit it.
+step-start-broker =
+    .either = Either move the groups to running brokers
+    .or = Or bring { $broker } back
+    .action = Start { $broker }.
+    .note = This command only shows the events of its pod, which say why it is down. Its start also causes a new assignment, which can move groups.
+step-find-assignment =
+    .warning = Do not restart brokers.
+    .action = Check whether the volume has assignment.json.
+    .note = With storage.controlPlane.enabled it is in /cluster. Go on only if it is missing there too.
+step-confirm-refused =
+    .warning = Do not restart brokers.
+    .action = Take a second snapshot, and go on only if it shows the same error.
 step-wait-for-rehash = Wait for low traffic, because most groups placed by hash will move.
 step-wait-for-rebalance = Wait for low traffic, because the group may rebalance once.
 step-unless-restarting = If { $broker } is restarting, check again in 90 s. Otherwise go on, to have its groups reassigned.
-step-check-frozen = Check the pod. Go on only if it is not Ready and these groups should be consuming.
-step-check-not-ready = Check the pod. Go on only if it is still not Ready, and is not just starting or stopping.
-step-delete-pod = Delete the pod, without --force. The groups fail over when its process ends. This line saves the offsets, and fails if any are lost.
+step-check-frozen =
+    .action = Check the pod of { $broker }.
+    .note = Go on only if it is not Ready and these groups should be consuming.
+step-check-not-ready =
+    .action = Check the pod of { $broker }.
+    .note = Go on only if it is still not Ready, and is not just starting or stopping.
+step-delete-pod =
+    .warning = Do not use --force. The groups fail over only when the process of the broker has ended.
+    .action = Delete the pod of { $broker }.
+    .note = This line saves the offsets, and fails if any are lost.
 step-unless-just-ready = Skip this if the pod became Ready only seconds before the snapshot.
-step-replace-ready-pod = Delete the pod, so that the broker starts again. This line saves the offsets, and fails if any are lost.
-step-stop-exposed = Stop the consumers of the broker's groups, and of the groups that are placed by hash. The restart can move these groups, and a move can erase the offsets of a running group.
-step-stop-named = Stop the consumers of { $whose }. The restart can move these groups, and a move can erase the offsets of a running group.
-step-confirm-fence = Take a second snapshot, in case the assignment changed during this one. Go on only if the error remains.
-step-remove-fence = Remove only the "fence" field from a copy of the file, and put that back. No restart is needed.
-step-correct-fences = Correct the JSON at the finding's position in a copy of the file, and put that back. Brokers reread the file every 2 s.
-step-correct-slot = Correct the JSON at the finding's position in a copy of the file, and put that back. No restart is needed. Do not empty the file, which would leave its transactions open.
-step-stop-consumers = Check whether the group is consuming normally. If so, its next commit rewrites the file. Otherwise keep its consumers stopped, and go on.
+step-replace-ready-pod =
+    .action = Delete the pod of { $broker }, so that the broker starts again.
+    .note = This line saves the offsets, and fails if any are lost.
+step-stop-exposed =
+    .action = Stop the consumers of the broker's groups, and of the groups that are placed by hash.
+    .note = The restart can move these groups, and a move can erase the offsets of a running group.
+step-stop-named =
+    .action = Stop the consumers of { $whose }.
+    .note = The restart can move these groups, and a move can erase the offsets of a running group.
+step-confirm-fence =
+    .action = Take a second snapshot, in case the assignment changed during this one.
+    .note = Go on only if the error remains.
+step-remove-fence =
+    .action = Remove only the "fence" field from a copy of the file, and put that back.
+    .note = That field names the assignment under which the file was written, and rejects commits under an older one. No restart is needed.
+step-correct-fences =
+    .action = Correct the JSON at the finding's position in a copy of the file, and put that back.
+    .note = Brokers reread the file every 2 s.
+step-correct-slot =
+    .warning = Do not empty the file, which would leave its transactions open.
+    .action = Correct the JSON at the finding's position in a copy of the file, and put that back.
+    .note = No restart is needed.
+step-stop-consumers =
+    .condition = Skip this if "{ $group }" is consuming normally, because its next commit rewrites the file.
+    .action = Stop the consumers of "{ $group }".
 step-repair-offsets = Correct a copy of the file, or take it from an earlier snapshot, and put that back.
 step-remove-byte-order-mark = Remove the byte order mark.
 advice-byte-order-mark = { step-stop-consumers } { step-save-file } { step-remove-byte-order-mark } { step-stop-exposed } { step-restart-coordinator } { plan-do-start-consumers } { step-check-result }
 step-wrap-offsets = Wrap the file's content in {"{"}"offsets":…{"}"}.
-step-restart-coordinator = Restart the group's coordinator, which caches offsets. This line saves the offsets, and fails if any are lost.
-step-create-block = Check the volume. Go on only if it lacks the file too.
-step-unless-raised = No action is needed if the value was raised. If it was lowered, go on.
-step-next-block = Raise nextBlock. It must be a multiple of 1000 far above any number that { $broker } has assigned, including to idempotent producers.
-step-restart-broker = Restart { $broker }, which reads nextBlock only at startup. This line saves the offsets, and fails if any are lost.
-step-confirm-directory = Confirm that the path is a directory.
-step-rename-directory = Rename it, and do not restart the coordinator until the group has committed again.
-step-find-members = Find the group's consumers.
+step-restart-coordinator =
+    .action = Restart the group's coordinator, which caches offsets.
+    .note = This line saves the offsets, and fails if any are lost.
+step-create-block =
+    .action = Check that the volume lacks { $path } too.
+    .note = If it has the file, the snapshot is incomplete, and nothing needs a repair.
+step-unless-raised = Skip this if nextBlock was raised, and not lowered.
+step-next-block =
+    .action = Raise nextBlock.
+    .note = It must be a multiple of 1000 far above any number that { $broker } has assigned, including to idempotent producers.
+step-restart-broker =
+    .action = Restart { $broker }, which reads nextBlock only at startup.
+    .note = This line saves the offsets, and fails if any are lost.
+step-confirm-directory = Confirm that { $path } is a directory.
+step-rename-directory =
+    .warning = Do not restart the coordinator until the group has committed again.
+    .action = Rename the directory.
+step-find-members = Find the consumers of "{ $group }".
 step-id-not-empty = Choose a group.id that is not empty.
 step-id-without-slash = Choose a group.id without a slash.
 step-id-shorter = Choose a shorter group.id, before the coordinator restarts.
-step-switch-id = A new id has no offsets, so commit the offsets of the processed records under it before switching.
-step-keep-directory = Keep the directory.
-step-or-other-id = Or give the group's consumers a group.id without a slash. { step-switch-id }
-step-save-marker = Save this marker as evidence.
-step-keep-marker = Save the file, and do not delete it yet: it may be the only record of the transaction's outcome.
-step-confirm-empty = Confirm that the file is still empty. It is named PRODUCER_ID-EPOCH, which identifies the transaction.
+step-switch-id =
+    .action = Commit the offsets of the processed records under the new id before you switch to it.
+    .note = A new id has no offsets.
+step-keep-directory = Keep the directory that has the offsets file of "{ $group }".
+step-or-other-id =
+    .either = Either keep the group id
+    .or = Or change the group id
+    .warning = A new id has no offsets, so commit the offsets of the processed records under it before switching.
+    .action = Give the group's consumers a group.id without a slash.
+step-save-marker = Save the marker { $path } as evidence.
+step-keep-marker =
+    .warning = Do not delete the file yet. It may be the only record of the transaction's outcome.
+    .action = Save { $path }.
+step-confirm-empty =
+    .action = Confirm that { $path } is still empty.
+    .note = It is named PRODUCER_ID-EPOCH, which identifies the transaction.
 step-check-stuck = Check whether read_committed consumers of the transaction's partitions are stuck.
-step-write-marker = If they are, have the producer write a new marker. The same producer must write to these partitions and { $which }, which also decides the earlier records.
-step-await-retry = Hold any rollout, and take a new snapshot in a minute. The coordinator retries every 10 s.
-step-read-marker-log = If markers are still pending, read the log. Look for "txn marker" on the transaction's coordinator.
-step-print-slots = Print the real number of slots. Do not move entries or change the setting.
+step-write-marker =
+    .action = If they are, have the producer write a new marker.
+    .note = The same producer must write to these partitions and { $which ->
+        [any] commit or abort as the marker does
+       *[other] { $which }
+    }, which also decides the earlier records.
+step-await-retry =
+    .warning = Hold any rollout.
+    .action = Take a new snapshot in a minute.
+    .note = The coordinator retries every 10 s.
+step-read-marker-log =
+    .action = If markers are still pending, read the log.
+    .note = Look for "txn marker" on the transaction's coordinator.
+step-print-slots =
+    .warning = Do not move entries between the files, and do not change their number.
+    .action = Print the real number of slots, the files over which kaas spreads transactional ids.
 step-analyze-slots = Analyze the volume again with that number (--transaction-slots, or the page's Snapshot tab).
 step-old-producer = If the finding remains, make sure that no old instance of the producer is running.
 advice-variables = In commands, $RELEASE is the Helm release, $BOOTSTRAP a broker's host:port, and $STATE is /data/__cluster (/cluster with storage.controlPlane.enabled).
@@ -694,17 +814,23 @@ verdict-outage = { $state ->
    *[gone] Missing from the broker list
 }: { $items }.
 verdict-outage-advice = Unless a restart or scale-down explains this, find the pod and check it with kubectl describe pod.
-start-needs-producer-ids = Repair { $path } before { $broker } starts or restarts, or it can reuse producer ids. Write {"{"}"nextBlock":N{"}"}, with a multiple of 1000 far above any number that it has assigned.
-start-needs-offsets = Repair { $path }{ $count ->
+start-needs-producer-ids =
+    .action = Repair { $path } before { $broker } starts or restarts, or it can reuse producer ids.
+    .note = Write {"{"}"nextBlock":N{"}"}, with a multiple of 1000 far above any number that it has assigned.
+start-needs-offsets =
+    .action = Repair { $path }{ $count ->
     [0] {""}
     [one] {" "}and 1 more offsets file
    *[other] {" "}and { $count } more offsets files
-} before { $broker } starts. Otherwise a group that returns to it can start from auto.offset.reset, and skip or repeat records.
-move-needs-offsets = Repair { $path }{ $count ->
+} before { $broker } starts.
+    .note = Otherwise a group that returns to it can start from auto.offset.reset, and skip or repeat records.
+move-needs-offsets =
+    .action = Repair { $path }{ $count ->
     [0] {""}
     [one] {" "}and 1 more offsets file
    *[other] {" "}and { $count } more offsets files
-} before the groups are reassigned. kaas cannot load such a file, so after the move its group starts from auto.offset.reset, and skips or repeats records.
+} before the groups are reassigned.
+    .note = kaas cannot load such a file, so after the move its group starts from auto.offset.reset, and skips or repeats records.
 advice-after = { $first } { $rest }
 verdict-removed = No longer listed, after a scale-down or while a pod is replaced: { $items }.
 verdict-counts = { $alive } of { $brokers ->
@@ -723,8 +849,8 @@ verdict-time = State as of { $time }. A failure in the minute before may not sho
 verdict-now-too-early = The given snapshot time was ignored, because the volume was written after it.
 verdict-no-offsets = Not checked: offsets. Groups are pinned, but none has an offsets file. Unless no group has committed yet, the snapshot is partial or the offsets are lost; list __consumer_offsets on a broker.
 verdict-no-writes = Not checked: frozen brokers. Nothing was written in the { $duration } before the snapshot time. Unless all groups are idle, check the pods and the shared volume.
-verdict-no-times = Not checked without file times: frozen brokers and recent transaction timeouts.
-verdict-no-file-times = Not checked without file times: frozen brokers.
+verdict-no-times = Not checked: frozen brokers and recent transaction timeouts. The input lacks the times at which its files were written, which kaas-orrery copy saves.
+verdict-no-file-times = Not checked: frozen brokers. The input lacks the times at which its files were written, which kaas-orrery copy saves.
 effect-groups = { $count ->
     [0] groups
    *[other] { verdict-groups }
@@ -978,6 +1104,7 @@ plan-rebalances-at-least = { $count ->
 plan-unconsumed = About { $seconds } partition-seconds unconsumed.
 plan-unconsumed-at-least = At least { $seconds } partition-seconds unconsumed.
 plan-controller-killed = The controller is killed. Another takes over only when its lock, a Kubernetes Lease, has expired, so its groups cannot commit or move for about 17 s.
+plan-kill-pauses = A kill also pauses the records of the partitions that the broker leads, for all groups, until they have new leaders.
 # shared
 plan-offsets-can-be-lost = Offsets can be lost: after a move or a coordinator restart, OffsetFetch answers -1 until a member joins, and a commit or offset reset before that join erases the offsets of the group's other partitions. Auto-commit can cause this. With auto.offset.reset=latest, consumers then skip records. Before the rollout, save the offsets by copying the volume's __consumer_offsets directory, and stop the consumers that must not skip records.
 plan-ends-elsewhere = { $count ->
@@ -1051,7 +1178,7 @@ plan-metric = { $metric ->
    *[recovery] seconds to recover
 }
 plan-limit-invalid = Invalid --fail-on limit "{ $value }"; expected { $known }. Quote it in a shell.
-gate-frozen-brokers = First check that these brokers respond: { $items }.
+gate-frozen-brokers = Check that these brokers respond: { $items }.
 gate-no-offsets = The volume has no offsets files, so groups may be missing. Check that the snapshot includes the files in __consumer_offsets.
 gate-no-listed-group = None of the groups listed as active is on the volume. Check the ids, and that the list is from this cluster.
 gate-unchecked = { $result } { $reason }
@@ -1091,8 +1218,12 @@ plan-gate-condition = Passed with a condition: { $rest }
 plan-unknown-hold = Unknown: { plan-gate-hold }.
 plan-missing-broker = assignment.json lists a broker as dead or draining.
 plan-unfinished-rollout = Kubernetes has not finished a change of the StatefulSet, so it may restart a pod at any time.
-plan-do-await-rollout = Wait until the StatefulSet has finished. Then plan again from a new snapshot.
-plan-do-resolve-hold = Follow the steps that this command prints. Then plan again from a new snapshot.
+plan-do-await-rollout =
+    .action = Wait until the StatefulSet has finished.
+    .note = Then plan again from a new snapshot.
+plan-do-resolve-hold =
+    .action = Follow the steps that this command prints.
+    .note = Then plan again from a new snapshot.
 # shared
 only-early-commit-tried = For lost offsets, only a commit before the first join was tried here. Verify and the command explore try the other orders of events.
 plan-recovery-omits = Times omit pod start-up and DNS. In tests, groups recovered in up to 25 s.
@@ -1155,29 +1286,50 @@ plan-cost-recovery = Longest failover and rejoin
 plan-cost-scope = If the consumers keep running
 plan-cost-touched = Groups that change coordinator
 plan-do-keep-running = Change the plan, so that at least one broker keeps running.
-plan-do-accept-downtime = Choose a time at which all clients can wait for the broker. Only a second broker could avoid that.
-plan-do-repair-offsets = Repair or restore the offsets files of { $whose }. Skip groups that consume normally, which rewrite theirs. Stop the others until their coordinator has restarted.
+plan-do-accept-downtime =
+    .action = Choose a time at which all clients can wait for the broker.
+    .note = Only a second broker could avoid that.
+plan-do-repair-offsets =
+    .warning = Skip groups that consume normally, which rewrite their files. Stop the others until their coordinator has restarted.
+    .action = Repair or restore the offsets files of { $whose }.
 plan-do-repair-some = The command repairs only { $count } of the files.
-plan-do-repair-producer-ids = Repair the producer ids, or brokers can reuse them. Write {"{"}"nextBlock":N{"}"} to { $items }, with a multiple of 1000 far above any number that the broker has assigned.
-plan-do-resolve = Resolve the remaining errors ({ $count }). Then plan again from a new snapshot.
-plan-do-find-broker = Check that the broker without recent commits responds. The findings name it.
+plan-do-repair-producer-ids =
+    .action = Repair the producer ids, or brokers can reuse them.
+    .note = Write {"{"}"nextBlock":N{"}"} to { $items }, with a multiple of 1000 far above any number that the broker has assigned.
+plan-do-resolve =
+    .action = Resolve the remaining errors ({ $count }).
+    .note = Then plan again from a new snapshot.
+plan-do-find-broker =
+    .action = Check that the broker without recent commits responds.
+    .note = The findings name it.
 plan-do-check-brokers = Check that every broker responds, or take a new snapshot with tar on a broker.
-plan-do-stop-consumers = Stop the consumers of { $whose }. They stay stopped until the last step. In tests, restarting or adding one broker under guard took about 2 minutes.
-step-load-offsets = Then run this for each group that uses assign(). It joins the group. Until a join, kaas gives such consumers no offsets.
+plan-do-stop-consumers =
+    .action = Stop the consumers of { $whose }.
+    .note = They stay stopped until the last step. In tests, restarting or adding one broker under guard took about 2 minutes.
+plan-do-stop-all =
+    .action = Stop the consumers of all groups.
+    .note = A commit that reaches the restarted broker before any member has joined erases the group's other offsets.
+step-load-offsets =
+    .action = If a group uses assign(), join it once with this command.
+    .note = Until a join, kaas gives such consumers no offsets.
 plan-do-start-consumers = If no check has failed, start the consumers again.
 plan-do-restart = Restart { $count ->
     [one] broker { $brokers }.
    *[other] the brokers { $batch } at a time: { $brokers }.
 }
 plan-do-guard = Each line saves the offsets, waits for the broker, and fails if anything got worse.
-plan-do-changes = { $count ->
+plan-do-changes =
+    .action = { $count ->
     [one] Make the change with this line.
    *[other] Make the changes in the plan's order, each with this line.
-} It saves the offsets, waits for the cluster, and fails if anything else got worse.
-plan-do-scale = Scale to { $count ->
+}
+    .note = It saves the offsets, waits for the cluster, and fails if anything else got worse.
+plan-do-scale =
+    .action = Scale to { $count ->
     [one] 1 broker
    *[other] { $count } brokers
-}. This line saves the offsets, waits for the brokers, and fails if anything got worse. Set broker.replicaCount in your file of values too, or the next upgrade undoes it.
+}.
+    .note = This line saves the offsets, waits for the brokers, and fails if anything got worse. Set broker.replicaCount in your file of values too, or the next upgrade undoes it.
 plan-do-whole-input = Add what the input lacks, and plan again.
 plan-do-again = After the repairs, take a new snapshot, and plan again from that.
 plan-gate-passed = the plan is within its limits

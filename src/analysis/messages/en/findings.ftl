@@ -86,3 +86,44 @@ transaction-overdue = Until the transaction ends, `read_committed` consumers wai
 transaction-owes-markers = Until the transaction ends, `read_committed` consumers wait at its first record in each partition.
 transaction-stuck-prepared = The producer cannot begin another transaction. This happens when a transaction that has only offsets times out.
 transaction-without-timeout = Until the transaction ends, `read_committed` consumers wait at its first record in each partition.
+
+# The other problems of the runbook: the harms of comparisons and plans, and the findings in admin tables.
+
+topic-lost = A topic of the first snapshot is gone, or was created again with a new id. Its records are lost, and the offsets that groups had in it no longer fit.
+volume-went-back = The files of kaas are older than in the first snapshot, as after a backup was restored or another volume was mounted. Groups then repeat records.
+offsets-topic-grown = The partition count of __consumer_offsets decides which partition has a group. After it has grown, a restarted broker looks for most groups in a partition that does not have their offsets.
+unlisted-leader = assignment.json names a partition leader that is not in its list of brokers. Clients cannot reach that leader until the controller writes a new assignment.
+log-truncated = A partition ends at a lower offset than in the first snapshot. Its last records are gone, and new records get their offsets.
+offset-lost = A group had a committed offset in the first snapshot, and has none in the second. Its consumers then start from auto.offset.reset, and skip or repeat records. In kaas, a commit or a reset that reaches a new coordinator before any member has joined erases the offsets of all other partitions.
+offset-reset = A committed offset is lower than in the first snapshot, so the group reads those records again. A reset does that on purpose, and a lost offset does with auto.offset.reset=earliest.
+broker-not-back = A broker is down, out of sync or not yet the leader of its partitions. That is normal during a restart, but the next broker must not stop before it is back.
+consumption-stopped = A group has unread records, and its committed offsets have stopped advancing or its members are gone.
+transaction-state-lost = kaas no longer has the producer id of a transactional id, or its epoch has fallen. An old instance of the producer is then not fenced, and an open transaction may never end.
+producer-ids-reset = The next block of producer ids of a broker is lower than in the first snapshot. The broker can then assign ids that are in use, and records can be dropped as duplicates.
+interrupted = During a guarded step, partitions were offline or refused writes, or the controllers had no quorum. It has ended, but producers may have failed meanwhile.
+replicas-reduced = A partition has fewer replicas than in the first snapshot, so fewer brokers can fail before it goes offline.
+voters-removed = The quorum of controllers has fewer voters than in the first snapshot, so it may tolerate fewer failures.
+voters-left = A plan removes nodes that are voters of the quorum. They still count towards its majority after they have stopped.
+offsets-at-risk = A plan moves groups of kaas. A commit that reaches the new coordinator before any member has joined erases the offsets of the other partitions, so the consumers must be stopped for the move.
+replicas-left = A plan removes brokers that still have replicas. Their partitions then stay under-replicated.
+offsets-partition-offline = A partition of __consumer_offsets has no leader, so its groups have no coordinator and cannot join or commit.
+offsets-below-min-isr = A partition of __consumer_offsets has fewer replicas in sync than min.insync.replicas, so the commits of its groups fail.
+offsets-below-min-isr-too-few-replicas = A partition of __consumer_offsets has fewer replicas than min.insync.replicas, so commits fail even when all brokers run.
+partition-offline = A partition has no leader, so its records can be neither written nor read.
+below-min-isr = A partition has fewer replicas in sync than min.insync.replicas, so writes with acks=all fail.
+offset-beyond-end = A committed offset is beyond the end of its partition, so a consumer that starts from it skips or repeats records.
+empty-group-lag = A group has unread records and no members. Retention can delete those records, or its offsets, before it runs again.
+partitions-unassigned = A group has members, but no member owns some of its partitions, so their records wait.
+lag-skewed = One partition or member has far more lag than the others, as with a record that cannot be processed, a busy key or a slow member.
+offsets-under-replicated = A replica of __consumer_offsets is out of sync. Commits still succeed, but stopping another broker can make them fail.
+under-replicated = A replica is out of sync. Its partition still works, but stopping another broker can make it refuse writes or go offline.
+offsets-no-redundancy = __consumer_offsets has no replica to spare, so commits fail whenever one of its brokers is down.
+too-few-replicas = A partition has fewer replicas than min.insync.replicas, so writes with acks=all can fail even when all brokers run.
+coordinator-mismatch = The coordinator that the tables name for a group is not the leader of its offsets partition, so they do not describe one moment of one cluster.
+group-rebalancing = A group was rebalancing when it was described. That normally ends within seconds, and its consumers may pause meanwhile.
+coordinators-skewed = One broker coordinates far more groups than the others, so its failure affects more of them.
+coordinators-skewed-hot-partition = Many groups hash to one partition of __consumer_offsets, so they always share a coordinator.
+idle-members = Some members of a group own no partition. They read nothing, but take part in every rebalance.
+quorum-lost = Fewer than a majority of the controllers are caught up, so no leader can be elected for any partition.
+controller-behind = A controller is down or has not caught up. The quorum still works, but stopping another controller can end that.
+reassignment-running = A partition is getting new replicas, which cannot take over until they are in sync.

@@ -35,7 +35,9 @@ tables-lagging = Group "{ $group }" has a lag { $unknown ->
     [0] of
    *[other] of at least
 } { $lag } records
-tables-no-trend = Describe the groups again in a minute. One table cannot show whether lag grows or shrinks, so compare the two, in the page or with kaas-orrery diff.
+tables-no-trend =
+    .action = Describe the groups again in a minute.
+    .note = One table cannot show whether lag grows or shrinks, so compare the two, in the page or with kaas-orrery diff.
 tables-repeated = The input describes "{ $group }" more than once, and its lag went from { $before } to { $after }.
 tables-stalled = Group "{ $group }" is stalled: it committed nothing for { $duration }
 tables-stalled-advice = Diagnose the logs of its consumers. Open them in the page, or with kaas-orrery diagnose.
@@ -54,37 +56,63 @@ finding-partition-offline = { $count ->
     [one] broker
    *[other] brokers
 } { $brokers }.
-finding-partition-offline-advice = Start a broker that was last in sync for these partitions, and stop no other. An unclean leader election can lose records.
-step-start-last-in-sync = Start { $count ->
+finding-partition-offline-advice =
+    .warning = Stop no other broker. An unclean leader election can lose records.
+    .action = Start a broker that was last in sync for these partitions.
+    .note = The command only lists the partitions.
+step-start-last-in-sync =
+    .warning = { $kind ->
+    [offsets] Restarting consumers does not help, and an unclean leader election can lose committed offsets.
+   *[records] Stop no other broker. An unclean leader election can lose records.
+}
+    .action = Start { $count ->
     [one] broker { $brokers }, which was
    *[other] brokers { $brokers }, which were
 } last in sync for the offline partitions.
-step-check-last-in-sync = Look for a failed log directory in the { $count ->
-    [one] log of broker { $brokers }. It was last in sync for the offline partitions, and is running. If it has stopped since, start it.
-   *[other] logs of brokers { $brokers }. They were last in sync for the offline partitions, and are running. If one has stopped since, start it.
+    .note = The command only lists the partitions.
+step-check-last-in-sync =
+    .warning = { $kind ->
+    [offsets] Restarting consumers does not help, and an unclean leader election can lose committed offsets.
+   *[records] Stop no other broker. An unclean leader election can lose records.
 }
-advice-offline-records = Stop no other broker. An unclean leader election can lose records.
-advice-offline-offsets = Restarting consumers does not help, and an unclean leader election can lose committed offsets.
+    .action = Look for a failed log directory in the { $count ->
+    [one] log of broker
+   *[other] logs of brokers
+} { $brokers }.
+    .note = { $count ->
+    [one] It was last in sync for the offline partitions, and is running. If it
+   *[other] They were last in sync for the offline partitions, and are running. If one
+} has stopped since, start it.
 finding-below-min-isr = Producers with acks=all get NOT_ENOUGH_REPLICAS for these partitions, which are below min.insync.replicas: { $items } ({ $count } in all). Replicas are out of sync on { $hosts ->
     [one] broker
    *[other] brokers
 } { $brokers }.
 finding-below-min-isr-advice = { step-sync-brokers }
 finding-too-few-replicas = The replication factor of { $items } is below min.insync.replicas. Writes with acks=all fail, unless the brokers cap the setting at the replication factor, as they do since Kafka 3.7.
-finding-too-few-replicas-advice = Reassign these partitions to more replicas than min.insync.replicas.
+finding-too-few-replicas-advice =
+    .action = Reassign these partitions to more replicas than min.insync.replicas.
+    .note = The command only lists the partitions.
 finding-reassignment-running = A reassignment is running for { $items }.{ $count ->
     [0] {""}
     [one] {" "}It copies records to broker { $brokers }.
    *[other] {" "}It copies records to brokers { $brokers }.
 }
-finding-reassignment-running-advice = Wait until no reassignment is listed before you stop a broker. A new replica cannot take over until it is in sync.
+finding-reassignment-running-advice =
+    .action = Wait until no reassignment is listed before you stop a broker.
+    .note = A new replica cannot take over until it is in sync.
 finding-controller-behind = { $count ->
     [one] Controller { $items } is
    *[other] Controllers { $items } are
 } down or behind. The quorum has { $working } of { $total } controllers left, and needs { $needed }.
-finding-controller-behind-advice = Start each controller that is down, and stop no other. Wait until kafka-metadata-quorum shows a Lag near 0 for every Follower.
+finding-controller-behind-advice =
+    .warning = Stop no other controller.
+    .action = Start each controller that is down.
+    .note = Wait until kafka-metadata-quorum shows a Lag near 0 for every Follower.
 finding-quorum-lost = No majority of the controllers answers. Until a majority does, Kafka cannot replace the leader of a partition, or create a topic.
-finding-quorum-lost-advice = Start the controllers that are down, and stop no broker. Wait until kafka-metadata-quorum shows a Lag near 0 for a majority of the controllers.
+finding-quorum-lost-advice =
+    .warning = Stop no broker.
+    .action = Start the controllers that are down.
+    .note = Wait until kafka-metadata-quorum shows a Lag near 0 for a majority of the controllers.
 unseen-controllers = Not checked: the controllers. { $why ->
     [no-tool] The script kafka-metadata-quorum was not found.
     [unsupported] This cluster does not show them, as with ZooKeeper or a managed service.
@@ -126,19 +154,54 @@ tables-needs-offsets = The partitions of { $count ->
 
 ## Findings
 
-step-sync-brokers = Start or repair the brokers that are out of sync.
-step-sync-replicas = Check that all brokers run, and stop none. If a running broker stays out of sync, look for fetch errors in its log. Wait until no partition is under-replicated.
-step-remove-throttle = Remove the replication throttle of { $topic }, unless a reassignment needs it. It can keep replicas out of sync. Without it, they catch up at full speed, which can slow clients down.
-step-add-offsets-replicas = Give these partitions more replicas than min.insync.replicas, with kafka-reassign-partitions. kafka-topics --describe lists the replicas that they have.
-step-or-lower-min-isr = Or lower min.insync.replicas of __consumer_offsets. That restores commits at once, but one more failure can then lose them.
-step-compare-lag = Describe the group again in a minute. Compare the two tables, in the page or with kaas-orrery diff.
-step-offset-stands = If the committed offset stands still, read that member's log. Look for a record that it cannot process. Resetting the offset skips the unread records.
-step-offset-advances = If it advances, look for a busy partition or a slow member. More consumers help only if that member owns several partitions.
-step-confirm-beyond-end = Describe the group again. If the offset is still beyond the end, the topic was truncated or created again, or a wrong offset was committed. A consumer that starts now follows auto.offset.reset, and one that starts after the log has passed the offset skips every record before it.
-step-reset-beyond-end = In that case, stop the consumers and reset these partitions to their first offsets once the group is Empty, which can repeat records. Start the consumers only if the reset succeeds.
-step-check-assignor = Check the group's assignor. With several topics, range can leave members idle where roundrobin would not.
+step-sync-brokers =
+    .action = Start or repair the brokers that are out of sync.
+    .note = The command only lists the partitions.
+step-sync-replicas =
+    .warning = Stop no broker.
+    .action = Start every broker that is down.
+    .note = If a running broker stays out of sync, look for fetch errors in its log. This command only checks: wait until it prints no partition.
+step-remove-throttle =
+    .condition = Keep the throttle if a reassignment needs it.
+    .action = Remove the replication throttle of { $topic }.
+    .note = It can keep replicas out of sync. Without it, they catch up at full speed, which can slow clients down.
+step-add-offsets-replicas =
+    .action = Give these partitions more replicas than min.insync.replicas, with kafka-reassign-partitions.
+    .note = kafka-topics --describe lists the replicas that they have. The command only lists the partitions.
+step-or-lower-min-isr =
+    .either = Either get more replicas in sync
+    .or = Or accept fewer replicas
+    .warning = Commits then succeed at once, but one more failure can lose them.
+    .action = Lower min.insync.replicas of __consumer_offsets.
+step-compare-lag =
+    .action = Describe "{ $group }" again in a minute.
+    .note = Compare the two tables, in the page or with kaas-orrery diff.
+step-offset-stands =
+    .warning = Resetting the offset skips the unread records.
+    .action = If the committed offset stands still, read that member's log.
+    .note = Look for a record that it cannot process.
+step-offset-advances =
+    .action = If it advances, look for a busy partition or a slow member.
+    .note = More consumers help only if that member owns several partitions.
+step-confirm-beyond-end =
+    .action = Describe "{ $group }" again, and go on only if the offset is still beyond the end.
+    .note = The topic was then truncated or created again, or a wrong offset was committed. A consumer that starts now follows auto.offset.reset, and one that starts after the log has passed the offset skips every record before it.
+step-reset-beyond-end =
+    .action = Reset these partitions to their first offsets.
+    .note = That can repeat records. The command waits until the group is Empty.
+step-stop-for-reset = Stop the consumers of "{ $group }".
+step-stop-unnamed = Stop the group's consumers.
+step-reset-waits = The command waits until the group is Empty.
+step-start-after-reset = If the reset has succeeded, start the consumers.
+step-check-assignor =
+    .action = Check the group's assignor.
+    .note = With several topics, range can leave members idle where roundrobin would not.
 step-fewer-consumers = Unless the idle members are standbys, run fewer consumers: a partition has one consumer per group.
-step-or-add-partitions = Or add partitions. That cannot be undone, moves keys to other partitions and, with auto.offset.reset=latest, can skip records.
+step-or-add-partitions =
+    .either = Either remove the idle members
+    .or = Or give them partitions
+    .warning = Added partitions cannot be removed. They move keys to other partitions and, with auto.offset.reset=latest, can skip records.
+    .action = Add partitions to the topic.
 finding-offsets-partition-offline = { $count } of { $total } offsets partitions { $count ->
     [one] is
    *[other] are
@@ -149,7 +212,10 @@ finding-offsets-partition-offline = { $count } of { $total } offsets partitions 
     [one] broker
    *[other] brokers
 } { $brokers }.
-finding-offsets-partition-offline-advice = Start a broker that was last in sync for the offline partitions. Restarting consumers does not help, and an unclean leader election can lose committed offsets.
+finding-offsets-partition-offline-advice =
+    .warning = Restarting consumers does not help, and an unclean leader election can lose committed offsets.
+    .action = Start a broker that was last in sync for the offline partitions.
+    .note = The command only lists the partitions.
 finding-offsets-below-min-isr = { $count } of { $total } offsets partitions { $count ->
     [one] has
    *[other] have
@@ -170,24 +236,39 @@ finding-offsets-under-replicated = { $count } of { $total } offsets partitions {
     [one] broker
    *[other] brokers
 } { $brokers }.
-finding-offsets-under-replicated-advice = Wait until all replicas of __consumer_offsets are in sync before you stop another broker. Start any broker that is down.
+finding-offsets-under-replicated-advice =
+    .warning = Stop no other broker until all replicas of __consumer_offsets are in sync.
+    .action = Start any broker that is down.
+    .note = The command only lists the partitions.
 finding-offsets-no-redundancy = { $count } of { $total } offsets partitions cannot be written while any one replica is down: the replication factor is { $replicas } and min.insync.replicas={ $minimum }.
-finding-offsets-no-redundancy-advice = Give __consumer_offsets more replicas than min.insync.replicas, usually 3 and 2, with kafka-reassign-partitions. offsets.topic.replication.factor has no effect once the topic exists.
+finding-offsets-no-redundancy-advice =
+    .action = Give __consumer_offsets more replicas than min.insync.replicas, usually 3 and 2, with kafka-reassign-partitions.
+    .note = offsets.topic.replication.factor has no effect once the topic exists. The command only lists the partitions.
 finding-coordinators-skewed = Coordinators are skewed: broker { $broker } leads { $count } of { $total } online offsets partitions, and broker { $other } leads { $fewest }.
 tables-skewed-groups = Coordinators are skewed: broker { $broker } coordinates { $count } of { $total } groups, and broker { $other } coordinates { $fewest }.
 finding-coordinators-skewed-hot-partition = Offsets partition { $partition } is hot: { $hot } of { $total } groups hash to it, so its leader, broker { $broker }, coordinates { $count } groups while broker { $other } coordinates { $fewest }.
-finding-coordinators-skewed-hot-partition-advice = A new leader for partition { $partition } would take all of its groups with it. If broker { $broker } is overloaded, make other brokers the preferred leaders of its other partitions, or let the busiest groups commit less often, which repeats more records after a crash. Only a new group.id spreads the groups. It has no offsets, so stop the consumers and commit their offsets under it first. Do not add partitions to __consumer_offsets: groups would then map to partitions that do not have their offsets.
+finding-coordinators-skewed-hot-partition-advice =
+    .action = A new leader for partition { $partition } would take all of its groups with it.
+    .note = If broker { $broker } is overloaded, make other brokers the preferred leaders of its other partitions, or let the busiest groups commit less often, which repeats more records after a crash. Only a new group.id spreads the groups. It has no offsets, so stop the consumers and commit their offsets under it first. Do not add partitions to __consumer_offsets: groups would then map to partitions that do not have their offsets.
 tables-one-coordinator = Broker { $broker } coordinates all { $total } groups. Unless it is the only broker, coordinators are skewed.
-finding-coordinators-skewed-advice = If leaders differ from the first replicas, run kafka-leader-election --election-type preferred --all-topic-partitions, which elects for every topic. Otherwise reorder the replicas with kafka-reassign-partitions.
+finding-coordinators-skewed-advice =
+    .action = If leaders differ from the first replicas, run kafka-leader-election --election-type preferred --all-topic-partitions, which elects for every topic.
+    .note = Otherwise reorder the replicas with kafka-reassign-partitions.
 finding-coordinator-mismatch = The table of group states names broker { $broker } as the coordinator of "{ $group }", but broker { $leader } leads its offsets partition { $partition }.
-finding-coordinator-mismatch-advice = The coordinator moved between the two commands, or the tables are from different clusters. Run both again.
+finding-coordinator-mismatch-advice =
+    .action = Run both commands again.
+    .note = The coordinator moved between them, or the tables are from different clusters.
 finding-group-rebalancing = Group "{ $group }" was rebalancing when it was described.
-finding-group-rebalancing-advice = Describe the group again in a minute. If it is still rebalancing, diagnose the logs of its coordinator and consumers.
+finding-group-rebalancing-advice =
+    .action = Describe the group again in a minute.
+    .note = If it is still rebalancing, diagnose the logs of its coordinator and consumers.
 finding-partitions-unassigned = Group "{ $group }" has members, but no owner for { $count ->
     [one] 1 partition
    *[other] { $count } partitions
 } of the topics that it consumes: { $items }.
-finding-partitions-unassigned-advice = Describe the group again in a minute. A cooperative rebalance leaves partitions unassigned briefly. If it lasts, check that all members have the same subscription and assignor, then restart one to force a rebalance; a static member must stay down longer than its session timeout.
+finding-partitions-unassigned-advice =
+    .action = Describe the group again in a minute.
+    .note = A cooperative rebalance leaves partitions unassigned briefly. If it lasts, check that all members have the same subscription and assignor, then restart one to force a rebalance; a static member must stay down longer than its session timeout.
 finding-idle-members = { $count } of { $total } members of "{ $group }" { $count ->
     [one] is
    *[other] are
@@ -207,7 +288,9 @@ finding-empty-group-lag = Group "{ $group }" has no members and a lag { $unknown
    *[other] { $lag } records
 }.
 finding-empty-group-lag-small = { finding-empty-group-lag }
-finding-empty-group-lag-advice = Start the consumers, if they should be running. Do so before the topic's retention deletes the unread records, or offsets.retention.minutes (7 days by default) the offsets. Having no members is normal for batch jobs and for consumers that assign partitions manually.
+finding-empty-group-lag-advice =
+    .action = Start the consumers, if they should be running.
+    .note = Do so before the topic's retention deletes the unread records, or offsets.retention.minutes (7 days by default) the offsets. Having no members is normal for batch jobs and for consumers that assign partitions manually.
 tables-under-replicated = { $count } of { $total } offsets partitions { $count ->
     [one] is
    *[other] are
@@ -226,7 +309,7 @@ finding-offset-beyond-end = Group "{ $group }" has committed offset { $committed
     [0] {""}
    *[other] {" "}Further such partitions: { $count }.
 }
-finding-offset-beyond-end-advice = { step-confirm-beyond-end } { step-reset-beyond-end }
+finding-offset-beyond-end-advice = { step-confirm-beyond-end } { step-stop-for-reset } { step-reset-beyond-end } { step-start-after-reset }
 
 ## diff
 
@@ -393,7 +476,7 @@ diff-gap = { $which ->
     [after] After
    *[both] Before and after
 }: { $rest }
-diff-do-swap = Swap the two snapshots.
+diff-do-swap = Swap the two snapshots, so that the older one comes first.
 diff-do-write = Write the older offsets to files, with a script that commits them.
 diff-do-stop = Stop the consumers of { $whose }.
 diff-heading-restore = Restore the offsets of { $count ->
@@ -406,7 +489,9 @@ diff-heading-reset = Let { $count ->
 } read the records written since the loss
 diff-unless-intended = Skip this if the change was intended, such as a reset, a deletion or an expiry.
 diff-unless-read = Skip this if the consumers have read all records that were written after the loss. With auto.offset.reset=latest, they may have skipped some.
-diff-do-truncated = Reset only the truncated partitions to their start: { $items }. All records that they still have are read again.
+diff-do-truncated =
+    .action = Reset only the truncated partitions to their start: { $items }.
+    .note = All records that they still have are read again.
 harm-offsets-lost = "{ $group }" has no offset for { $count ->
     [one] { $items }. It was { $high }.
    *[other] { $count } partitions: { $items }.
@@ -416,20 +501,34 @@ harm-offsets-reset = "{ $group }" went back in { $count ->
    *[other] { $count } partitions: { $items }
 }.
 harm-offsets-idle = The group had no members before the step, so its offsets may have expired.
-diff-do-recreated = Reset each recreated topic to its start, because the old offsets do not fit it: { $items }. All that was read from it is repeated.
-diff-do-maybe-recreated = Reset these topics to their start: { $items }. Several of their partitions went back, so they may have been created again. All that was read from them is repeated.
-diff-or-recreated = Or, if these topics were deleted and created again, reset all their partitions: { $items }. The input has no topic ids, which would show that.
+diff-do-recreated =
+    .action = Reset each recreated topic to its start, because the old offsets do not fit it: { $items }.
+    .note = All that was read from it is repeated.
+diff-do-maybe-recreated =
+    .action = Reset these topics to their start: { $items }.
+    .note = Several of their partitions went back, so they may have been created again. All that was read from them is repeated.
+diff-or-recreated =
+    .either = Either, if only the logs are shorter
+    .or = Or, if the topics were deleted and created again
+    .action = Reset all partitions of these topics to their start: { $items }.
+    .note = The input has no topic ids, which would show that.
 diff-heading-restore-unnamed = Restore the offsets
 diff-steps-redacted = Steps that need real names are left out. Before you repair the cluster, compare the snapshots again without redaction.
-diff-do-start = If that succeeded, start the consumers. They repeat all records from those offsets on. Before you resume a rollout, make a new plan from a new snapshot, and follow its steps.
+diff-do-start =
+    .action = If that succeeded, start the consumers.
+    .note = They repeat all records from those offsets on. Before you resume a rollout, make a new plan from a new snapshot, and follow its steps.
 diff-left-unknown = Records may stay unread where that snapshot has no offset: { $items }.
 diff-left-deleted = The offsets of deleted topics cannot be restored: { $items }.
-diff-do-restore = Restore all offsets of { $count ->
+diff-do-restore =
+    .action = Restore all offsets of { $count ->
     [one] the group
    *[other] each group
-} to their older values, also those that look intact. Such an offset may have been lost too, and committed again after a skip. The script waits until the group is Empty.
+} to their older values, also those that look intact.
+    .note = Such an offset may have been lost too, and committed again after a skip. The script waits until the group is Empty.
 diff-do-edit = If a topic was created again, first set its offsets in the CSV files to 0.
-diff-do-check = Check the offsets files in a new snapshot. This is needed because of a fault in kaas: it can report success for a commit that it has failed to store.
+diff-do-check =
+    .action = Check the offsets files in a new snapshot.
+    .note = This is needed because of a fault in kaas: it can report success for a commit that it has failed to store.
 diff-gate-passed = --fail-on { $conditions } found nothing
 diff-gate-unknown = the input does not show all that --fail-on { $conditions } needs
 diff-gate-failed = { $trend ->
@@ -512,12 +611,12 @@ tables-plan-active = The cluster is Apache Kafka. Active groups ({ $count }) are
 tables-plan-consumers = Consumers behave like the classic Java consumer with heartbeat.interval.ms={ $heartbeat }. Consumers per group, where the tables do not say: { $count }.
 tables-plan-shutdown = SIGTERM starts a controlled shutdown, which moves leadership before the broker stops.
 tables-plan-kill = A killed broker stays leader until its session ends after broker.session.timeout.ms=9000.
+tables-plan-kill-pauses = A kill also pauses the records of the partitions that the broker leads, for all groups, until its session has ended after about 9 s.
 tables-plan-demote = A drained broker gives up leadership and stays in sync.
 tables-plan-start = A restarted broker catches up and regains its preferred partitions before the next step. Kafka checks for that every 300 s by default.
 tables-plan-add = A new broker coordinates no group until offsets partitions are reassigned to it.
 tables-plan-remove = The replicas of a removed broker are not reassigned.
 tables-plan-scope = Moves and times assume that the controllers keep their quorum, and that unclean leader election is off. Brokers without replicas and the time to load offsets are not included.
-tables-plan-cost-unconsumed = Partition-seconds without a consumer (fetches can still stall)
 tables-plan-reason-outage = The step “{ $action }” leaves their offsets partitions offline or below min.insync.replicas.
 tables-plan-reason-unwritable = The groups on those partitions cannot commit or finish a rebalance.
 tables-plan-do-replicas = Reassign the failing partitions to more replicas than min.insync.replicas.
@@ -545,7 +644,9 @@ tables-plan-partitions = After “{ $action }”, { $state ->
    *[other] { $count } partitions: { $items }
 }.
 tables-plan-other-topics = Not checked: topics that the input does not describe, and their brokers. Those topics may be under-replicated. kaas-orrery copy saves all topics.
-tables-plan-do-fewer = Stop fewer brokers at a time. Start each one again, and let it catch up, before you stop the next.
+tables-plan-do-fewer =
+    .action = Stop fewer brokers at a time.
+    .note = Start each one again, and let it catch up, before you stop the next.
 tables-nodes = { $count ->
     [one] Node
    *[other] Nodes
@@ -560,10 +661,16 @@ tables-plan-quorum-condition = The controllers are too few to keep their quorum 
 tables-plan-quorum-condition-reason = It takes three controllers to keep a majority while one of them restarts.
 tables-plan-quorum = After “{ $action }”, the quorum has { $working } of { $total } controllers left, and needs { $needed }. Kafka then cannot replace the leader of a partition.
 tables-plan-quorum-kept = The controllers keep their quorum.
-tables-plan-do-majority = Keep a majority of the controllers running. Let each one catch up before you stop the next.
+tables-plan-do-majority =
+    .action = Keep a majority of the controllers running.
+    .note = Let each one catch up before you stop the next.
 tables-plan-dedicated = The plan does not restart the dedicated controllers ({ $items }). To restart them, give their ids to kaas-orrery plan --restart.
 tables-plan-reassignment = A reassignment is running, and its new replicas cannot take over until they are in sync.
-tables-plan-do-lower = Or, where a partition has several replicas, set its topic's min.insync.replicas below the replication factor. One more failure can then lose acknowledged writes.
+tables-plan-do-lower =
+    .either = Either add replicas
+    .or = Or accept fewer replicas in sync
+    .warning = One more failure can then lose acknowledged writes.
+    .action = Where a partition has several replicas, set its topic's min.insync.replicas below the replication factor.
 tables-plan-cause = { $cause ->
     [removal] The removed brokers still hold replicas.
     [out-of-sync] Replicas are out of sync before the first step.
@@ -584,10 +691,8 @@ ignore-redacted = --ignore cannot be combined with --redact, because its entries
 ignore-listed = Ignored: { $items }.
 ignore-unused = These entries matched nothing: { $items }.
 ignore-accept-heading = Accept a known problem
-ignore-accept = { $order ->
-    [alternative] Or, instead of repairing a problem whose cause you know, add
-   *[first] If you know the cause of a problem, add
-} it to the ignore list{ $more ->
+ignore-accept-heading-or = Or accept a known problem instead of repairing it
+ignore-accept = If you know the cause of a problem, add it to the ignore list{ $more ->
     [0] .
    *[other] , and repeat for { $more } more.
 }
@@ -630,7 +735,10 @@ worse-kafka-broker = Broker { $broker } { $state ->
     [follower] leads no partition of __consumer_offsets, although it is the preferred leader of { $count }
    *[unsynced] is no longer in sync for any partition
 }.
-worse-do-pod = Unless a restart or a scale-down explains this, check the broker's pod. If it does not become Ready, kubectl describe pod shows why. Then check the cluster again.
+worse-do-pod =
+    .condition = Skip this if a restart or a scale-down explains it.
+    .action = Check the broker's pod.
+    .note = If it does not become Ready, kubectl describe pod shows why. Then check the cluster again.
 worse-rollout = the StatefulSet has not finished its rollout
 worse-rollout-new = The StatefulSet has a change that Kubernetes has not begun yet.
 worse-rollout-updating = The StatefulSet has updated { $updated } of { $total } pods.
@@ -648,18 +756,29 @@ worse-brokers-removed = The StatefulSet was scaled down, which has removed { $it
 worse-broker-leaving = The StatefulSet was scaled down, and { $broker } has not left the cluster yet.
 worse-do-await-rollout = Wait until the StatefulSet has finished.
 worse-heading-pause = Pause the rollout
-worse-do-pause = Keep Kubernetes from restarting the remaining pods. No pod gets the new revision until you set the StatefulSet's rollingUpdate.partition back to { $ordinal }.
-worse-do-start = Check that { $count ->
-    [one] broker { $items } runs
-   *[other] brokers { $items } run
-}, and stop no other. If a running broker stays out of sync, look for fetch errors in its log. Wait until no partition is under-replicated.
+worse-do-pause =
+    .action = Keep Kubernetes from restarting the remaining pods.
+    .note = No pod gets the new revision until you set the StatefulSet's rollingUpdate.partition back to { $ordinal }.
+worse-do-start =
+    .warning = Stop no other broker.
+    .action = Start { $count ->
+    [one] broker { $items }, unless it runs
+   *[other] brokers { $items }, unless they run
+}.
+    .note = If a running broker stays out of sync, look for fetch errors in its log. This command only checks: wait until it prints no partition.
 worse-do-others = Then repair the other problems of this kind in the same way, and compare a new snapshot.
-worse-do-elect = Elect the preferred leaders of all topics. By default, Kafka does so itself within 5 minutes. Then save the tables again.
+worse-do-elect =
+    .action = Elect the preferred leaders of all topics.
+    .note = By default, Kafka does so itself within 5 minutes. Then save the tables again.
 worse-frozen = { $broker } may be frozen
 worse-no-commits = the groups of { $broker } have stopped committing
 worse-silent = { $broker } is listed as alive, but has stored no commit for { $age }. These groups were committing before: { $items }.
-worse-do-check = Check that { $broker } responds. If it does, check whether those groups have stopped or have no new records.
-worse-do-consumers = Look for the cause in the consumers' logs. Check that they run and commit at least once a minute.
+worse-do-check =
+    .action = Check that { $broker } responds.
+    .note = If it does, check whether those groups have stopped or have no new records.
+worse-do-consumers =
+    .action = Look for the cause in the consumers' logs.
+    .note = Check that they run and commit at least once a minute.
 worse-stopped = group "{ $group }" no longer keeps up with topic { $topic }
 worse-several = { $count } { $code ->
     [consumption-stopped] groups no longer keep up
@@ -707,12 +826,22 @@ worse-topics-reason = { $which ->
        *[other] are gone, or were
     } created again with a new id.
 }
-worse-do-disks = Check that the bootstrap address and the ACLs are unchanged, and that log.dirs leads to the brokers' old data. Restoring offsets does not bring records back.
+worse-do-disks =
+    .warning = Restoring offsets does not bring records back.
+    .action = Check that the bootstrap address and the ACLs are unchanged, and that log.dirs leads to the brokers' old data.
 worse-unless-deleted = Skip this if the topics were deleted on purpose.
-worse-do-resources = Check whether the KafkaTopic resources still exist, with all their partitions. If they do, take a new snapshot of the cluster and compare again.
-worse-do-create = Otherwise create the topics or their missing partitions, and have the producers send the records again. The groups' old offsets do not fit the new topics, so have their consumers seek to the beginning.
-worse-do-truncated = Find out why the log is shorter. Check the brokers' logs for an unclean leader election, and that log.dirs leads to their old data.
-worse-do-resend = If no broker has the records any more, have the producers send them again. No offset brings them back.
+worse-do-resources =
+    .action = Check whether the KafkaTopic resources still exist, with all their partitions.
+    .note = If they do, take a new snapshot of the cluster and compare again.
+worse-do-create =
+    .action = Otherwise create the topics or their missing partitions, and have the producers send the records again.
+    .note = The groups' old offsets do not fit the new topics, so have their consumers seek to the beginning.
+worse-do-truncated =
+    .action = Find out why the log is shorter.
+    .note = Check the brokers' logs for an unclean leader election, and that log.dirs leads to their old data.
+worse-do-resend =
+    .action = If no broker has the records any more, have the producers send them again.
+    .note = No offset brings them back.
 worse-writes = Writes to { $items } fell to under a fifth of their pace before the step. Check the producers.
 worse-jumped = { $items } may have skipped records: the backlog shrank over ten times as fast as it was read before the step.
 worse-changed = Changed: { $rest }
@@ -720,7 +849,9 @@ worse-more-changes = Also changed: { $items }.
 worse-slower = In { $items }, "{ $group }" consumed { $consumed } records while { $produced } arrived, which is under two thirds of its pace before the step. The lag went from { $before } to { $after }.
 worse-uncommitted = "{ $group }" has committed no offset in { $items }, where { $after } records have arrived since the first snapshot.
 worse-replicas = Broker { $broker } is not in sync for { $items }.
-worse-do-avoid-outage = Stop one broker at a time. Before each, wait until this command prints no partition that has a replica on that broker.
+worse-do-avoid-outage =
+    .action = Stop one broker at a time.
+    .note = Before each, wait until this command prints no partition that has a replica on that broker.
 guard-exposed-unseen = Not checked: a short outage between two snapshots, if the step stopped one of these nodes: { $items }.
 worse-fewer-replicas = Topic { $topic } has fewer replicas than before
 worse-fewer-replicas-reason = Partitions of { $topic } went from { $before } replicas to { $after }.{ $after ->
@@ -728,10 +859,14 @@ worse-fewer-replicas-reason = Partitions of { $topic } went from { $before } rep
    *[other] {""}
 }
 worse-unless-reduced = Skip this if the replication factor was lowered on purpose.
-worse-do-add-replicas = Give these partitions the replicas that they had. This copies their records without a throttle.
+worse-do-add-replicas =
+    .action = Give these partitions the replicas that they had.
+    .note = This copies their records without a throttle.
 worse-transaction = the transaction state of "{ $transaction }" is lost
 worse-transaction-reason = txn_state no longer has the producer id and epoch of "{ $transaction }". kaas cannot end its open transaction, or fence an older producer with that id.
-worse-do-producers = Stop every producer with such a transactional id, and start only one for each id. If a transaction was open, check that consumers with read_committed still advance.
+worse-do-producers =
+    .action = Stop every producer with such a transactional id, and start only one for each id.
+    .note = If a transaction was open, check that consumers with read_committed still advance.
 worse-interrupted = the step took { $count ->
     [one] { $items }
    *[other] { $count } partitions
@@ -756,12 +891,22 @@ worse-unlisted-leader = { $count ->
 worse-unlisted-leader-reason = assignment.json makes { $broker } the leader of { $items }, but does not list that broker.
 worse-went-back = the volume has gone back to an older state
 worse-went-back-reason = The second snapshot was taken later, but its files are older.
-worse-do-check-volume = Check whether a backup was restored, or whether the pods have mounted another volume. If the records went back too, the first snapshot's offsets do not fit them, so do not restore those.
+worse-do-check-volume =
+    .warning = If the records went back too, the first snapshot's offsets do not fit them, so do not restore those.
+    .action = Check whether a backup was restored, or whether the pods have mounted another volume.
 worse-grown = __consumer_offsets has grown from { $before } to { $after } partitions
 worse-grown-reason = A broker that restarts hashes group ids modulo { $after } instead of { $before }, and then looks for their offsets in other partitions.
-worse-do-save-grown = Stop all consumers, and save their offsets. This prints an error for a group that still has members, so repeat it until it prints none. If a broker has restarted already, groups can be missing: add their offsets from the first snapshot.
-worse-do-restart-grown = Kafka cannot remove the new partitions. Restart the brokers one after another, so that all of them use the new number. guard cannot check these restarts, because Kafka's tools then miss groups.
-worse-do-commit-grown = Commit the saved offsets again, and check that this prints a row for each. The file must be on the host where the tool runs.
+worse-do-save-grown =
+    .action = Save the offsets of all groups.
+    .note = This prints an error for a group that still has members, so repeat it until it prints none. If a broker has restarted already, groups can be missing: add their offsets from the first snapshot.
+worse-do-stop-all = Stop the consumers of all groups.
+worse-do-restart-grown =
+    .warning = guard cannot check the restarts, because Kafka's tools then miss groups.
+    .action = Restart the brokers one after another, so that all of them use the new number of partitions.
+    .note = Kafka cannot remove the new partitions.
+worse-do-commit-grown =
+    .action = Commit the saved offsets again, and check that this prints a row for each.
+    .note = The file must be on the host where the tool runs.
 worse-voters = the quorum has fewer voters than before
 worse-voters-reason = The voters went from { $before } to { $after }.
 worse-unless-voters = Skip this if the voters were removed on purpose.
@@ -808,21 +953,36 @@ differs-undone = It has changed again since.
 differs-unset = (none)
 differs-figure = { $number }
 differs-text = { $items }
-step-check-upgrade = An upgrade waits for a pod that is not Ready. Check the pod, and go on only if it will not become Ready, as with a wrong image.
-step-stop-for-rollback = Stop the consumers of all groups. The rollback moves groups, and a move can erase the offsets of a running group.
-step-roll-back = Roll the release back. This undoes all changes of its last helm upgrade.
-step-or-undo = Or, if kubectl made the change, undo that.
-step-remove-old-voters = { $count ->
-    [one] Controller { $items } runs with a new disk, so the quorum does not count it. Remove its old disk
-   *[other] Controllers { $items } run with new disks, so the quorum does not count them. Remove their old disks
-} from the voters.
-step-add-voters = Run this on the host of { $count ->
-    [one] controller { $items }, to make it a voter
-   *[other] each of the controllers { $items }, to make them voters
-} again. The controller must be running, as an Observer with a Lag near 0.
+step-check-upgrade =
+    .action = Check the pod that the upgrade waits for, which is not Ready.
+    .note = Go on only if it will not become Ready, as with a wrong image.
+step-stop-for-rollback =
+    .action = Stop the consumers of all groups.
+    .note = The rollback moves groups, and a move can erase the offsets of a running group.
+step-roll-back =
+    .action = Roll the release back.
+    .note = This undoes all changes of its last helm upgrade.
+step-or-undo =
+    .either = Either, if Helm made the change
+    .or = Or, if kubectl made the change
+    .action = Undo the last change of the StatefulSet.
+step-remove-old-voters =
+    .action = Remove the old { $count ->
+    [one] disk of controller
+   *[other] disks of controllers
+} { $items } from the voters.
+    .note = The quorum does not count a controller that runs with a new disk.
+step-add-voters =
+    .action = Make { $count ->
+        [one] controller { $items } a voter
+       *[other] controllers { $items } voters
+    } again.
+    .note = Run the command on the controller's host. The controller must be running, as an Observer with a Lag near 0.
 step-check-voters = Check that each controller is the Leader, or a Follower with a Lag near 0.
 step-remove-voters = Remove the voters from the quorum before their nodes stop.
-step-static-quorum = This quorum is static (controller.quorum.voters), and remove-controller works only in a dynamic one. Keep these controllers running, or accept that the quorum tolerates fewer failures.
+step-static-quorum =
+    .action = This quorum is static (controller.quorum.voters), and remove-controller works only in a dynamic one.
+    .note = Keep these controllers running, or accept that the quorum tolerates fewer failures.
 tables-plan-voters-left = { $count ->
     [one] Node { $items } stays a voter of the quorum after its removal
    *[other] Nodes { $items } stay voters of the quorum after their removal
@@ -833,7 +993,9 @@ tables-plan-voters-left-reason = Then { $working } of { $total } controllers are
 }
 worse-producer-ids = { $broker } may assign producer ids twice
 worse-next-block = nextBlock in producer_ids/{ $broker }.json went back from { $high } to { $low }.
-worse-do-next-block = Set nextBlock to a multiple of 1000 far above { $high }. Then go on at once, because { $broker } overwrites the file with each new block.
+worse-do-next-block =
+    .action = Set nextBlock to a multiple of 1000 far above { $high }.
+    .note = Then go on at once, because { $broker } overwrites the file with each new block.
 worse-silent-groups = { $items } stopped committing. A volume does not show whether records wait.
 worse-idle-moves = { $items } moved to another coordinator without a commit. Until a member joins, OffsetFetch answers -1, and a reset erases the offsets of the other partitions.
 worse-added-partitions = { $items } began to commit in further partitions, and with auto.offset.reset=latest may have skipped their first records. See kaas-orrery runbook added-partitions.
@@ -854,9 +1016,13 @@ worse-no-interval = { worse-no-times } Give --interval (library: intervalMs).
 worse-short-interval = The tables are only { $time } apart. A group that stopped in between shows after 75 s.
 worse-not-compared = "{ $group }" may have lost offsets: a snapshot has none or only some of them, or they cannot be read.
 worse-needs-topic = Only kafka-topics --describe --topic __consumer_offsets shows whether its brokers are back. A snapshot lacks that output.
-worse-do-copy = Take a complete snapshot. It shows the brokers now, and can be compared with the next one.
-worse-do-compare = Once all brokers are back, compare a new snapshot and follow its steps too. Until then, more offsets can be lost.
-worse-do-later = Wait 90 s. Then take a new snapshot, and compare it with the first one.
+worse-do-copy =
+    .action = Take a complete snapshot.
+    .note = It shows the brokers now, and can be compared with the next one.
+worse-do-compare =
+    .action = Once all brokers are back, compare a new snapshot and follow its steps too.
+    .note = Until then, more offsets can be lost.
+worse-do-later = Wait 90 s, and then compare a new snapshot with the first one.
 worse-do-interval = Enter how far apart the snapshots were taken.
 worse-idle = Not checked: whether brokers are frozen. No group is committing, and without the times that kaas-orrery copy records, an idle cluster looks the same.
 worse-no-now = Not checked without { $asks ->
@@ -915,16 +1081,26 @@ guard-running-groups = A restart can erase offsets of these running groups: { $i
 guard-no-stateful-set = The StatefulSet cannot be read, so pods that restart after your command has exited may be missed. Use a login that may list StatefulSets.
 guard-pause = Kubernetes will restart more pods, which can erase more offsets. To pause it, leave this command running, and run in another terminal: { $command }
 guard-rollout-finished = The StatefulSet has finished, and { $updated } of its { $total } pods are up to date.
-guard-do-resume = Once that is resolved, stop the consumers of all groups, because each restart can erase offsets of a running group. Then resume the paused rollout. Start the consumers when it has passed.
-guard-do-finish = Check what the command has done. It may have stopped halfway, and left a broker down.
-guard-do-find-restart = No restart was seen. Check in the log of the node whether the command has restarted it, or will still do so.
+guard-do-resume =
+    .condition = Go on only once the problems above are resolved.
+    .warning = Stop the consumers of all groups first, because each restart can erase offsets of a running group.
+    .action = Resume the paused rollout.
+    .note = Start the consumers when it has passed.
+guard-do-finish =
+    .action = Check what the command has done.
+    .note = It may have stopped halfway, and left a broker down.
+guard-do-find-restart =
+    .action = Check in the log of the node whether the command has restarted it, or will still do so.
+    .note = No restart was seen.
 guard-heading-command = Check the command
 guard-heading-check = Check the result
 guard-heading-finish = Finish the rollout
 guard-unsettled = There may be more harm: { $rest }.
 guard-aborted = the command was started, but not checked to the end ({ $reason })
 guard-harmed = the snapshots from before the step show a loss, so the command was not run
-guard-do-continue = Once that is resolved, continue with the next step of the rollout. Do not repeat this command, because it has run.
+guard-do-continue =
+    .warning = Do not repeat this command, because it has run.
+    .action = Once that is resolved, continue with the next step of the rollout.
 guard-command-failed = the command did not succeed
 guard-no-harm-yet = The last snapshot shows nothing worse so far.
 guard-no-copy = There is no new snapshot of the cluster, so its state is unknown.

@@ -85,3 +85,44 @@ transaction-overdue = 事务结束之前，`read_committed` 消费者会停在�
 transaction-owes-markers = 事务结束之前，`read_committed` 消费者会停在它在各分区的第一条消息处。
 transaction-stuck-prepared = 生产者无法开始新事务。只包含 Offset 的事务超时后会出现这种情况。
 transaction-without-timeout = 事务结束之前，`read_committed` 消费者会停在它在各分区的第一条消息处。
+
+# The other problems of the runbook: the harms of comparisons and plans, and the findings in admin tables.
+
+topic-lost = 第一份快照中的主题已不存在，或以新的 ID 重新创建。其记录已丢失，各组在其中的 Offset 也不再适用。
+volume-went-back = kaas 的文件比第一份快照中的更旧，例如恢复了备份或挂载了另一个卷。各组会因此重复消费记录。
+offsets-topic-grown = __consumer_offsets 的分区数决定每个组位于哪个分区。分区增加后，重启过的 broker 会到没有这些组 Offset 的分区中查找大多数组。
+unlisted-leader = assignment.json 指定的分区 leader 不在其 broker 列表中。在控制器写出新的分配之前，客户端无法连接该 leader。
+log-truncated = 某个分区的末尾 Offset 低于第一份快照。它最后的记录已丢失，新记录会沿用这些 Offset。
+offset-lost = 某个组在第一份快照中有已提交的 Offset，在第二份中却没有。其消费者会从 auto.offset.reset 开始，跳过或重复消费记录。在 kaas 中，若提交或重置在任何成员加入之前到达新协调器，就会抹掉其他所有分区的 Offset。
+offset-reset = 已提交的 Offset 低于第一份快照，因此该组会重新读取这些记录。重置会有意这样做；在 auto.offset.reset=earliest 时，Offset 丢失也会如此。
+broker-not-back = 某个 broker 已停止、未同步，或尚未重新成为其分区的 leader。这在重启期间是正常的，但在它恢复之前不能停止下一个 broker。
+consumption-stopped = 某个组还有未读记录，但其已提交的 Offset 不再前进，或其成员已全部离开。
+transaction-state-lost = kaas 不再保有某个事务 ID 的生产者 ID，或其 epoch 已回退。旧的生产者实例因此不会被隔离，未结束的事务也可能永不结束。
+producer-ids-reset = 某个 broker 的下一个生产者 ID 区块低于第一份快照。它可能分配正在使用的 ID，记录可能因此被当作重复而丢弃。
+interrupted = 在 guard 执行步骤期间，有分区离线或拒绝写入，或控制器失去了仲裁。该状况已结束，但生产者在此期间可能已经失败。
+replicas-reduced = 某个分区的副本比第一份快照中少，因此它能承受的 broker 故障更少。
+voters-removed = 控制器仲裁的投票者比第一份快照中少，因此能容忍的故障可能更少。
+voters-left = 计划要移除的节点是仲裁的投票者。它们停止之后仍计入多数所需的总数。
+offsets-at-risk = 计划会迁移 kaas 的消费者组。若提交在任何成员加入之前到达新协调器，就会抹掉其他分区的 Offset，因此迁移期间必须停止消费者。
+replicas-left = 计划要移除的 broker 上仍有副本。这些分区之后会一直处于副本不足的状态。
+offsets-partition-offline = __consumer_offsets 的某个分区没有 leader，因此其中的组没有协调器，无法加入或提交。
+offsets-below-min-isr = __consumer_offsets 某个分区的同步副本少于 min.insync.replicas，因此其中各组的提交会失败。
+offsets-below-min-isr-too-few-replicas = __consumer_offsets 某个分区的副本数少于 min.insync.replicas，因此即使所有 broker 都在运行，提交也会失败。
+partition-offline = 某个分区没有 leader，因此其记录既不能写入也不能读取。
+below-min-isr = 某个分区的同步副本少于 min.insync.replicas，因此 acks=all 的写入会失败。
+offset-beyond-end = 已提交的 Offset 超出了分区末尾，因此从它开始的消费者会跳过或重复消费记录。
+empty-group-lag = 某个组有未读记录却没有成员。在它再次运行之前，保留策略可能删除这些记录或其 Offset。
+partitions-unassigned = 某个组有成员，但部分分区不属于任何成员，因此其中的记录无人处理。
+lag-skewed = 某个分区或成员的积压远大于其他，例如存在无法处理的记录、热点键或较慢的成员。
+offsets-under-replicated = __consumer_offsets 的某个副本未同步。提交仍会成功，但再停止一个 broker 就可能使其失败。
+under-replicated = 某个副本未同步。其分区仍可使用，但再停止一个 broker 就可能使它拒绝写入或离线。
+offsets-no-redundancy = __consumer_offsets 没有多余的副本，因此其任何一个 broker 停止时提交都会失败。
+too-few-replicas = 某个分区的副本数少于 min.insync.replicas，因此即使所有 broker 都在运行，acks=all 的写入也可能失败。
+coordinator-mismatch = 表中给出的组协调器不是其 Offset 分区的 leader，因此这些表描述的不是同一集群的同一时刻。
+group-rebalancing = 查看时该组正在重平衡。这通常几秒内结束，期间其消费者可能暂停。
+coordinators-skewed = 某个 broker 协调的组远多于其他 broker，因此它的故障会影响更多的组。
+coordinators-skewed-hot-partition = 许多组被哈希到 __consumer_offsets 的同一个分区，因此它们总是共用一个协调器。
+idle-members = 组中有些成员没有任何分区。它们不读取记录，却参与每一次重平衡。
+quorum-lost = 已追上的控制器不足多数，因此任何分区都无法选出 leader。
+controller-behind = 某个控制器已停止或尚未追上。仲裁仍可工作，但再停止一个控制器就可能使其失效。
+reassignment-running = 某个分区正在获得新副本，这些副本在同步之前无法接管。

@@ -25,31 +25,56 @@ tables-lagging = 消费者组 "{ $group }"{ $unknown ->
     [0] 积压
    *[other] 至少积压
 } { $lag } 条记录
-tables-no-trend = 一分钟后再次查看这些组。单张表格看不出积压是在增长还是在减少，请在页面中或用 kaas-orrery diff 比较两次结果。
+tables-no-trend =
+    .action = 一分钟后再次查看这些组。
+    .note = 单张表格看不出积压是在增长还是在减少，请在页面中或用 kaas-orrery diff 比较两次结果。
 tables-repeated = 输入多次描述了 "{ $group }"，其积压从 { $before } 变为 { $after }。
 tables-stalled = 消费者组 "{ $group }" 已停滞：{ $duration }内没有任何提交
 tables-stalled-advice = 诊断其消费者的日志。在页面中打开，或使用 kaas-orrery diagnose。
 finding-under-replicated = { $items } 的 { $count } 个分区有副本未同步，位于 { $hosts } 个 broker（{ $brokers }）。
 finding-under-replicated-advice = { step-sync-replicas }
 finding-partition-offline = { $count } 个分区没有 leader，无法读写：{ $items }。副本位于 { $hosts } 个 broker（{ $brokers }）。
-finding-partition-offline-advice = 启动最后与这些分区保持同步的 broker，不要停止其他 broker。unclean leader 选举可能丢失记录。
-step-start-last-in-sync = 启动 broker { $brokers }，离线分区最后的同步副本在这 { $count } 个 broker 上。
-step-check-last-in-sync = 在 broker { $brokers } 的日志中查找故障的日志目录。离线分区最后的同步副本在这 { $count } 个 broker 上，而它们仍在运行。如果此后已停止，请启动。
-advice-offline-records = 不要停止其他 broker。unclean leader 选举可能丢失记录。
-advice-offline-offsets = 重启消费者没有用；unclean leader 选举可能丢失已提交的 Offset。
+finding-partition-offline-advice =
+    .warning = 不要停止其他 broker。unclean leader 选举可能丢失记录。
+    .action = 启动这些分区最后处于同步状态的 broker。
+    .note = 此命令只列出这些分区。
+step-start-last-in-sync =
+    .warning = { $kind ->
+    [offsets] 重启消费者没有帮助，而 unclean leader 选举可能丢失已提交的 Offset。
+   *[records] 不要停止其他 broker。unclean leader 选举可能丢失记录。
+}
+    .action = 启动 broker { $brokers }，离线分区最后的同步副本在这 { $count } 个 broker 上。
+    .note = 此命令只列出这些分区。
+step-check-last-in-sync =
+    .warning = { $kind ->
+    [offsets] 重启消费者没有帮助，而 unclean leader 选举可能丢失已提交的 Offset。
+   *[records] 不要停止其他 broker。unclean leader 选举可能丢失记录。
+}
+    .action = 在 broker { $brokers } 的日志中查找故障的日志目录。
+    .note = 离线分区最后的同步副本在这 { $count } 个 broker 上，而它们仍在运行。如果此后已停止，请启动。
 finding-below-min-isr = { $count } 个分区低于 min.insync.replicas，acks=all 的生产者会收到 NOT_ENOUGH_REPLICAS：{ $items }。{ $hosts } 个 broker（{ $brokers }）上的副本未同步。
 finding-below-min-isr-advice = { step-sync-brokers }
 finding-too-few-replicas = { $items } 的副本因子低于 min.insync.replicas。除非 broker 以副本因子为该设置的上限（Kafka 3.7 起如此），否则 acks=all 的写入会失败。
-finding-too-few-replicas-advice = 重新分配这些分区，使其副本数多于 min.insync.replicas。
+finding-too-few-replicas-advice =
+    .action = 重新分配这些分区，使其副本数多于 min.insync.replicas。
+    .note = 此命令只列出这些分区。
 finding-reassignment-running = { $items } 正在重分配。{ $count ->
     [0] {""}
    *[other] 记录正被复制到 broker { $brokers }。
 }
-finding-reassignment-running-advice = 等到不再列出任何重分配，再停止 broker。新副本在同步之前无法接管。
+finding-reassignment-running-advice =
+    .action = 等到不再列出任何重分配，再停止 broker。
+    .note = 新副本在同步之前无法接管。
 finding-controller-behind = { $count } 个控制器已停止或落后：{ $items }。仲裁的 { $total } 个控制器还剩 { $working } 个，至少需要 { $needed } 个。
-finding-controller-behind-advice = 启动所有已停止的控制器，不要停止其他控制器。等到 kafka-metadata-quorum 显示每个 Follower 的 Lag 都接近 0。
+finding-controller-behind-advice =
+    .warning = 不要停止其他控制器。
+    .action = 启动每个已停止的控制器。
+    .note = 等到 kafka-metadata-quorum 显示每个 Follower 的 Lag 都接近 0。
 finding-quorum-lost = 没有过半数的控制器响应。在恢复之前，Kafka 无法更换分区的 leader，也无法创建主题。
-finding-quorum-lost-advice = 启动已停止的控制器，不要停止任何 broker。等到 kafka-metadata-quorum 显示多数控制器的 Lag 接近 0。
+finding-quorum-lost-advice =
+    .warning = 不要停止任何 broker。
+    .action = 启动已停止的控制器。
+    .note = 等到 kafka-metadata-quorum 显示多数控制器的 Lag 接近 0。
 unseen-controllers = 未检查：控制器。{ $why ->
     [no-tool] 找不到脚本 kafka-metadata-quorum。
     [unsupported] 该集群不提供控制器的状态，使用 ZooKeeper 或托管服务时就是如此。
@@ -79,41 +104,94 @@ tables-needs-offsets = 未检查 { $count } 个消费者组的分区。请补充
 
 ## Findings
 
-step-sync-brokers = 启动或修复不同步的 broker。
-step-sync-replicas = 确认所有 broker 正在运行，并且不要停止任何 broker。如果运行中的 broker 一直不同步，请查看它的日志中是否有拉取错误。等到没有分区缺少同步副本。
-step-remove-throttle = 移除 { $topic } 的复制限流，除非有重分配需要它。限流可能使副本一直无法同步。移除后副本会全速追赶，这可能拖慢客户端。
-step-add-offsets-replicas = 用 kafka-reassign-partitions 把这些分区的副本数增加到多于 min.insync.replicas。kafka-topics --describe 可列出它们现有的副本。
-step-or-lower-min-isr = 或者降低 __consumer_offsets 的 min.insync.replicas。这样可立即恢复提交，但再发生一次故障就可能丢失这些提交。
-step-compare-lag = 一分钟后再次查看该组。在页面中或用 kaas-orrery diff 比较两张表格。
-step-offset-stands = 如果已提交的 Offset 不变，请查看该成员的日志。查找它无法处理的记录。重置 Offset 会跳过未读的记录。
-step-offset-advances = 如果在前进，请检查分区是否过热或成员是否较慢。只有该成员拥有多个分区时，增加消费者才有用。
-step-confirm-beyond-end = 再次查看该组。如果 Offset 仍超出末端，说明主题被截断或重新创建过，或者提交了错误的 Offset。现在启动的消费者会按 auto.offset.reset 处理；日志超过该 Offset 之后才启动的消费者会跳过它之前的所有记录。
-step-reset-beyond-end = 此时请停止消费者，等该组变为 Empty 后把这些分区重置到第一个 Offset，这可能重复消费记录。重置成功后才能启动消费者。
-step-check-assignor = 检查该组的分配器。订阅多个主题时，range 可能让成员空闲，而 roundrobin 不会。
+step-sync-brokers =
+    .action = 启动或修复不同步的 broker。
+    .note = 此命令只列出这些分区。
+step-sync-replicas =
+    .warning = 不要停止任何 broker。
+    .action = 启动所有已停止的 broker。
+    .note = 如果运行中的 broker 一直不同步，请在其日志中查找拉取错误。此命令只用于检查：请等到它不再输出任何分区。
+step-remove-throttle =
+    .condition = 如果有分区重分配需要该限流，请保留。
+    .action = 移除 { $topic } 的复制限流。
+    .note = 它可能使副本无法同步。移除后副本会全速追赶，可能拖慢客户端。
+step-add-offsets-replicas =
+    .action = 用 kafka-reassign-partitions 把这些分区的副本数增加到多于 min.insync.replicas。
+    .note = kafka-topics --describe 可列出它们现有的副本。此命令只列出这些分区。
+step-or-lower-min-isr =
+    .either = 可以增加同步副本
+    .or = 或者接受更少的副本
+    .warning = 这样提交会立即恢复，但再发生一次故障就可能丢失这些提交。
+    .action = 调低 __consumer_offsets 的 min.insync.replicas。
+step-compare-lag =
+    .action = 一分钟后再次查看 "{ $group }"。
+    .note = 在页面中或用 kaas-orrery diff 比较两张表。
+step-offset-stands =
+    .warning = 重置 Offset 会跳过未读的记录。
+    .action = 如果已提交的 Offset 不变，请查看该成员的日志。
+    .note = 查找它无法处理的记录。
+step-offset-advances =
+    .action = 如果在前进，请检查分区是否过热或成员是否较慢。
+    .note = 只有该成员拥有多个分区时，增加消费者才有用。
+step-confirm-beyond-end =
+    .action = 再次查看 "{ $group }"，仅当 Offset 仍超出末尾时才继续。
+    .note = 那说明主题被截断或重建，或者提交了错误的 Offset。现在启动的消费者会遵循 auto.offset.reset；在日志越过该 Offset 之后才启动的消费者会跳过它之前的所有记录。
+step-reset-beyond-end =
+    .action = 把这些分区重置到最早的 Offset。
+    .note = 这可能重复消费记录。命令会等到消费者组变为 Empty。
+step-stop-for-reset = 停止 "{ $group }" 的消费者。
+step-stop-unnamed = 停止该组的消费者。
+step-reset-waits = 命令会等到消费者组变为 Empty。
+step-start-after-reset = 如果重置成功，启动消费者。
+step-check-assignor =
+    .action = 检查该组的分配器。
+    .note = 订阅多个主题时，range 可能让成员空闲，而 roundrobin 不会。
 step-fewer-consumers = 如果空闲成员不是备用实例，请减少消费者：一个分区在一个组内只有一个消费者。
-step-or-add-partitions = 或者增加分区。这无法撤销，会把键映射到其他分区，且在 auto.offset.reset=latest 时可能跳过记录。
+step-or-add-partitions =
+    .either = 可以移除空闲成员
+    .or = 或者给它们分区
+    .warning = 新增的分区无法删除。它会把键映射到其他分区，且在 auto.offset.reset=latest 时可能跳过记录。
+    .action = 给主题增加分区。
 finding-offsets-partition-offline = { $total } 个 Offset 分区中有 { $count } 个离线（{ $items }），其消费者组会收到 COORDINATOR_NOT_AVAILABLE。副本位于 { $hosts } 个 broker（{ $brokers }）。
-finding-offsets-partition-offline-advice = 启动离线分区最后处于同步状态的 broker。重启消费者没有用；unclean leader 选举可能丢失已提交的 Offset。
+finding-offsets-partition-offline-advice =
+    .warning = 重启消费者没有帮助，而 unclean leader 选举可能丢失已提交的 Offset。
+    .action = 启动离线分区最后处于同步状态的 broker。
+    .note = 此命令只列出这些分区。
 finding-offsets-below-min-isr = { $total } 个 Offset 分区中有 { $count } 个的同步副本数低于 min.insync.replicas={ $minimum }（{ $items }），其消费者组无法提交或完成重平衡。{ $hosts } 个 broker（{ $brokers }）上的副本未同步。
 finding-offsets-below-min-isr-too-few-replicas = { $total } 个 Offset 分区中有 { $count } 个的同步副本永远不够：副本因子为 { $replicas }，而 min.insync.replicas={ $minimum }。除非 broker 以副本因子为该设置的上限（Kafka 3.7 起如此），否则其消费者组无法提交或完成重平衡。
 finding-offsets-below-min-isr-too-few-replicas-advice = { step-add-offsets-replicas }{ step-or-lower-min-isr }
 finding-offsets-below-min-isr-advice = { step-sync-brokers }{ step-or-lower-min-isr }
 finding-offsets-under-replicated = { $total } 个 Offset 分区中有 { $count } 个副本不足（{ $items }），提交仍能成功。{ $hosts } 个 broker（{ $brokers }）上的副本未同步。
-finding-offsets-under-replicated-advice = 等 __consumer_offsets 的所有副本同步后，再停止其他 broker。如有 broker 已停止，请启动它。
+finding-offsets-under-replicated-advice =
+    .warning = 在 __consumer_offsets 的所有副本同步之前，不要停止其他 broker。
+    .action = 启动所有已停止的 broker。
+    .note = 此命令只列出这些分区。
 finding-offsets-no-redundancy = { $total } 个 Offset 分区中有 { $count } 个在任一副本停止时即无法写入：副本因子为 { $replicas }，min.insync.replicas={ $minimum }。
-finding-offsets-no-redundancy-advice = 用 kafka-reassign-partitions 使 __consumer_offsets 的副本数大于 min.insync.replicas（通常为 3 和 2）。主题创建后，offsets.topic.replication.factor 不再起作用。
+finding-offsets-no-redundancy-advice =
+    .action = 用 kafka-reassign-partitions 使 __consumer_offsets 的副本数大于 min.insync.replicas（通常为 3 和 2）。
+    .note = 主题创建后，offsets.topic.replication.factor 不再起作用。此命令只列出这些分区。
 finding-coordinators-skewed = 协调器分布不均：{ $total } 个在线 Offset 分区中，broker { $broker } 是 { $count } 个的 leader，broker { $other } 只有 { $fewest } 个。
 tables-skewed-groups = 协调器分布不均：{ $total } 个消费者组中，broker { $broker } 协调 { $count } 个，broker { $other } 只协调 { $fewest } 个。
 finding-coordinators-skewed-hot-partition = Offset 分区 { $partition } 是热点：{ $total } 个消费者组中有 { $hot } 个哈希到该分区，因此其 leader broker { $broker } 协调 { $count } 个组，而 broker { $other } 只协调 { $fewest } 个。
-finding-coordinators-skewed-hot-partition-advice = 为分区 { $partition } 更换 leader 只会让这些组一起迁移。如果 broker { $broker } 负载过高，请把它的其他分区的首选 leader 改为其他 broker，或降低最繁忙的组的提交频率（崩溃后会重复消费更多记录）。只有更换 group.id 才能分散这些组。新的 id 没有 Offset，因此请先停止消费者，并在新 id 下提交它们的 Offset。不要为 __consumer_offsets 增加分区：那样各组会映射到没有其 Offset 的分区。
+finding-coordinators-skewed-hot-partition-advice =
+    .action = 为分区 { $partition } 更换 leader 只会让这些组一起迁移。
+    .note = 如果 broker { $broker } 负载过高，请把它的其他分区的首选 leader 改为其他 broker，或降低最繁忙的组的提交频率（崩溃后会重复消费更多记录）。只有更换 group.id 才能分散这些组。新的 id 没有 Offset，因此请先停止消费者，并在新 id 下提交它们的 Offset。不要为 __consumer_offsets 增加分区：那样各组会映射到没有其 Offset 的分区。
 tables-one-coordinator = 全部 { $total } 个消费者组都由 broker { $broker } 协调。除非它是唯一的 broker，否则协调器分布不均。
-finding-coordinators-skewed-advice = 如果 leader 不是第一个副本，请运行 kafka-leader-election --election-type preferred --all-topic-partitions（它会对所有主题进行选举）；否则用 kafka-reassign-partitions 调整副本顺序。
+finding-coordinators-skewed-advice =
+    .action = 如果 leader 不是第一个副本，请运行 kafka-leader-election --election-type preferred --all-topic-partitions（它会对所有主题进行选举）。
+    .note = 否则用 kafka-reassign-partitions 调整副本顺序。
 finding-coordinator-mismatch = 组状态表显示 "{ $group }" 的协调器是 broker { $broker }，但其 Offset 分区 { $partition } 的 leader 是 broker { $leader }。
-finding-coordinator-mismatch-advice = 两条命令之间协调器发生了迁移，或表格来自不同的集群。请重新运行这两条命令。
+finding-coordinator-mismatch-advice =
+    .action = 重新运行这两条命令。
+    .note = 协调器在两条命令之间发生了迁移，或者两张表来自不同的集群。
 finding-group-rebalancing = 消费者组 "{ $group }" 在查询时正在重平衡。
-finding-group-rebalancing-advice = 一分钟后再次查看该组。如果仍在重平衡，请诊断其协调器和消费者的日志。
+finding-group-rebalancing-advice =
+    .action = 一分钟后再次查看该组。
+    .note = 如果仍在重平衡，请诊断其协调器和消费者的日志。
 finding-partitions-unassigned = 消费者组 "{ $group }" 有成员，但所消费的主题中有 { $count } 个分区未分配：{ $items }。
-finding-partitions-unassigned-advice = 一分钟后再次查看该组。协作式重平衡期间分区会短暂处于未分配状态。如果持续存在，请检查所有成员的订阅和分配器是否一致，然后重启一个成员以触发重平衡；静态成员须停止超过会话超时。
+finding-partitions-unassigned-advice =
+    .action = 一分钟后再次查看该组。
+    .note = 协作式重平衡期间分区会短暂处于未分配状态。如果持续存在，请检查所有成员的订阅和分配器是否一致，然后重启一个成员以触发重平衡；静态成员须停止超过会话超时。
 finding-idle-members = "{ $group }" 的 { $total } 个成员中有 { $count } 个空闲；该组消费 { $partitions } 个分区{ $named ->
     [0] 。
    *[other] 。空闲成员：{ $items }。
@@ -124,7 +202,9 @@ finding-empty-group-lag = 消费者组 "{ $group }" 没有成员，{ $unknown ->
    *[other] 至少积压
 } { $lag } 条记录。
 finding-empty-group-lag-small = { finding-empty-group-lag }
-finding-empty-group-lag-advice = 如果消费者应当运行，请启动它们。否则未读记录会因主题的保留期被删除，Offset 会因 offsets.retention.minutes（默认 7 天）被删除。对批处理任务和手动分配分区的消费者，没有成员是正常的。
+finding-empty-group-lag-advice =
+    .action = 如果消费者应当运行，请启动它们。
+    .note = 否则未读记录会因主题的保留期被删除，Offset 会因 offsets.retention.minutes（默认 7 天）被删除。对批处理任务和手动分配分区的消费者，没有成员是正常的。
 tables-under-replicated = { $total } 个 Offset 分区中有 { $count } 个副本不足（{ $items }）。同步副本少于 min.insync.replicas 的分区无法提交。{ $hosts } 个 broker（{ $brokers }）上的副本未同步。
 tables-one-replica = { $total } 个 Offset 分区中有 { $count } 个只有一个副本，其 broker 停止期间无法写入。
 finding-lag-skewed = 消费者组 "{ $group }" 的分区 { $partition }{ $owner } 积压 { $lag } 条记录，而该主题的中位数为 { $median }。{ $total } 个分区中有 { $count } 个远高于中位数。
@@ -134,7 +214,7 @@ finding-offset-beyond-end = 消费者组 "{ $group }" 在分区 { $partition } �
     [0] {""}
    *[other] 另有 { $count } 个这样的分区。
 }
-finding-offset-beyond-end-advice = { step-confirm-beyond-end }{ step-reset-beyond-end }
+finding-offset-beyond-end-advice = { step-confirm-beyond-end }{ step-stop-for-reset }{ step-reset-beyond-end }{ step-start-after-reset }
 
 ## diff
 
@@ -264,7 +344,7 @@ diff-gap = { $which ->
     [after] 之后
    *[both] 之前和之后
 }：{ $rest }
-diff-do-swap = 交换两份快照。
+diff-do-swap = 交换两份快照，把较旧的放在前面。
 diff-do-write = 把较早的 Offset 写入文件，并生成提交它们的脚本。
 diff-do-stop = 停止 { $whose } 的消费者。
 diff-heading-restore = 恢复{ $count ->
@@ -277,7 +357,9 @@ diff-heading-reset = 让{ $count ->
 }读取丢失之后写入的记录
 diff-unless-intended = 如果这是有意的变更，例如重置、删除或过期，请跳过这些步骤。
 diff-unless-read = 如果消费者已经读取了丢失之后写入的所有记录，请跳过这些步骤。使用 auto.offset.reset=latest 时，它们可能跳过了一部分。
-diff-do-truncated = 只把被截断的分区重置到开头：{ $items }。其中仍保留的所有记录都会被重新读取。
+diff-do-truncated =
+    .action = 只把被截断的分区重置到开头：{ $items }。
+    .note = 其中仍保留的所有记录都会被重新读取。
 harm-offsets-lost = "{ $group }" 在 { $count ->
     [1] { $items } 上没有 Offset。它原为 { $high }。
    *[other] { $count } 个分区上没有 Offset：{ $items }。
@@ -287,20 +369,34 @@ harm-offsets-reset = "{ $group }" 在 { $count ->
    *[other] { $count } 个分区上的 Offset 回退了：{ $items }
 }。
 harm-offsets-idle = 该组在此步骤之前就没有成员，因此其 Offset 可能已过期。
-diff-do-recreated = 把每个重建的主题重置到开头，因为旧的 Offset 已不适用：{ $items }。从中读取过的所有记录都会被重复处理。
-diff-do-maybe-recreated = 把这些主题重置到开头：{ $items }。它们有多个分区发生了回退，因此可能被重建过。从中读取过的所有记录都会被重复处理。
-diff-or-recreated = 或者，如果这些主题曾被删除并重建，请重置其所有分区：{ $items }。输入中没有主题 ID，因此无法判断。
+diff-do-recreated =
+    .action = 把每个重建的主题重置到开头，因为旧的 Offset 已不适用：{ $items }。
+    .note = 从中读取过的所有记录都会被重复处理。
+diff-do-maybe-recreated =
+    .action = 把这些主题重置到开头：{ $items }。
+    .note = 它们有多个分区发生了回退，因此可能被重建过。从中读取过的所有记录都会被重复处理。
+diff-or-recreated =
+    .either = 如果只是日志变短了
+    .or = 或者，如果主题被删除后重新创建
+    .action = 把这些主题的所有分区重置到开头：{ $items }。
+    .note = 输入中没有主题 ID，无法判断是否如此。
 diff-heading-restore-unnamed = 恢复 Offset
 diff-steps-redacted = 需要真实名称的步骤已被省略。修复集群之前，请在不脱敏的情况下重新比较这些快照。
-diff-do-start = 成功后再启动消费者。它们会从这些 Offset 起重复处理所有记录。继续发布之前，请用新的快照重新制定计划，并按其步骤执行。
+diff-do-start =
+    .action = 成功后再启动消费者。
+    .note = 它们会从这些 Offset 起重复处理所有记录。继续发布之前，请用新的快照重新制定计划，并按其步骤执行。
 diff-left-unknown = 该快照中没有 Offset 的分区可能仍有记录未被读取：{ $items }。
 diff-left-deleted = 已删除主题的 Offset 无法恢复：{ $items }。
-diff-do-restore = 把{ $count ->
+diff-do-restore =
+    .action = 把{ $count ->
     [1] 该组
    *[other] 这 { $count } 个组
-}的全部 Offset 恢复为较早的值，包括看似完好的。这些 Offset 也可能曾经丢失，并在跳过记录后被重新提交。脚本会等到该组变为 Empty。
+}的全部 Offset 恢复为较早的值，包括看似完好的。
+    .note = 这些 Offset 也可能曾经丢失，并在跳过记录后被重新提交。脚本会等到该组变为 Empty。
 diff-do-edit = 如果主题被重建过，请先把 CSV 文件中该主题的 Offset 改为 0。
-diff-do-check = 在新快照中检查 Offset 文件。之所以要检查，是因为 kaas 有一个缺陷：提交未能存储时，它也可能报告成功。
+diff-do-check =
+    .action = 在新快照中检查 Offset 文件。
+    .note = 之所以要检查，是因为 kaas 有一个缺陷：提交未能存储时，它也可能报告成功。
 diff-gate-passed = --fail-on { $conditions } 未发现问题
 diff-gate-unknown = 输入缺少 --fail-on { $conditions } 所需的信息
 diff-gate-failed = { $items } 的{ $trend ->
@@ -370,12 +466,12 @@ tables-plan-active = 集群为 Apache Kafka。除表格显示为空的组外，�
 tables-plan-consumers = 消费者的行为与 heartbeat.interval.ms={ $heartbeat } 的 classic Java 消费者相同。成员数未知的组按 { $count } 个计算。
 tables-plan-shutdown = SIGTERM 触发受控关闭，broker 停止前先迁移 leader。
 tables-plan-kill = 被强制终止的 broker 在会话超时（broker.session.timeout.ms=9000）之前仍是 leader。
+tables-plan-kill-pauses = 强制终止还会使该 broker 担任 leader 的分区暂停传递记录，所有组都受影响，直到约 9 秒后其会话结束。
 tables-plan-demote = 排空的 broker 交出 leader 身份，并保持同步。
 tables-plan-start = 重启的 broker 在下一步之前完成同步并收回其首选分区。Kafka 默认每 300 秒检查一次。
 tables-plan-add = 在 Offset 分区重新分配给新 broker 之前，它不协调任何组。
 tables-plan-remove = 被移除 broker 的副本不会重新分配。
 tables-plan-scope = 迁移和时间假定控制器仲裁保持可用，且未开启 unclean leader 选举。不包括没有副本的 broker 和加载 Offset 的时间。
-tables-plan-cost-unconsumed = 未被消费的分区·秒（不含拉取暂停）
 tables-plan-reason-outage = “{ $action }”会使它们的 Offset 分区离线或低于 min.insync.replicas。
 tables-plan-reason-unwritable = 这些分区上的消费者组无法提交或完成重平衡。
 tables-plan-do-replicas = 重新分配会失败的分区，使其副本数多于 min.insync.replicas。
@@ -400,7 +496,9 @@ tables-plan-partitions = 在“{ $action }”之后，{ $count ->
    *[below-min-isr] 的同步副本少于 min.insync.replicas
 }。
 tables-plan-other-topics = 未检查：输入未描述的主题及其 broker。这些主题可能副本不足。kaas-orrery copy 会保存所有主题。
-tables-plan-do-fewer = 每次少停止一些 broker。先重新启动每个 broker 并等它追上，再停止下一个。
+tables-plan-do-fewer =
+    .action = 每次少停止一些 broker。
+    .note = 先重新启动每个 broker 并等它追上，再停止下一个。
 tables-nodes = 节点 { $items }
 plan-do-restart-nodes = { $count ->
     [1] 重启节点 { $brokers }。
@@ -412,10 +510,16 @@ tables-plan-quorum-condition = 控制器太少，重启期间无法保持仲裁
 tables-plan-quorum-condition-reason = 至少要有三个控制器，才能在其中一个重启时保持多数。
 tables-plan-quorum = “{ $action }”之后，仲裁的 { $total } 个控制器还剩 { $working } 个，而至少需要 { $needed } 个。此时 Kafka 无法更换分区的 leader。
 tables-plan-quorum-kept = 控制器保持仲裁。
-tables-plan-do-majority = 保持过半数的控制器运行。等每个控制器追上之后，再停止下一个。
+tables-plan-do-majority =
+    .action = 保持过半数的控制器运行。
+    .note = 等每个控制器追上之后，再停止下一个。
 tables-plan-dedicated = 本计划不重启专用控制器（{ $items }）。要重启它们，请把它们的 ID 传给 kaas-orrery plan --restart。
 tables-plan-reassignment = 重分配正在进行，新副本在同步之前无法接管。
-tables-plan-do-lower = 或者，对于有多个副本的分区，把其主题的 min.insync.replicas 调到小于副本数。此后再发生一次故障就可能丢失已确认的写入。
+tables-plan-do-lower =
+    .either = 可以增加副本
+    .or = 或者接受更少的同步副本
+    .warning = 这样一来，再发生一次故障就可能丢失已确认的写入。
+    .action = 对有多个副本的分区，把其主题的 min.insync.replicas 设为低于副本因子。
 tables-plan-cause = { $cause ->
     [removal] 被移除的 broker 上仍有副本。
     [out-of-sync] 第一步之前就有副本不同步。
@@ -436,10 +540,8 @@ ignore-redacted = --ignore 不能与 --redact 同时使用，因为其条目会�
 ignore-listed = 已忽略：{ $items }。
 ignore-unused = 以下条目没有匹配到任何内容：{ $items }。
 ignore-accept-heading = 接受已知的问题
-ignore-accept = { $order ->
-    [alternative] 或者，如果
-   *[first] 如果
-}你清楚原因，可确认为预期情况。请把它加入忽略列表{ $more ->
+ignore-accept-heading-or = 或者不修复，而是接受已知问题
+ignore-accept = 如果你清楚某个问题的原因，请把它加入忽略列表{ $more ->
     [0] 。
    *[other] ，再对其余 { $more } 项重复此操作。
 }
@@ -479,7 +581,10 @@ worse-kafka-broker = Broker { $broker } { $state ->
     [follower] 是 __consumer_offsets 中 { $count } 个分区的首选 leader，却不是任何分区的 leader
    *[unsynced] 已不在任何分区的 ISR 中
 }。
-worse-do-pod = 除非这是重启或缩容造成的，否则请检查该 broker 的 Pod。如果它一直未就绪，kubectl describe pod 会显示原因。然后再次检查集群。
+worse-do-pod =
+    .condition = 如果这是重启或缩容所致，请跳过。
+    .action = 检查该 broker 的 Pod。
+    .note = 如果它一直未就绪，kubectl describe pod 会显示原因。之后再次检查集群。
 worse-rollout = StatefulSet 尚未完成滚动更新
 worse-rollout-new = StatefulSet 有一项变更，Kubernetes 尚未开始执行。
 worse-rollout-updating = StatefulSet 已更新 { $total } 个 Pod 中的 { $updated } 个。
@@ -491,15 +596,26 @@ worse-brokers-removed = StatefulSet 已缩容，移除了 { $items }。
 worse-broker-leaving = StatefulSet 已缩容，但 { $broker } 尚未离开集群。
 worse-do-await-rollout = 等待 StatefulSet 完成更新。
 worse-heading-pause = 暂停滚动更新
-worse-do-pause = 阻止 Kubernetes 重启其余的 Pod。在把 StatefulSet 的 rollingUpdate.partition 改回 { $ordinal } 之前，任何 Pod 都不会换成新版本。
-worse-do-start = 确认 broker { $items } 正在运行，并且不要停止其他 broker。如果运行中的 broker 一直不同步，请查看它的日志中是否有拉取错误。等到没有分区缺少同步副本。
+worse-do-pause =
+    .action = 阻止 Kubernetes 重启其余的 Pod。
+    .note = 在把 StatefulSet 的 rollingUpdate.partition 改回 { $ordinal } 之前，任何 Pod 都不会换成新版本。
+worse-do-start =
+    .warning = 不要停止其他 broker。
+    .action = 启动 broker { $items }（{ $count } 个），除非已在运行。
+    .note = 如果运行中的 broker 一直不同步，请在其日志中查找拉取错误。此命令只用于检查：请等到它不再输出任何分区。
 worse-do-others = 然后以同样的方式修复这一类的其他问题，并比较一份新快照。
-worse-do-elect = 对所有主题发起首选 leader 选举。默认情况下 Kafka 会在 5 分钟内自行选举。然后重新保存表格。
+worse-do-elect =
+    .action = 对所有主题发起首选 leader 选举。
+    .note = 默认情况下 Kafka 会在 5 分钟内自行选举。然后重新保存表格。
 worse-frozen = { $broker } 可能已卡死
 worse-no-commits = { $broker } 上的消费者组已停止提交
 worse-silent = { $broker } 被列为存活，但已有 { $age }没有保存任何提交。以下组此前一直在提交：{ $items }。
-worse-do-check = 确认 { $broker } 能够响应。如果能，请检查这些组是否已停止或没有新记录。
-worse-do-consumers = 在消费者的日志中查找原因。确认它们正在运行且每分钟至少提交一次。
+worse-do-check =
+    .action = 确认 { $broker } 能够响应。
+    .note = 如果能，请检查这些组是否已停止或没有新记录。
+worse-do-consumers =
+    .action = 在消费者的日志中查找原因。
+    .note = 确认它们正在运行且每分钟至少提交一次。
 worse-stopped = 组 "{ $group }" 不再跟得上主题 { $topic }
 worse-several = { $count } { $code ->
     [consumption-stopped] 个消费者组不再跟得上
@@ -544,12 +660,22 @@ worse-topics-reason = { $which ->
        *[other] （共 { $count } 个）
     }。
 }
-worse-do-disks = 确认地址和 ACL 没有变化，且 log.dirs 指向 broker 原有的数据。恢复 Offset 无法找回记录。
+worse-do-disks =
+    .warning = 恢复 Offset 无法找回记录。
+    .action = 确认地址和 ACL 没有变化，且 log.dirs 指向 broker 原有的数据。
 worse-unless-deleted = 如果这些主题是有意删除的，请跳过这些步骤。
-worse-do-resources = 检查这些主题的 KafkaTopic 资源是否还在，且分区齐全。如果是，请比较一份新快照。
-worse-do-create = 否则请创建这些主题或其缺少的分区，并让生产者重新发送记录。各组的旧 Offset 不适用于新主题，因此请让其消费者定位到开头。
-worse-do-truncated = 查明日志变短的原因。检查 broker 日志中是否有不干净的 leader 选举，以及 log.dirs 是否指向原有的数据。
-worse-do-resend = 如果所有 broker 都不再有这些记录，请让生产者重新发送。任何 Offset 都无法找回它们。
+worse-do-resources =
+    .action = 检查这些主题的 KafkaTopic 资源是否还在，且分区齐全。
+    .note = 如果是，请比较一份新快照。
+worse-do-create =
+    .action = 否则请创建这些主题或其缺少的分区，并让生产者重新发送记录。
+    .note = 各组的旧 Offset 不适用于新主题，因此请让其消费者定位到开头。
+worse-do-truncated =
+    .action = 查明日志变短的原因。
+    .note = 检查 broker 日志中是否有不干净的 leader 选举，以及 log.dirs 是否指向原有的数据。
+worse-do-resend =
+    .action = 如果所有 broker 都不再有这些记录，请让生产者重新发送。
+    .note = 任何 Offset 都无法找回它们。
 worse-writes = { $items } 的写入速度降到了此步骤之前的五分之一以下。请检查生产者。
 worse-jumped = { $items } 可能跳过了记录：积压的减少速度超过此步骤之前读取速度的十倍。
 worse-changed = 变化：{ $rest }
@@ -557,7 +683,9 @@ worse-more-changes = 其他变化：{ $items }。
 worse-slower = 在 { $items } 中，"{ $group }" 消费了 { $consumed } 条记录，同期到达 { $produced } 条，速度不到该步骤之前的三分之二。积压从 { $before } 变为 { $after }。
 worse-uncommitted = "{ $group }" 在 { $items } 中没有提交过 Offset，而第一份快照之后已有 { $after } 条记录到达。
 worse-replicas = Broker { $broker } 不在 { $items } 的 ISR 中。
-worse-do-avoid-outage = 每次只停止一个 broker，并且只在此命令不再列出它的分区时才停止。
+worse-do-avoid-outage =
+    .action = 每次只停止一个 broker。
+    .note = 停止之前，请等到此命令不再列出在该 broker 上有副本的分区。
 guard-exposed-unseen = 未检查：如果该步骤停止了以下节点之一，两份快照之间可能有短暂的中断：{ $items }。
 worse-fewer-replicas = 主题 { $topic } 的副本比之前少
 worse-fewer-replicas-reason = { $topic } 的分区从 { $before } 个副本减少到 { $after } 个。{ $after ->
@@ -565,10 +693,14 @@ worse-fewer-replicas-reason = { $topic } 的分区从 { $before } 个副本减�
    *[other] {""}
 }
 worse-unless-reduced = 如果是有意降低副本因子，请跳过。
-worse-do-add-replicas = 把这些分区重分配到它们原有的副本。这会不限速地复制其记录。
+worse-do-add-replicas =
+    .action = 把这些分区重分配到它们原有的副本。
+    .note = 这会不限速地复制其记录。
 worse-transaction = "{ $transaction }" 的事务状态已丢失
 worse-transaction-reason = txn_state 中已没有 "{ $transaction }" 的生产者 ID 和 epoch。kaas 无法结束它未完成的事务，也无法隔离使用该 ID 的旧生产者。
-worse-do-producers = 停止所有使用这些事务 ID 的生产者，每个 ID 只启动一个。如果当时有未完成的事务，请检查使用 read_committed 的消费者是否仍在前进。
+worse-do-producers =
+    .action = 停止所有使用这些事务 ID 的生产者，每个 ID 只启动一个。
+    .note = 如果当时有未完成的事务，请检查使用 read_committed 的消费者是否仍在前进。
 worse-interrupted = 该步骤曾使 { $count ->
     [1] { $items }{" "}
    *[other] { $count } 个分区
@@ -590,12 +722,22 @@ worse-unlisted-leader = { $count } 个分区的 Leader 不在 broker 列表中
 worse-unlisted-leader-reason = assignment.json 指定 { $broker } 为 { $items } 的 Leader，却没有列出该 broker。
 worse-went-back = 卷退回到了较旧的状态
 worse-went-back-reason = 第二份快照获取得更晚，但其中的文件更旧。
-worse-do-check-volume = 检查是否恢复过备份，或 Pod 是否挂载了另一个卷。如果消息也退回了，第一份快照的 Offset 就与之不符，请不要恢复这些 Offset。
+worse-do-check-volume =
+    .warning = 如果消息也退回了，第一份快照的 Offset 就与之不符，请不要恢复这些 Offset。
+    .action = 检查是否恢复过备份，或 Pod 是否挂载了另一个卷。
 worse-grown = __consumer_offsets 的分区数从 { $before } 增加到了 { $after }
 worse-grown-reason = broker 重启后，会将组 ID 的哈希对 { $after } 而不是 { $before } 取模，从而到别的分区查找它们的 Offset。
-worse-do-save-grown = 停止所有消费者，并保存它们的 Offset。仍有成员的组会报错，请重复执行，直到不再报错。如果已有 broker 重启过，可能会缺少一些组：请从第一份快照补上它们的 Offset。
-worse-do-restart-grown = Kafka 无法删除新增的分区。请逐个重启 broker，使它们都使用新的分区数。此时 Kafka 的工具会找不到部分消费者组，因此 guard 无法检查这些重启。
-worse-do-commit-grown = 重新提交保存的 Offset，并确认每个 Offset 都输出了一行。该文件必须位于运行工具的主机上。
+worse-do-save-grown =
+    .action = 保存所有组的 Offset。
+    .note = 对仍有成员的组，此命令会输出错误，请重复运行直到没有错误。如果已有 broker 重启过，可能缺少一些组：请从第一份快照补上它们的 Offset。
+worse-do-stop-all = 停止所有组的消费者。
+worse-do-restart-grown =
+    .warning = guard 无法检查这些重启，因为此时 Kafka 的工具会漏掉一些组。
+    .action = 逐个重启 broker，让它们都使用新的分区数。
+    .note = Kafka 无法删除新增的分区。
+worse-do-commit-grown =
+    .action = 重新提交保存的 Offset，并确认每个 Offset 都输出了一行。
+    .note = 该文件必须位于运行工具的主机上。
 worse-voters = 仲裁的投票者比之前少
 worse-voters-reason = 投票者从 { $before } 变为 { $after }。
 worse-unless-voters = 如果是有意移除这些投票者，请跳过。
@@ -639,15 +781,30 @@ differs-undone = 此后它又变了。
 differs-unset = (无)
 differs-figure = { $number }
 differs-text = { $items }
-step-check-upgrade = 升级正在等待一个未就绪的 Pod。请检查该 Pod，只有确定它无法就绪（例如镜像有误）时才继续。
-step-stop-for-rollback = 停止所有消费者组的消费者。回滚会使组更换协调器，而这可能抹掉运行中的组的 Offset。
-step-roll-back = 回滚该 release。这会撤销它上一次 helm upgrade 的所有更改。
-step-or-undo = 或者，如果更改是用 kubectl 做的，请撤销该更改。
-step-remove-old-voters = 控制器 { $items }（{ $count } 个）使用了新磁盘，因此不被计入仲裁。请把旧磁盘从投票者中移除。
-step-add-voters = 在控制器 { $items }（{ $count } 个）各自的主机上运行此命令，使其重新成为投票者。该控制器必须正以 Observer 身份运行，且 Lag 接近 0。
+step-check-upgrade =
+    .action = 检查升级正在等待的那个未就绪的 Pod。
+    .note = 仅当它不会变为就绪（例如镜像有误）时才继续。
+step-stop-for-rollback =
+    .action = 停止所有消费者组的消费者。
+    .note = 回滚会使组更换协调器，而这可能抹掉运行中的组的 Offset。
+step-roll-back =
+    .action = 回滚该 release。
+    .note = 这会撤销它上一次 helm upgrade 的所有更改。
+step-or-undo =
+    .either = 如果变更由 Helm 执行
+    .or = 或者，如果变更由 kubectl 执行
+    .action = 撤销 StatefulSet 的上一次变更。
+step-remove-old-voters =
+    .action = 把控制器 { $items }（{ $count } 个）的旧磁盘从投票者中移除。
+    .note = 使用新磁盘的控制器不被计入仲裁。
+step-add-voters =
+    .action = 让控制器 { $items }（{ $count } 个）重新成为投票者。
+    .note = 请在各控制器的主机上运行此命令。该控制器必须正以 Observer 身份运行，且 Lag 接近 0。
 step-check-voters = 确认每个控制器都是 Leader，或是 Lag 接近 0 的 Follower。
 step-remove-voters = 在节点停止之前，先把这些投票者从仲裁中移除。
-step-static-quorum = 该仲裁是静态的（controller.quorum.voters），而 remove-controller 只适用于动态仲裁。请让这些控制器继续运行，或接受余量变小。
+step-static-quorum =
+    .action = 该仲裁是静态的（controller.quorum.voters），而 remove-controller 只适用于动态仲裁。
+    .note = 请让这些控制器继续运行，或接受余量变小。
 tables-plan-voters-left = 节点 { $items }（{ $count } 个）被移除后仍是仲裁的投票者
 tables-plan-voters-left-reason = 届时 { $total } 个控制器中还剩 { $working } 个，而仲裁需要 { $needed } 个。{ $spare ->
     [0] 再有一个控制器重启或崩溃，就会失去仲裁。
@@ -655,7 +812,9 @@ tables-plan-voters-left-reason = 届时 { $total } 个控制器中还剩 { $work
 }
 worse-producer-ids = { $broker } 可能重复分配生产者 id
 worse-next-block = producer_ids/{ $broker }.json 中的 nextBlock 从 { $high } 回退到 { $low }。
-worse-do-next-block = 将 nextBlock 设为远大于 { $high } 的 1000 的倍数，然后立即继续下一步，因为 { $broker } 每分配一个新区块都会覆盖该文件。
+worse-do-next-block =
+    .action = 将 nextBlock 设为远大于 { $high } 的 1000 的倍数。
+    .note = 然后立即继续下一步，因为 { $broker } 每分配一个新区块都会覆盖该文件。
 worse-silent-groups = { $items } 已停止提交。卷无法说明是否有记录在等待。
 worse-idle-moves = { $items } 已迁移到另一个协调器，且没有新的提交。在有成员加入之前，OffsetFetch 返回 -1，重置 Offset 会抹掉其他分区的 Offset。
 worse-added-partitions = { $items } 开始在新的分区中提交；若 auto.offset.reset=latest，可能已跳过其中最早的记录。参见 kaas-orrery runbook added-partitions。
@@ -676,9 +835,13 @@ worse-no-interval = { worse-no-times }请指定 --interval（库：intervalMs）
 worse-short-interval = 两份表格只相隔 { $time }。其间停止的组要 75 秒后才看得出来。
 worse-not-compared = "{ $group }" 可能丢失了 Offset：某份快照中没有或只有一部分，或者无法读取。
 worse-needs-topic = 只有 kafka-topics --describe --topic __consumer_offsets 能说明其 broker 是否已恢复。有一份快照缺少该输出。
-worse-do-copy = 获取一份完整的快照。它能显示 broker 的现状，也可与下一份快照比较。
-worse-do-compare = 所有 broker 恢复之后，比较一份新快照，并同样执行它给出的步骤。在此之前，可能还有 Offset 丢失。
-worse-do-later = 等待 90 秒，然后创建一份新快照，并与第一份快照比较。
+worse-do-copy =
+    .action = 获取一份完整的快照。
+    .note = 它能显示 broker 的现状，也可与下一份快照比较。
+worse-do-compare =
+    .action = 所有 broker 恢复之后，比较一份新快照，并同样执行它给出的步骤。
+    .note = 在此之前，可能还有 Offset 丢失。
+worse-do-later = 等待 90 秒，再把新快照与第一份快照比较。
 worse-do-interval = 输入两份快照相隔的时间。
 worse-idle = 没有检查：是否有 broker 已卡死。没有组在提交，而缺少 kaas-orrery copy 记录的时间时，空闲集群看起来完全相同。
 worse-no-now = 未指定{ $asks ->
@@ -735,16 +898,26 @@ guard-running-groups = 重启可能抹掉这些正在运行的组的 Offset：{ 
 guard-no-stateful-set = 无法读取 StatefulSet，因此可能漏掉在你的命令退出后才重启的 Pod。请使用有权列出 StatefulSet 的账号。
 guard-pause = Kubernetes 还会重启更多 Pod，可能抹掉更多 Offset。要暂停它，请让本命令继续运行，并在另一个终端执行：{ $command }
 guard-rollout-finished = StatefulSet 已完成更新，{ $total } 个 Pod 中有 { $updated } 个是最新版本。
-guard-do-resume = 解决之后，停止所有消费者组的消费者，因为每次重启都可能抹掉运行中消费者组的 Offset。然后恢复已暂停的滚动更新，通过后再启动消费者。
-guard-do-finish = 检查命令完成了哪些操作。它可能中途停止，使某个 broker 处于停机状态。
-guard-do-find-restart = 没有观察到重启。请在该节点的日志中确认命令是否已经重启了它，或是否还会重启。
+guard-do-resume =
+    .condition = 上述问题解决之后再继续。
+    .warning = 请先停止所有组的消费者，因为每次重启都可能抹掉运行中的组的 Offset。
+    .action = 恢复已暂停的滚动更新。
+    .note = 通过之后再启动消费者。
+guard-do-finish =
+    .action = 检查命令完成了哪些操作。
+    .note = 它可能中途停止，使某个 broker 处于停机状态。
+guard-do-find-restart =
+    .action = 请在该节点的日志中确认命令是否已经重启了它，或是否还会重启。
+    .note = 没有观察到重启。
 guard-heading-command = 检查该命令
 guard-heading-check = 检查结果
 guard-heading-finish = 完成滚动变更
 guard-unsettled = 可能还有其他损害：{ $rest }。
 guard-aborted = 命令已启动，但检查未完成（{ $reason }）
 guard-harmed = 该步骤之前的快照已显示有丢失，因此没有运行命令
-guard-do-continue = 问题解决后，请继续发布的下一个步骤。不要重复此命令，因为它已经运行过。
+guard-do-continue =
+    .warning = 不要重复此命令，因为它已经运行过。
+    .action = 问题解决后，继续滚动变更的下一步。
 guard-command-failed = 命令执行失败
 guard-no-harm-yet = 最后一份快照暂未显示任何情况变差。
 guard-no-copy = 没有集群的新快照，因此其状态未知。

@@ -1,7 +1,7 @@
 //! The figures of a plan's answer. What the plan cannot count is a lower bound, or unknown.
 
 use super::Assessment;
-use crate::answer::{Amount, Costs, Metric, System};
+use crate::answer::{Amount, Costs, Metric};
 use crate::keys;
 use crate::plan::impact;
 
@@ -15,7 +15,9 @@ impl Assessment<'_> {
         let shows_recovery = has_effect && !self.states_recovery() && !recovery.is_zero();
         costs.record(shows_recovery, Metric::LongestRecovery, [recovery]);
         let count = |count: u32| [known(count.into(), self.has_all_groups, Amount::count)];
-        if has_effect && self.harm.is_some() {
+        // No group can move in a cluster of one broker.
+        let shows_moves = has_effect && !plan.has_one_broker();
+        if shows_moves && self.harm.is_some() {
             costs.add_as(
                 Metric::MovedGroups,
                 keys::PLAN_COST_TOUCHED,
@@ -32,21 +34,17 @@ impl Assessment<'_> {
                 [known(unserved.into(), false, Amount::count)],
             );
         }
-        costs.record(has_effect, Metric::Moves, count(plan.moves));
+        costs.record(shows_moves, Metric::Moves, count(plan.moves));
         costs.record(has_effect, Metric::Rebalances, count(impact.rebalances));
         let is_exact = matches!(impact.unconsumed(plan.unserved()), impact::Amount::Exact(_));
         let is_complete = is_exact && self.has_all_groups && self.has_all_times;
         let unconsumed = known(impact.unowned_seconds, is_complete, Amount::count);
-        if has_effect && self.facts.system == System::Kafka {
-            // No group rebalances, but records wait until their own partitions have a new leader.
-            costs.add_as(
-                Metric::Unconsumed,
-                keys::TABLES_PLAN_COST_UNCONSUMED,
-                [unconsumed],
-            );
-        } else {
-            costs.record(has_effect, Metric::Unconsumed, [unconsumed]);
-        }
+        // In Kafka no partition loses its consumer, and a 0 would suggest that no record waits for a new leader.
+        costs.record(
+            has_effect && !unconsumed.is_zero(),
+            Metric::Unconsumed,
+            [unconsumed],
+        );
         costs
     }
 }

@@ -12,9 +12,9 @@ use orrery_model::base::messages::Message;
 pub(super) use self::advice::Method;
 pub(super) use self::risk::{Doubt, WorstHarm};
 use super::decision::brokers_out_of_service;
-use super::facts::{Effect, Facts, System, Warning};
-use super::{Decision, Plan};
-use crate::answer::{Answer, Harm, Remedy, Tone, Urgency};
+use super::facts::{Assumption, Effect, Facts, System, Warning};
+use super::{Decision, Plan, ShutdownMode, kafka};
+use crate::answer::{Answer, Harm, Remedy, Tone, Urgency, then};
 use crate::keys;
 
 /// The code that scripts find the harms by which a cluster has before the first step.
@@ -77,7 +77,7 @@ impl Assessment<'_> {
         };
         let advice = self.advice();
         let mut answer = Answer::new(tone, conclusion);
-        answer.reason = Some(reason);
+        answer.reason = Some(self.pause().into_iter().fold(reason, then));
         answer.costs = self.costs();
         answer.can_erase_offsets =
             self.facts.system == System::Kaas && self.condition.is_some() && self.can_proceed();
@@ -98,6 +98,23 @@ impl Assessment<'_> {
         answer.notes = self.notes(&limits);
         answer.limits = limits.into_iter().map(Warning::without_flags).collect();
         answer
+    }
+
+    /// What a kill does beyond the figures, which count only what follows from coordinators.
+    fn pause(&self) -> Option<Message> {
+        let is_kill = |one: &Assumption| {
+            matches!(
+                one,
+                Assumption::Shutdown(ShutdownMode::Kill)
+                    | Assumption::StaysDown
+                    | Assumption::KafkaAction(kafka::Action::Kill)
+            )
+        };
+        let key = match self.facts.system {
+            System::Kaas => keys::PLAN_KILL_PAUSES,
+            System::Kafka => keys::TABLES_PLAN_KILL_PAUSES,
+        };
+        (self.harm.is_none() && self.facts.assumptions.iter().any(is_kill)).then(|| key.into())
     }
 
     /// The decision that the conclusion states. The gate `no-go` follows `Objections::decision`.
@@ -150,7 +167,7 @@ impl Assessment<'_> {
     fn advice(&self) -> Vec<Remedy<'_>> {
         let mut advice = match &self.harm {
             _ if self.restarts_only_broker() => {
-                return [&[Remedy::AcceptDowntime], self.procedure.as_slice()].concat();
+                return self.restart_of_only_broker();
             }
             Some(
                 WorstHarm::Outage(..)
@@ -171,6 +188,24 @@ impl Assessment<'_> {
             advice.push(Remedy::PlanAgain(self.facts.system));
         }
         advice
+    }
+
+    fn restart_of_only_broker(&self) -> Vec<Remedy<'_>> {
+        let restart = self
+            .procedure
+            .iter()
+            .filter(|one| matches!(one, Remedy::Restart { .. }))
+            .cloned();
+        let steps = match self.facts.system {
+            System::Kafka => self.procedure.clone(),
+            // The new process has loaded no group, like the new coordinator after a move.
+            System::Kaas => [Remedy::StopAllConsumers]
+                .into_iter()
+                .chain(restart)
+                .chain([Remedy::LoadOffsets, Remedy::StartConsumers])
+                .collect(),
+        };
+        [vec![Remedy::AcceptDowntime], steps].concat()
     }
 
     /// Whether the conclusion includes the time to recover.

@@ -23,7 +23,7 @@ impl Finding {
         match action {
             Action::Pod
             | Action::ReplacePod
-            | Action::RestartController
+            | Action::RestartDespite(_)
             | Action::Log
             | Action::Restart
                 if broker.is_none() =>

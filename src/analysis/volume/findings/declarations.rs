@@ -78,7 +78,7 @@ kinds! {
         steps: &[Run(STEP_FIND_MEMBERS, Members), Say(STEP_ID_NOT_EMPTY), Say(STEP_SWITCH_ID)] }
     ENTRY_NAMES_DEAD_BROKER { code: Own, severity: Error, harm: NoCoordinator, effect: NoCoordinator, row: "A1",
         messages: [FINDING_ENTRY_NAMES_DEAD_BROKER, FINDING_ENTRY_NAMES_DEAD_BROKER_ADVICE],
-        steps: &[SAVE_OFFSETS, RepairFiles, Run(STEP_START_BROKER, Pod), Or(STEP_OR_RECOMPUTE, Recompute), CHECK_RESULT] }
+        steps: &[SAVE_OFFSETS, RepairMovedFiles, RECOMPUTE, OrStartBroker, CHECK_RESULT] }
     ENTRY_NAMES_DRAINING_BROKER { code: Own, severity: Warning, harm: Draining, effect: Fragile, row: "A2",
         messages: [FINDING_ENTRY_NAMES_DRAINING_BROKER, FINDING_ENTRY_NAMES_DRAINING_BROKER_ADVICE],
         steps: &[Unless(STEP_UNLESS_RESTARTING), Follow(NEW_ASSIGNMENT)] }
@@ -237,7 +237,7 @@ kinds! {
         messages: [FINDING_BELOW_MIN_ISR, FINDING_BELOW_MIN_ISR_ADVICE], steps: &[Advice(Topics("--under-min-isr-partitions"))] }
     OFFSET_BEYOND_END { code: Own, severity: Warning, harm: InvalidOffsets, effect: WrongOffsets, row: "",
         messages: [FINDING_OFFSET_BEYOND_END, FINDING_OFFSET_BEYOND_END_ADVICE],
-        steps: &[Run(STEP_CONFIRM_BEYOND_END, Group("")), Run(STEP_RESET_BEYOND_END, Reset)] }
+        steps: &[Run(STEP_CONFIRM_BEYOND_END, Group("")), Say(STEP_STOP_FOR_RESET), Run(STEP_RESET_BEYOND_END, Reset), Say(STEP_START_AFTER_RESET)] }
     STOPPED_GROUP_LAG { code: Own, severity: Warning, harm: Stopped, effect: Unconsumed, row: "",
         messages: [FINDING_EMPTY_GROUP_LAG, FINDING_EMPTY_GROUP_LAG_ADVICE], steps: &[Advice(Group(""))] }
     PARTITIONS_UNASSIGNED { code: Own, severity: Warning, harm: Unassigned, effect: Unconsumed, row: "",
@@ -270,7 +270,7 @@ kinds! {
     [VARIANTS]
     ASSIGNMENT_IGNORED { code: Of(FENCE_NEWER_THAN_ASSIGNMENT), severity: Error, harm: IgnoredAssignment, effect: Fragile, row: "",
         messages: [FINDING_ASSIGNMENT_IGNORED, FINDING_ASSIGNMENT_IGNORED_ADVICE],
-        steps: &[Say(STEP_CONFIRM_FENCE), RepairFiles, StopExposed, Run(STEP_RESTART_CONTROLLER, RestartController), START_CONSUMERS, CHECK_RESULT] }
+        steps: &[Say(STEP_CONFIRM_FENCE), RepairFiles, StopExposed, Run(STEP_RESTART_CONTROLLER, RestartDespite("assignment-ignored")), START_CONSUMERS, CHECK_RESULT] }
     ASSIGNMENT_WENT_BACK { code: Of(FENCE_NEWER_THAN_ASSIGNMENT), severity: Error, harm: OldAssignment, effect: Fragile, row: "",
         messages: [FINDING_ASSIGNMENT_WENT_BACK, FINDING_ASSIGNMENT_WENT_BACK_ADVICE], steps: &[Say(STEP_CONFIRM_REFUSED), Follow(NEW_ASSIGNMENT)] }
     BROKER_LISTED_DEAD { code: Of(BROKER_STOPPED_COMMITTING), severity: Warning, harm: ListedDead, effect: Fragile, row: "",

@@ -106,22 +106,22 @@ impl Facts {
     /// The sentences of all steps as one message.
     pub fn advice(&self, kind: &Kind) -> Message {
         if let Some(brokers) = &self.last_in_sync {
-            let caution = match kind.id {
-                Id::OFFSETS_PARTITION_OFFLINE => keys::ADVICE_OFFLINE_OFFSETS,
-                _ => keys::ADVICE_OFFLINE_RECORDS,
+            let topic = match kind.id {
+                Id::OFFSETS_PARTITION_OFFLINE => "offsets",
+                _ => "records",
             };
             let key = match self.is_last_running {
                 true => keys::STEP_CHECK_LAST_IN_SYNC,
                 false => keys::STEP_START_LAST_IN_SYNC,
             };
-            let start = Message::new(key)
+            return Message::new(key)
+                .with("kind", topic)
                 .with("count", u32_of(brokers.len()))
                 .with("brokers", listed(brokers));
-            return then(start, caution.into());
         }
         if let Some(advice) = Remedy::replace_voters(&self.replaced_voters)
             .into_iter()
-            .map(|step| step.text.clone())
+            .map(|step| step.prose())
             .reduce(then)
         {
             return advice;

@@ -10,7 +10,7 @@ use orrery_model::kaas::ownership::View;
 
 use super::Finding;
 use super::catalog::{Id, Kind};
-use crate::answer::{Action, Fix, actions};
+use crate::answer::{Action, Command, FileRepair, Fix, actions};
 use crate::keys;
 use crate::volume::forecast::{can_displace, rehashes};
 
@@ -37,9 +37,14 @@ enum Damage {
 }
 
 impl Precondition {
-    /// Whether it precedes a reassignment, and not the start of one broker.
-    pub const fn is_of_reassignment(&self) -> bool {
-        matches!(self.damage, Damage::MovedOffsets { .. })
+    pub(super) fn repair(&self) -> FileRepair {
+        FileRepair {
+            text: self.message(),
+            command: self
+                .fix
+                .map(|fix| Command::RepairFile(Some(self.file.clone()), fix)),
+            is_of_reassignment: matches!(self.damage, Damage::MovedOffsets { .. }),
+        }
     }
 
     pub fn message(&self) -> Message {
@@ -169,9 +174,7 @@ impl Preconditions {
             }));
         }
         if actions(finding.kind.steps).contains(&Action::Recompute) {
-            let is_new = |one: &&Precondition| needed.iter().all(|own| own.file != one.file);
-            let moved = self.moved.as_ref().filter(is_new);
-            needed.extend(moved.cloned());
+            needed.extend(self.moved.clone());
         }
         finding.preconditions = needed.into();
         finding
@@ -190,7 +193,8 @@ fn of_files<'f>(
         broker: broker.to_owned(),
         file: file.to_owned(),
         kind,
-        fix,
+        // An edit repairs only the first file.
+        fix: fix.filter(|_| count == 1),
         damage: damage(u32_of(count - 1)),
     })
 }

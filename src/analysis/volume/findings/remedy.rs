@@ -1,7 +1,7 @@
 //! Fills the facts of a finding into the steps that its kind declares.
 
 use super::catalog::TRANSACTION_OWES_MARKERS;
-use super::{Finding, Kind};
+use super::{Finding, Kind, Precondition};
 use crate::answer::{Command, Fix, Known, Remedy, Step, shared};
 
 impl Finding {
@@ -20,9 +20,13 @@ impl Finding {
         };
         let known = Known {
             system: None,
-            arguments: facts.arguments(),
+            arguments: facts.arguments().into_iter().chain(self.names()).collect(),
             advice: Some(facts.advice(self.kind)),
-            files: self.preconditions(),
+            files: self
+                .preconditions()
+                .iter()
+                .map(Precondition::repair)
+                .collect(),
             exposed: facts.exposed.as_deref(),
             nodes: &facts.out_of_sync,
             throttles: &facts.throttles,
@@ -30,17 +34,25 @@ impl Finding {
         };
         known.steps(procedure)
     }
+
+    /// The arguments with which steps name the finding's group and file.
+    pub(crate) fn names(&self) -> [(&'static str, String); 2] {
+        [
+            ("group", self.groups.first().cloned().unwrap_or_default()),
+            ("path", self.file.clone()),
+        ]
+    }
 }
 
 impl Kind {
-    /// The steps of this kind, with placeholders in their sentences and commands.
+    /// The steps of this kind, with shell variables in place of names.
     #[must_use]
     #[doc(hidden)]
     pub fn step_templates(&self) -> Vec<Step> {
-        let advice = Some(self.advice.into());
+        let known = Known::unnamed();
         Known {
-            advice,
-            ..Known::default()
+            advice: Some(known.sentence(self.advice)),
+            ..known
         }
         .steps(self.steps)
     }
@@ -56,6 +68,7 @@ impl Kind {
 mod tests {
     use orrery_model::base::messages::Locale;
 
+    use crate::answer::{Known, sentence};
     use crate::volume::catalog::{named_kinds, named_table_kinds};
 
     #[test]
@@ -63,11 +76,22 @@ mod tests {
         for kind in [named_kinds(), named_table_kinds()].concat() {
             let steps = kind.step_templates();
             for (locale, separator) in [(Locale::English, " "), (Locale::Chinese, "")] {
-                let texts = steps
-                    .iter()
-                    .flat_map(|step| step.caveat.iter().chain([&step.text]));
-                let texts = Vec::from_iter(texts.map(|text| text.text_in(locale)));
-                assert_eq!(texts.join(separator), kind.advice.format(locale, &[]));
+                let texts = steps.iter().map(|step| {
+                    let heading = step
+                        .heading
+                        .clone()
+                        .filter(|_| step.is_alternative)
+                        .map(sentence);
+                    let parts = heading
+                        .into_iter()
+                        .chain(step.condition.clone())
+                        .chain([step.prose()]);
+                    Vec::from_iter(parts.map(|text| text.text_in(locale))).join(separator)
+                });
+                assert_eq!(
+                    Vec::from_iter(texts).join(separator),
+                    Known::unnamed().sentence(kind.advice).text_in(locale)
+                );
             }
         }
     }

@@ -12,12 +12,11 @@ alert-kaas-self-fencing-check = 运行 `kubectl get lease kaas-controller` 找�
 
 alert-kaas-stale-controller-writing-title = assignment.json 的控制器 epoch 过旧，被 broker 拒绝
 alert-kaas-stale-controller-writing-explanation = broker 每秒读取一次 `assignment.json`，如果其中的控制器 epoch 低于 Lease 的 epoch，就拒绝它。每分钟拒绝超过一次并持续 5 分钟时触发告警。它统计的是读取而不是写入：可能是原控制器覆盖过一次文件，也可能是当前控制器无法写入。在控制器写入新文件之前，运行中的 broker 沿用已有的分配，重启后的 broker 不协调任何组。
-alert-kaas-stale-controller-writing-remedy = 文件被拒绝期间不要重启 broker。如果 Lease 持有者的日志中有写入错误，请修复卷。否则请创建一个主题，使控制器写入新的分配，之后再删除该主题。仅当原控制器再次覆盖文件时，才删除它的 pod。请先保存 Offset：消费者组可能迁移，而迁移可能丢失已提交的 Offset。
+alert-kaas-stale-controller-writing-remedy = 文件被拒绝期间不要重启 broker。如果 Lease 持有者的日志中有写入错误，请先修复卷。仅当前任控制器在完成接下来的步骤后再次覆盖该文件时，才删除它的 Pod。
 alert-kaas-stale-controller-writing-check = 运行 `kubectl logs "${"{POD:?}"}" -c broker | grep 'stale controller epoch'`，比较 `file_epoch` 和 `lease_epoch`。`kubectl get lease kaas-controller` 给出当前控制器。
 
 alert-kaas-no-current-controller-title = 没有 broker 担任控制器
-alert-kaas-no-current-controller-explanation = 已有 30 秒没有 broker 报告自己持有 Lease `kaas-controller`。运行中的 broker 上的消费者组仍可重平衡和提交，但故障 broker 的组得不到新的协调器。没有控制器的心跳，broker 还会在 3 秒后拒绝 Produce。如果没有任何 broker 上报指标，此告警不会触发。
-alert-kaas-no-current-controller-remedy = 确认 broker 能访问 Kubernetes API，并有权更新 Lease。如果日志中有 `initial assignment write failed`，请修复卷：无法写入 `assignment.json` 的控制器会释放 Lease。在此期间不要重启 broker。请保存 Offset：下一个控制器可能迁移消费者组，而迁移可能丢失已提交的 Offset。
+alert-kaas-no-current-controller-explanation = 已有 30 秒没有 broker 报告自己持有 Lease `kaas-controller`。运行中的 broker 上的消费者组仍可重平衡和提交，但故障 broker 的组得不到新的协调器。没有控制器的心跳，broker 还会在 3 秒后拒绝 Produce。如果没有任何 broker 上报指标，此告警不会触发。日志中出现 `initial assignment write failed` 的控制器会释放 Lease，这种情况请参见 `kaas-assignment-file-write-failing`。
 alert-kaas-no-current-controller-check = 运行 `kubectl get lease kaas-controller -o yaml`，查看 `holderIdentity` 和 `renewTime`。再对每个 broker 运行 `kubectl logs "${"{POD:?}"}" -c broker | grep -E 'controller lease|abdicating'`。
 
 alert-kaas-broker-count-mismatch-title = 有存活的 broker 不是任何分区的 leader
@@ -27,7 +26,6 @@ alert-kaas-broker-count-mismatch-check = 运行 `kubectl exec "${"{POD:?}"}" -c 
 
 alert-kaas-assignment-file-write-failing-title = 控制器无法写入 assignment.json
 alert-kaas-assignment-file-write-failing-explanation = 最近 5 分钟内有一次 `assignment.json` 写入失败；告警在 2 分钟后触发。broker 沿用之前的分配，因此故障 broker 的组得不到新的协调器。Offset 文件位于同一个卷上。如果它们也无法写入，kaas 仍会报告提交成功，而这些提交会在组迁移或协调器重启时丢失。
-alert-kaas-assignment-file-write-failing-remedy = 修复卷：检查剩余空间、inode、挂载和权限。在各组再次提交之前不要重启 broker，因为最新的 Offset 可能只存在于内存中。运行中的控制器不会重试失败的写入，即使告警已消除：请创建一个主题，使它写入新的分配，之后再删除该主题。请先保存 Offset：消费者组可能迁移，而迁移可能丢失已提交的 Offset。
 alert-kaas-assignment-file-write-failing-check = 运行 `kubectl logs "${"{CONTROLLER_POD:?}"}" -c broker | grep -E 'assignment (update|write) failed'` 查看错误，运行 `kubectl exec "${"{CONTROLLER_POD:?}"}" -c broker -- df /data/__cluster` 查看剩余空间。
 
 alert-kaas-assignment-file-size-approaching-cap-title = assignment.json 超过 512 KiB

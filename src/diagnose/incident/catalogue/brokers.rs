@@ -148,8 +148,9 @@ pub(super) const COORDINATOR_UNAVAILABLE: Entry = Entry {
             keys::COORDINATOR_UNAVAILABLE_ADVICE_REFUSES_KAAS,
             &[KAAS, Variant(Detail::SameBrokerRefuses)],
         ),
-        MovesGroups
+        Action
             .of(keys::COORDINATOR_UNAVAILABLE_ADVICE_KAAS, &[KAAS])
+            .following(shared::REPLACE_POD)
             .then(&[keys::COORDINATOR_UNAVAILABLE_ADVICE_LEASE]),
         Precaution.of(keys::ADVICE_RESTART_SAVE, &[UNKNOWN_SYSTEM, SILENT]),
         Precaution.of(
@@ -213,7 +214,7 @@ pub(super) const BROKER_UNREACHABLE: Entry = Entry {
             keys::BROKER_UNREACHABLE_ADVICE_LOOPBACK,
             &[KAFKA, Variant(Detail::LoopbackAddress)],
         ),
-        MovesGroups.of(
+        Action.of(
             keys::BROKER_UNREACHABLE_ADVICE_LOOPBACK_KAAS,
             &[KAAS, Variant(Detail::LoopbackAddress)],
         ),

@@ -8,13 +8,14 @@ mod settings;
 mod stated;
 
 use Condition::{NoVariant, Not, Variant};
+use orrery_analysis::answer::shared;
 use orrery_model::base::messages::Key;
 use orrery_scenario::Flavor;
 
 pub(crate) use self::cases::Case;
 pub(crate) use self::stated::{Ending, STATEMENTS};
 use super::instruction::Purpose::{
-    Action, Alternative, AlternativeReset, MovesGroups, Precaution, Remark, Reset, ResetMethod,
+    Action, Alternative, AlternativeReset, Precaution, Remark, Reset, ResetMethod,
 };
 use super::instruction::{Condition, Instruction, Tool};
 use super::{Cause, ClientLibrary, Detail, Protocol};

@@ -76,6 +76,7 @@ pub(super) const OFFSET_OUT_OF_RANGE: Entry = Entry {
         "Truncation detected",
         "LogTruncationException",
         "reading before the first offset",
+        "NoOffsetForPartitionException",
     ],
     remedies: &[
         Action

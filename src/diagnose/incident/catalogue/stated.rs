@@ -206,7 +206,7 @@ const UNWRITTEN_ASSIGNMENT: Case = Case {
             Action
                 .of(keys::COORDINATOR_UNAVAILABLE_ADVICE_RECOMPUTE, &[KAAS])
                 .caution()
-                .using(Tool::Recompute),
+                .following(shared::NEW_ASSIGNMENT),
         ]],
     )
 };
@@ -250,14 +250,10 @@ const NO_HEARTBEAT_SERVER: Case = Case {
         Cause::CoordinatorUnavailable,
         keys::STATED_NO_HEARTBEAT_SERVER,
         keys::EFFECT_NO_HEARTBEAT_SERVER,
-        &[&[
-            Action.of(keys::COORDINATOR_UNAVAILABLE_ADVICE_STOP_ALL, &[KAAS]),
-            Action
-                .of(keys::COORDINATOR_UNAVAILABLE_ADVICE_CONTROLLER, &[KAAS])
-                .caution()
-                .using(Tool::RestartPod)
-                .then(&[keys::COORDINATOR_UNAVAILABLE_ADVICE_START_ALL]),
-        ]],
+        &[&[Action
+            .of(keys::COORDINATOR_UNAVAILABLE_ADVICE_CONTROLLER, &[KAAS])
+            .caution()
+            .following(shared::RESTART_CONTROLLER)]],
     )
 };
 

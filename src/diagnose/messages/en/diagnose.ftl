@@ -92,23 +92,41 @@ seen-partitions = { $count ->
     [one] 1 partition
    *[other] { $count } partitions
 }
-step-confirm = Confirm the suspected cause, "{ $cause }". { $how }
+step-confirm =
+    .action = Confirm the suspected cause, "{ $cause }".
+    .note = { $how }
 heading-confirm = Confirm the cause
+heading-reset = Reset the group's offsets
+heading-skip = Or skip this record
+heading-either = Either remove the cause
 heading-other-causes = Or check for another cause
 heading-candidates = Find the cause
 heading-restart = Restart the consumer
-step-restart-ended = Unless another instance has replaced it, restart the consumer. Its process may still run without consuming. It repeats the records since its last commit.
-step-candidate = Check for "{ $cause }" ({ $code }). { $how }
-step-other-candidate = Or, if step 1 rules that cause out, check for "{ $cause }" ({ $code }). { $how }
-step-if-failing-again = Only if the coordinator fails again: { $remedy }
-step-alternative = Or: { $remedy }
-step-fewer-records = Take fewer records per poll. If the batch had the default { $records } records, all equally slow, { $fewer } would take about { $seconds } s. If you have set another number, lower it in proportion.
-step-longer-session = Or raise the session timeout. This is twice the silence of up to { $gap } s in the log; keep yours if it is higher. A crash then takes that long to detect.
-step-fewer-than-set = Take fewer records per poll. If the batch had the configured { $records } records, all equally slow, { $fewer } would take about { $seconds } s.
-step-longer-interval = { $records ->
-    [0] Allow
-   *[other] Or allow
-} more time between polls. { $basis ->
+step-restart-ended =
+    .condition = Skip this if another instance has replaced it.
+    .action = Restart the consumer.
+    .note = Its process may still run without consuming. It repeats the records since its last commit.
+step-candidate =
+    .action = Check for "{ $cause }" ({ $code }).
+    .note = { $how }
+step-other-candidate =
+    .action = If step 1 rules that cause out, check for "{ $cause }" ({ $code }).
+    .note = { $how }
+step-if-failing-again = Go on only if the coordinator fails again.
+step-fewer-records =
+    .action = Take fewer records per poll.
+    .note = If the batch had the default { $records } records, all equally slow, { $fewer } would take about { $seconds } s. If you have set another number, lower it in proportion.
+step-longer-session =
+    .or = Or tolerate pauses
+    .action = Raise the session timeout.
+    .note = This is twice the silence of up to { $gap } s in the log; keep yours if it is higher. A crash then takes that long to detect.
+step-fewer-than-set =
+    .action = Take fewer records per poll.
+    .note = If the batch had the configured { $records } records, all equally slow, { $fewer } would take about { $seconds } s.
+step-longer-interval =
+    .or = Or make the interval longer
+    .action = Allow more time between polls.
+    .note = { $basis ->
     [default] Use this value only if yours is the default { $limit } s: it
    *[other] This
 } is twice the longest measured gap, { $gap } s. A hung consumer then keeps its partitions longer.
@@ -433,7 +451,9 @@ note-volume = { $file }: { $verdict }. Analyze the volume alone for its findings
 note-table = { $file }:{ $line }: { $code }: { $finding }
 note-table-error = { $file }:{ $line }: not read: { $reason }
 note-table-lag = A group in the tables lags. Analyze the tables alone to see where, and compare two snapshots to see whether it catches up.
-step-analyze-tables = Run `kaas-orrery analyze` on the same tables. It says how urgent their findings are, and has the steps for each.
+step-analyze-tables =
+    .action = Run `kaas-orrery analyze` on the same tables.
+    .note = It says how urgent their findings are, and has the steps for each.
 hidden = kaas-orrery analyze --redact describes this without names.
 replay-limit = Only the first { $limit } diagnoses are replayed.
 

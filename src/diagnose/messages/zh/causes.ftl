@@ -12,19 +12,32 @@ poll-timeout-confirmation = 消费者会记录 { $library ->
     [no] {""}
    *[any] Java 指标 `time-between-poll-max` 给出最长间隔。
 }从未加入组的客户端（`assign()`、重置工具）并非处理过慢：有成员的组会拒绝它的提交。
-poll-timeout-advice-batch = 让每批处理在 poll 间隔内完成。调低 { $batch }，或把 { $poll } 调到高于最慢一批的处理时间。卡住的消费者也会因此更久地占用分区。
+poll-timeout-advice-batch =
+    .action = 让每批处理在 poll 间隔内完成。
+    .note = 调低 { $batch }，或把 { $poll } 调到高于最慢一批的处理时间。卡住的消费者也会因此更久地占用分区。
 poll-timeout-advice-librdkafka = 把 { $poll } 调到高于最长处理时间。
-poll-timeout-advice-pause = 如果处理时间没有上限，请暂停分区并继续 poll，由另一个线程处理记录。此时须设置 `enable.auto.offset.store=false` 并在处理完成后才保存 Offset，否则崩溃会丢失记录。{ commit-during-rebalance-advice-store }
+poll-timeout-advice-pause =
+    .warning = 在把工作交给其他线程之前，请设置 `enable.auto.offset.store=false` 并在处理之后存储每个 Offset，否则崩溃会丢失记录。
+    .action = 如果处理时间没有上限，请暂停这些分区并继续 poll，由另一个线程完成工作。
+    .note = { commit-during-rebalance-advice-store }
 poll-timeout-advice-kafkajs = 在 `eachMessage` 或 `eachBatch` 的耗时处理中调用 `heartbeat()`，并把 `rebalanceTimeout` 调到高于最长处理时间。
 poll-timeout-advice-sarama = `session.Context()` 结束后应立即从 `ConsumeClaim` 返回，并让 { $poll } 高于最长处理时间。
-poll-timeout-advice-kafka-go = 该客户端没有 poll 间隔限制。传给 `Generation.Start` 的函数须在其 context 结束后的 { $poll } 之内返回。
+poll-timeout-advice-kafka-go =
+    .action = 传给 `Generation.Start` 的函数须在其 context 结束后的 { $poll } 之内返回。
+    .note = 该客户端没有 poll 间隔限制。
 poll-timeout-advice-franz-go = 使用 `kgo.BlockRebalanceOnPoll` 时，请用 `PollRecords` 限制每批的大小，并在 { $poll } 之内调用 `AllowRebalance`。
 poll-timeout-advice-aiokafka = 除非设置 { $batch } 或传入 `max_records`，否则 `getmany()` 返回的记录数没有上限。
-poll-timeout-advice-spring = 检查错误处理器的退避时间。它也计算在内；延迟较长时请使用 `ContainerPausingBackOffHandler`，它会继续 poll。
+poll-timeout-advice-spring =
+    .action = 检查错误处理器的退避时间。
+    .note = 它也计算在内；延迟较长时请使用 `ContainerPausingBackOffHandler`，它会继续 poll。
 poll-timeout-advice-streams = 检查 processor 和 punctuator 中的阻塞调用；它们在执行 poll 的线程上运行。
-poll-timeout-advice-worker = 通过线程转储找出在启动或停止时阻塞 herder 线程的 connector 或任务。如果只是较慢，请在 worker 配置中调高 { $poll }。
+poll-timeout-advice-worker =
+    .action = 通过线程转储找出在启动或停止时阻塞 herder 线程的 connector 或任务。
+    .note = 如果只是较慢，请在 worker 配置中调高 { $poll }。
 poll-timeout-advice-task = 请在 connector 配置中设置这些项，并检查 `put()` 写入的目标系统。
-poll-timeout-advice-no-records = 如果该组不读取记录而只用于选举 leader（如 Schema Registry），调整消费者配置没有作用。请通过线程转储找出阻塞该成员线程的原因，并检查进程是否有长时间的 GC 停顿。
+poll-timeout-advice-no-records =
+    .condition = 如果该组不读取记录而只用于选举 leader（如 Schema Registry），调整消费者配置没有作用。
+    .action = 请通过线程转储找出阻塞该成员线程的原因，并检查进程是否有长时间的 GC 停顿。
 
 session-timeout-title = 消费者停止发送心跳
 session-timeout-repair = 查明心跳停止的原因
@@ -33,19 +46,36 @@ session-timeout-confirmation = 协调器日志会显示 `heartbeat expiration` �
     [kafka] {""}
    *[any] ；kaas 不记录这两者
 }。在此之前，消费者日志若有一段空白，问题多在其进程；若有请求超时，则多在协调器或网络。
-session-timeout-advice-kafkajs = 客户端在处理函数运行期间不发送心跳。请在耗时处理中调用 `heartbeat()`。
+session-timeout-advice-kafkajs =
+    .action = 客户端在处理函数运行期间不发送心跳。
+    .note = 请在耗时处理中调用 `heartbeat()`。
 session-timeout-advice-kafkajs-timeout = 如果处理过程中无法调用它，请把 `sessionTimeout` 调到高于最长处理时间。
-session-timeout-advice-aiokafka = 心跳与应用代码共用事件循环。请设置 `enable_auto_commit=False`，把阻塞调用放入 `run_in_executor`，await 其结果后再调用 `commit()`。否则自动提交会在处理期间提交 `getmany()` 返回的全部记录，崩溃时会丢失尚未处理的记录。
-session-timeout-advice-kafka-python = 心跳由 Python 线程发送。请检查长时间持有 GIL 的原生代码，且不要跨 `fork()` 使用消费者。
-session-timeout-advice-broker = 如果会话只在连接某一个 broker 时超时，请先检查该 broker 以及到它的网络。调高会话超时只会掩盖故障。
+session-timeout-advice-aiokafka =
+    .action = 心跳与应用代码共用事件循环。
+    .note = 请设置 `enable_auto_commit=False`，把阻塞调用放入 `run_in_executor`，await 其结果后再调用 `commit()`。否则自动提交会在处理期间提交 `getmany()` 返回的全部记录，崩溃时会丢失尚未处理的记录。
+session-timeout-advice-kafka-python =
+    .action = 心跳由 Python 线程发送。
+    .note = 请检查长时间持有 GIL 的原生代码，且不要跨 `fork()` 使用消费者。
+session-timeout-advice-broker =
+    .action = 如果会话只在连接某一个 broker 时超时，请先检查该 broker 以及到它的网络。
+    .note = 调高会话超时只会掩盖故障。
 session-timeout-advice-process = 检查进程是否因内存不足被终止、出现长时间 GC 停顿或网络故障。
 session-timeout-advice-close = 退出时请关闭消费者；即便如此，静态成员{ $java ->
     [no] 仍会
    *[any] 以及 classic 协议下默认配置的 Kafka Streams 仍会
 }留在组内。
-session-timeout-advice-classic = 如需容忍停顿，请调高 { $session }。发现崩溃所需的时间也会随之变长。
-session-timeout-advice-consumer = 如需容忍停顿，请运行 `{ $bin }kafka-configs{ $sh } { $connection } --alter --entity-type groups --entity-name { $group } --add-config consumer.session.timeout.ms=60000`。超过 60 秒时，须先调高 broker 的 `group.consumer.max.session.timeout.ms`。
-session-timeout-advice-streams = 使用 `group.protocol=streams` 时，如需容忍停顿，请运行 `{ $bin }kafka-configs{ $sh } { $connection } --alter --entity-type groups --entity-name { $group } --add-config streams.session.timeout.ms=60000`。超过 60 秒时，须先调高 broker 的 `group.streams.max.session.timeout.ms`。这类组用 `kafka-streams-groups.sh` 查看。
+session-timeout-advice-classic =
+    .or = 或者容忍停顿
+    .action = 调高 { $session }。
+    .note = 发现崩溃所需的时间也会变长。
+session-timeout-advice-consumer =
+    .or = 或者容忍停顿
+    .action = 请运行 `{ $bin }kafka-configs{ $sh } { $connection } --alter --entity-type groups --entity-name { $group } --add-config consumer.session.timeout.ms=60000`。
+    .note = 超过 60 秒时，须先调高 broker 的 `group.consumer.max.session.timeout.ms`。
+session-timeout-advice-streams =
+    .or = 或者容忍停顿
+    .action = 使用 `group.protocol=streams` 时，请运行 `{ $bin }kafka-configs{ $sh } { $connection } --alter --entity-type groups --entity-name { $group } --add-config streams.session.timeout.ms=60000`。
+    .note = 超过 60 秒时，须先调高 broker 的 `group.streams.max.session.timeout.ms`。这类组用 `kafka-streams-groups.sh` 查看。
 
 member-churn-title = 消费者反复加入和离开
 member-churn-repair = 避免消费者反复离开
@@ -56,17 +86,27 @@ member-churn-confirmation = 协调器日志会显示哪个客户端 ID 反复加
 }
 member-churn-advice-source = 让消费者持续运行，不要反复创建。
 member-churn-advice-scripts = 健康检查和脚本应使用各自的组 ID；新的组没有 Offset。
-member-churn-advice-worker = 查明 worker 重启的原因。已离开的 worker 的任务最长在 `scheduled.rebalance.max.delay.ms`（默认 5 分钟）内不会被重新分配。
-member-churn-advice-kafkajs = 处理函数抛出的错误在重试耗尽后会使消费者重启。请在其日志中查找 `Crash`。
-member-churn-advice-sarama = 任何一个 `ConsumeClaim` 返回都会结束整个会话并触发重平衡。记录处理失败时，请先重试或将其存入死信主题，再继续处理：标记后面的记录会使提交越过失败的记录，导致它丢失。两者都不成功时，请不要标记，直接返回。
-member-churn-advice-static = { $library ->
+member-churn-advice-worker =
+    .action = 查明 worker 重启的原因。
+    .note = 已离开的 worker 的任务最长在 `scheduled.rebalance.max.delay.ms`（默认 5 分钟）内不会被重新分配。
+member-churn-advice-kafkajs =
+    .action = 请在其日志中查找 `Crash`。
+    .note = 处理函数抛出的错误在重试耗尽后会使消费者重启。
+member-churn-advice-sarama =
+    .warning = 任何一个 `ConsumeClaim` 返回都会结束整个会话并触发重平衡。
+    .action = 记录处理失败时，请先重试或将其存入死信主题，再继续处理：标记后面的记录会使提交越过失败的记录，导致它丢失。
+    .note = 两者都不成功时，请不要标记，直接返回。
+member-churn-advice-static =
+    .or = 或者改用静态成员
+    .action = { $library ->
     [Sarama] 设置各自的 `Consumer.Group.InstanceId` 且 `Config.Version` 不低于 2.3 时
     [franz-go] 设置各自的 `kgo.InstanceID` 后
     [kafka-python] 在较新的版本中，设置各自的 `group_instance_id` 后
     [aiokafka] 在较新的版本中，设置各自的 `group_instance_id` 后
     [any] 设置各自的 `group.instance.id`（较新的 Python 客户端中为 `group_instance_id`，franz-go 中为 `kgo.InstanceID`，Sarama 中为 `Consumer.Group.InstanceId`，且 `Config.Version` 不低于 2.3）后
    *[other] 设置各自的消费者属性 `group.instance.id` 后
-}，消费者在会话超时内重启不会触发重平衡，在此期间它的分区无人消费。在 classic 协议下，重启时新增的主题可能直到下一次重平衡才被分配：请让它从最早的 Offset 开始，否则消费者组会跳过记录；再让一个成员停止超过会话超时，以强制重平衡。
+}，消费者在会话超时内重启不会触发重平衡，在此期间它的分区无人消费。
+    .note = 在 classic 协议下，重启时新增的主题可能直到下一次重平衡才被分配：请让它从最早的 Offset 开始，否则消费者组会跳过记录；再让一个成员停止超过会话超时，以强制重平衡。
 member-churn-advice-unreleased = 静态成员无法应对崩溃：旧会话过期之前，重启会因 `UNRELEASED_INSTANCE_ID` 而失败。
 
 coordinator-moved-title = 协调器迁移到了另一个 broker
@@ -80,18 +120,28 @@ coordinator-moved-confirmation = 原协调器的日志会显示它为何停止�
     [yes] Java 消费者日志中的 `Discovered group coordinator` 会给出两个 broker。
    *[any] 消费者日志中的 `Discovered group coordinator`（Java）或 `changing coordinator`（librdkafka，需设置 `debug=cgrp`）会给出两个 broker。
 }
-coordinator-moved-advice-offsets = 检查 Offset 是否丢失：查找 `Found no committed offset`（Java），或将 `/data/__cluster/__consumer_offsets` 中该组的文件与之前的快照比较。受影响的分区会从 { $start } 指定的位置重新开始，跳过或重复处理记录。
-coordinator-moved-advice-restore = 如果 Offset 已丢失，请恢复。在页面中或用 `kaas-orrery diff --restore` 比较新旧快照，可得到恢复步骤。
+coordinator-moved-advice-offsets =
+    .action = 检查 Offset 是否丢失：查找 `Found no committed offset`（Java），或将 `/data/__cluster/__consumer_offsets` 中该组的文件与之前的快照比较。
+    .note = 受影响的分区会从 { $start } 指定的位置重新开始，跳过或重复处理记录。
+coordinator-moved-advice-restore =
+    .action = 如果 Offset 已丢失，请恢复。
+    .note = 在页面中或用 `kaas-orrery diff --restore` 比较新旧快照，可得到恢复步骤。
 coordinator-moved-advice-wait = 确认消费者在一分钟内重新连接。
 coordinator-moved-advice-reconnect = 如果有消费者未重新连接，请重启客户端（未提交的记录会被再次处理）并升级其版本。
 coordinator-moved-advice-progress = 确认已提交的 Offset 仍在前进。
 coordinator-moved-advice-restart = 如果有积压而一分钟内没有前进，请重启客户端（未提交的记录会被再次处理）。
 coordinator-moved-advice-stopped = 如果这次迁移不在计划之内，请查明原协调器停止的原因。
 coordinator-moved-advice-silent = 如果发往原协调器的请求超时，请检查该 broker 是否有长时间 GC 停顿、磁盘卡顿、主机或网络故障。
-coordinator-moved-advice-kafka = 今后重启时请使用受控关闭。用 SIGTERM 停止 broker，并留出时间。强制终止后，故障切换最长需要 `broker.session.timeout.ms`，默认为 9 秒。
-coordinator-moved-advice-kaas = 重启下一个 broker 之前，请用新的文件名备份 Offset 文件，并保留之前的快照：如果迁移已抹掉 Offset，只有它们还存有这些 Offset。
+coordinator-moved-advice-kafka =
+    .action = 今后重启时请使用受控关闭。
+    .note = 用 SIGTERM 停止 broker，并留出时间。强制终止后，故障切换最长需要 `broker.session.timeout.ms`，默认为 9 秒。
+coordinator-moved-advice-kaas =
+    .action = 重启下一个 broker 之前，请用新的文件名备份 Offset 文件，并保留之前的快照。
+    .note = 如果迁移已抹掉 Offset，只有它们还存有这些 Offset。
 coordinator-moved-advice-stable = 重启之前还要确认该组为 Stable 且每个消费者对应一个成员：`{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --state`。
-coordinator-moved-advice-check = 之后请确认每个分区仍有已提交的 Offset。没有 Offset 的分区会跳过或重复处理记录。
+coordinator-moved-advice-check =
+    .action = 之后请确认每个分区仍有已提交的 Offset。
+    .note = 没有 Offset 的分区会跳过或重复处理记录。
 
 coordinator-unavailable-title = 消费者组没有可用的协调器
 coordinator-unavailable-repair = 让该组有可用的协调器
@@ -102,12 +152,23 @@ coordinator-unavailable-confirmation = 在 Kafka 上请保存 `{ $bin }kafka-top
 }
 coordinator-unavailable-confirmation-stuck = 如果 `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --state` 有响应，说明协调器正常，只是这个客户端没有找到它。
 coordinator-unavailable-confirmation-silent = 请在消费者所在主机和另一台主机上运行 `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --state`。都失败则问题多在 broker，只有一处失败则多在网络。如果都有响应，不要重启 broker，请在协调器日志中查找停顿或重启。
-coordinator-unavailable-advice-replicas = 如果持有该组 Offset 分区副本的 broker 已停止，请启动它们；`{ $bin }kafka-topics{ $sh } { $connection } --describe --topic __consumer_offsets` 会列出它们。
+coordinator-unavailable-advice-replicas =
+    .action = 如果持有该组 Offset 分区副本的 broker 已停止，请启动它们。
+    .note = `{ $bin }kafka-topics{ $sh } { $connection } --describe --topic __consumer_offsets` 会列出它们。
 coordinator-unavailable-advice-client = 如果一分钟后仍有客户端卡住，请重启并升级它；未提交的记录会被再次处理。
-coordinator-unavailable-advice-replication = 如果该主题只有一个副本，请用 `kafka-reassign-partitions.sh` 再增加两个。如果它不存在，请检查 `offsets.topic.replication.factor`。
-coordinator-unavailable-advice-min-isr = 写入需要 `min.insync.replicas` 个同步副本。请让该设置小于 `__consumer_offsets` 的副本数。把它降到 1 可能在下次故障时丢失提交。
-coordinator-unavailable-advice-topic = 如果无法创建 `__consumer_offsets`，请启动更多 broker，或把 `offsets.topic.replication.factor` 设为不超过 broker 的数量。单个 broker 需要 `offsets.topic.replication.factor=1`。
-coordinator-unavailable-advice-no-broker = 如果没有任何 broker 被视为存活，请检查每个 broker 的 `listeners` 和 `advertised.listeners`，以及它能否连接控制器或 ZooKeeper。此时调整副本因子没有用。
+coordinator-unavailable-advice-replication =
+    .action = 如果该主题只有一个副本，请用 `kafka-reassign-partitions.sh` 再增加两个。
+    .note = 如果它不存在，请检查 `offsets.topic.replication.factor`。
+coordinator-unavailable-advice-min-isr =
+    .warning = `min.insync.replicas` 为 1 时，下一次故障可能丢失提交。
+    .action = 让 `min.insync.replicas` 低于 `__consumer_offsets` 的副本因子。
+    .note = 写入需要这么多个同步副本。
+coordinator-unavailable-advice-topic =
+    .action = 如果无法创建 `__consumer_offsets`，请启动更多 broker，或把 `offsets.topic.replication.factor` 设为不超过 broker 的数量。
+    .note = 单个 broker 需要 `offsets.topic.replication.factor=1`。
+coordinator-unavailable-advice-no-broker =
+    .action = 如果没有任何 broker 被视为存活，请检查每个 broker 的 `listeners` 和 `advertised.listeners`，以及它能否连接控制器或 ZooKeeper。
+    .note = 此时调整副本因子没有用。
 coordinator-unavailable-advice-size = 如果无法保存分配方案，请查看协调器日志中的异常。
 coordinator-unavailable-advice-limit = 若为 `RecordTooLargeException`，请调高 `__consumer_offsets` 的 `max.message.bytes`，或减少成员或主题。
 coordinator-unavailable-advice-network = 如果协调器没有响应，请检查消费者能否连接其 `advertised.listeners` 中的地址。
@@ -119,18 +180,34 @@ coordinator-unavailable-advice-failed-load = 如果无效，请在 broker 日志
 coordinator-unavailable-advice-stuck = 如果迁移几分钟后某个客户端仍被拒绝，请重启该客户端（未提交的记录会被重复处理）并升级。
 coordinator-unavailable-advice-listeners = 如果新进程也被拒绝，请检查协调器的 `advertised.listeners` 及其日志。
 coordinator-unavailable-advice-load = 如果协调器无法加载其 Offset 分区，请查看日志中的异常。
-coordinator-unavailable-advice-take-over = 若有其他同步副本，请停止该 broker，由该副本接管。不要删除该分区的文件：没有其他副本时，其中所有的组都会丢失 Offset。
-coordinator-unavailable-advice-refuses-kaas = 如果给出的协调器持续返回 `NOT_COORDINATOR`，各 broker 持有的 assignment.json 版本可能不同。请分析 `/data/__cluster` 的快照。
-coordinator-unavailable-advice-kaas = 控制器不会替换被冻结的 broker：如果协调器没有响应，请停止其各组以及按哈希放置的组的消费者，然后运行 `kaas-orrery guard --release "${"{RELEASE:?}"}"{ $scope } --ignore code=broker-not-back --expect-restart -- kubectl{ $scope } delete pod "${"{POD:?}"}"`。$POD 是它的 pod。如果通过，等新的 pod 就绪后再启动消费者。
+coordinator-unavailable-advice-take-over =
+    .warning = 不要删除该分区的文件：没有其他副本时，其中所有的组都会丢失 Offset。
+    .action = 若有其他同步副本，请停止该 broker，由该副本接管。
+coordinator-unavailable-advice-refuses-kaas =
+    .action = 如果给出的协调器持续返回 `NOT_COORDINATOR`，各 broker 持有的 assignment.json 版本可能不同。
+    .note = 请分析 `/data/__cluster` 的快照。
+coordinator-unavailable-advice-kaas =
+    .action = 检查该组协调器的 Pod 是否就绪并有响应。
+    .note = 控制器不会替换冻结的 broker。接下来的步骤会替换它，因此如果它有响应，请跳过这些步骤。
 coordinator-unavailable-advice-lease = 确认 `kubectl{ $scope } get lease kaas-controller` 给出的是运行中的 broker。
-coordinator-unavailable-advice-analyze = 如果 assignment.json 没有为该消费者组指定存活的 broker，请分析 kaas 卷的快照。分析结果会给出让该组重新获得协调器的步骤。
-coordinator-unavailable-advice-absent = 如果只有一个客户端长时间没有协调器，而集群中的其他客户端都在提交，请在下次发生时转储其线程，并升级它。重启会让它重新查找协调器，并重复处理上次提交之后的记录。
-coordinator-unavailable-advice-volume = 如果控制器无法写入 assignment.json，请检查卷的剩余空间、inode、挂载和权限。在各组重新提交之前不要重启 broker，因为最新的 Offset 可能只存在于内存中。
-coordinator-unavailable-advice-api = 如果控制器反复失去 Lease，请检查 broker 能否及时访问 Kubernetes API，以及是否有权更新 Lease。在此期间不要重启 broker。每一任新控制器都可能迁移组，而迁移可能丢失已提交的 Offset。
-coordinator-unavailable-advice-recompute = 共享卷恢复写入后，先用 `kaas-orrery copy` 保存 Offset，因为迁移的组可能丢失 Offset。然后创建并删除一个主题，让控制器写入新的分配。kaas 不会重试失败的更新。
-coordinator-unavailable-advice-stop-all = 如果控制器失去了接收心跳的服务，先停止所有组的消费者。它的重启会迁移消费者组，而迁移可能抹掉 Offset。
-coordinator-unavailable-advice-controller = 重启记录了“heartbeat gRPC server exited”的 Pod。
-coordinator-unavailable-advice-start-all = 如果通过了，再重新启动消费者。
+coordinator-unavailable-advice-analyze =
+    .action = 如果 assignment.json 没有为该消费者组指定存活的 broker，请分析 kaas 卷的快照。
+    .note = 分析结果会给出让该组重新获得协调器的步骤。
+coordinator-unavailable-advice-absent =
+    .action = 如果只有一个客户端长时间没有协调器，而集群中的其他客户端都在提交，请在下次发生时转储其线程，并升级它。
+    .note = 重启会让它重新查找协调器，并重复处理上次提交之后的记录。
+coordinator-unavailable-advice-volume =
+    .warning = 在各组重新提交之前不要重启 broker，因为最新的 Offset 可能只存在于内存中。
+    .action = 检查控制器写入 assignment.json 所在卷的剩余空间、inode、挂载和权限。
+coordinator-unavailable-advice-api =
+    .warning = Lease 不断易主期间不要重启 broker。每个新控制器都可能迁移消费者组，而迁移可能丢失已提交的 Offset。
+    .action = 确认 broker 能无延迟地访问 Kubernetes API，并且有权更新控制器的 Lease。
+coordinator-unavailable-advice-recompute =
+    .action = 等待卷恢复写入。
+    .note = kaas 不会重试失败的更新，因此即使恢复了也需要执行接下来的步骤。
+coordinator-unavailable-advice-controller =
+    .action = 查找日志中出现“heartbeat gRPC server exited”的 Pod。
+    .note = 该 Pod 是控制器，重启之前收不到任何心跳。接下来的步骤只适用于这种情况。
 coordinator-unavailable-advice-listed = 在新的快照中确认每个 broker 都被列为存活。
 
 rebalance-timeout-title = 某个消费者拖延了重平衡
@@ -150,17 +227,32 @@ rebalance-timeout-confirmation-listener = 在消费者卡住期间转储其调�
 rebalance-timeout-confirmation-unserved = 在消费者等待期间转储其调用栈，可以看出它是在处理记录，还是停在重平衡回调中。
 rebalance-timeout-advice-work = 缩小每批的处理量，并让重平衡回调尽快返回。
 rebalance-timeout-advice-stop = 请停止卡住的消费者。
-rebalance-timeout-advice-listener = 如果撤销监听器阻塞，请通过线程转储查看它在等待什么，并为该等待设置超时。重启该消费者可以解除对组的阻塞，上次提交之后的记录会被再次处理。如果监听器不再等待未完成的工作，它就不能提交这些工作的 Offset，否则崩溃会丢失这些记录。
-rebalance-timeout-advice-pending = 如果组在等待一个待加入成员，请查明该客户端为何中断加入。请在其日志中查找该 ID 过期前一个会话超时处的关闭、崩溃或重连。这种等待无需重启即可结束。
-rebalance-timeout-advice-unserved = 如果 librdkafka 在等待应用，请更频繁地调用 poll，并缩短重平衡回调。除非语言绑定代为调用，回调必须调用 `assign`、`unassign` 或其增量形式。重启卡住的消费者可使组恢复，但上次提交之后的记录会被重复处理。
-rebalance-timeout-advice-limit = 重平衡超时即 { $poll }。调高它可以保留该成员，但其他成员要等得更久。
-rebalance-timeout-advice-aiokafka = 重平衡超时即 `rebalance_timeout_ms`，默认等于 { $session }。调高它可以保留该成员，但其他成员要等得更久。
+rebalance-timeout-advice-listener =
+    .warning = 如果监听器不再等待未完成的工作，它就不能提交这些工作的 Offset，否则崩溃会丢失这些记录。
+    .action = 如果撤销监听器阻塞，请通过线程转储查看它在等待什么，并为该等待设置超时。
+    .note = 重启该消费者可以解除对组的阻塞，上次提交之后的记录会被再次处理。
+rebalance-timeout-advice-pending =
+    .action = 如果组在等待一个待加入成员，请查明该客户端为何中断加入。
+    .note = 请在其日志中查找该 ID 过期前一个会话超时处的关闭、崩溃或重连。这种等待无需重启即可结束。
+rebalance-timeout-advice-unserved =
+    .action = 如果 librdkafka 在等待应用，请更频繁地调用 poll，并缩短重平衡回调。
+    .note = 除非语言绑定代为调用，回调必须调用 `assign`、`unassign` 或其增量形式。重启卡住的消费者可使组恢复，但上次提交之后的记录会被重复处理。
+rebalance-timeout-advice-limit =
+    .or = 或者给该成员更多时间
+    .action = 调高重平衡超时，即 { $poll }。
+    .note = 这样该成员会留在组内，但其他成员要等得更久。
+rebalance-timeout-advice-aiokafka =
+    .or = 或者给该成员更多时间
+    .action = 调高重平衡超时，即 `rebalance_timeout_ms`（默认等于 { $session }）。
+    .note = 这样该成员会留在组内，但其他成员要等得更久。
 
 coordinator-loading-title = 协调器仍在加载消费者组
 coordinator-loading-repair = 等待协调器完成加载
 coordinator-loading-explanation = 新协调器要读完整个 `__consumer_offsets` 分区，才会接受加入和提交。分区很大时耗时很长，通常是因为日志压缩已停止。
 coordinator-loading-confirmation = 新协调器日志中的 `Finished loading` 给出耗时。它的 `log-cleaner.log` 可以说明压缩是否在运行。
-coordinator-loading-advice-wait = 如果正在加载，请等到出现 `Finished loading`；重启 broker 会使加载从头开始。
+coordinator-loading-advice-wait =
+    .action = 如果正在加载，请等到出现 `Finished loading`。
+    .note = 重启 broker 会使加载从头开始。
 coordinator-loading-advice-client = 如果一分钟后仍有客户端卡住，请重启并升级它。
 coordinator-loading-advice-cleaner = 如果 `__consumer_offsets` 持续增长，请用 `{ $bin }kafka-log-dirs{ $sh } { $connection } --describe --topic-list __consumer_offsets` 检查分区大小。
 coordinator-loading-advice-repair = 如果有分区持续增长，请修复 log cleaner，其错误见 `log-cleaner.log`。
@@ -173,56 +265,96 @@ metadata-changed-confirmation = { $java ->
    *[any] 组 leader 日志中的 `cached metadata has changed` 会列出变化前后的分区数。
 }使用 `group.protocol=consumer` 时，协调器日志会显示该变化。
 metadata-changed-confirmation-skipped = 该分区必须是当时新增的，并且 `{ $bin }kafka-get-offsets{ $sh } { $connection } --topic { $topic } --time earliest` 给出的该分区 Offset 必须更小。
-metadata-changed-advice-expected = 每次变化引起一次重平衡是正常的。如果反复发生，请收窄订阅模式，并让所有成员订阅相同的主题。
+metadata-changed-advice-expected =
+    .condition = 每次变化引起一次重平衡是正常的。
+    .action = 如果反复重平衡，请缩小订阅模式的范围，并让所有成员订阅相同的主题。
 metadata-changed-advice-new-partitions = 新分区没有 Offset：如果 { $start } 从末尾开始，它最初的记录会被跳过。
-metadata-changed-advice-skipped = 要补读被跳过的记录，请把所有新增分区重置到第一个 Offset。这些分区中所有已读的记录都会被重复处理。
-metadata-changed-advice-earliest = 再次添加分区之前，请把 { $reset } 设为 `earliest`。此后，消费者组若丢失某个分区的 Offset，也会从头重读该分区。
-metadata-changed-advice-cooperative = 在 { $assignor } 中使用 `CooperativeStickyAssignor` 后，成员可以继续消费不需要迁移的分区。切换时需要发布两次，第一次同时配置两种分配器。与 `range` 不同，它不会把多个主题的同号分区分给同一个成员。使用自动提交时，重平衡期间处理的记录可能被重复处理。
-metadata-changed-advice-librdkafka = 在 { $assignor } 中使用 `cooperative-sticky` 后，成员可以继续消费不需要迁移的分区。切换前须停止所有成员；此后重平衡回调必须使用 `incremental_assign` 和 `incremental_unassign`。与 `range` 不同，它不会把多个主题的同号分区分给同一个成员。
-metadata-changed-advice-sarama = 自 Sarama 1.61 起，使用 `NewBalanceStrategyCooperativeSticky()` 后，成员可以继续消费不需要迁移的分区。切换时需要发布两次，第一次同时配置两种策略。`Messages()` 关闭时 `ConsumeClaim` 必须返回。
+metadata-changed-advice-skipped =
+    .action = 要补读被跳过的记录，请把所有新增分区重置到第一个 Offset。
+    .note = 这些分区中所有已读的记录都会被重复处理。
+metadata-changed-advice-earliest =
+    .action = 再次添加分区之前，请把 { $reset } 设为 `earliest`。
+    .note = 此后，消费者组若丢失某个分区的 Offset，也会从头重读该分区。
+metadata-changed-advice-cooperative =
+    .action = 在 { $assignor } 中使用 `CooperativeStickyAssignor` 后，成员可以继续消费不需要迁移的分区。
+    .note = 切换时需要发布两次，第一次同时配置两种分配器。与 `range` 不同，它不会把多个主题的同号分区分给同一个成员。使用自动提交时，重平衡期间处理的记录可能被重复处理。
+metadata-changed-advice-librdkafka =
+    .action = 在 { $assignor } 中使用 `cooperative-sticky` 后，成员可以继续消费不需要迁移的分区。
+    .note = 切换前须停止所有成员；此后重平衡回调必须使用 `incremental_assign` 和 `incremental_unassign`。与 `range` 不同，它不会把多个主题的同号分区分给同一个成员。
+metadata-changed-advice-sarama =
+    .action = 自 Sarama 1.61 起，使用 `NewBalanceStrategyCooperativeSticky()` 后，成员可以继续消费不需要迁移的分区。
+    .note = 切换时需要发布两次，第一次同时配置两种策略。`Messages()` 关闭时 `ConsumeClaim` 必须返回。
 metadata-changed-advice-kafka-go = 只有设置了 `WatchPartitionChanges`，新增分区才会触发重平衡。
 
 offsets-expired-title = 已提交的 Offset 已过期
 offsets-expired-repair = 重新设置 Offset，并避免其过期
 offsets-expired-explanation = 该组没有成员的时间超过了 `offsets.retention.minutes`（默认 7 天），Kafka 因此删除了它及其 Offset。消费者现在从 `auto.offset.reset` 开始，会跳过或重复处理记录。对于仍在运行的组已不再订阅的主题，以及使用 `assign()` 的消费者，Offset 也会在最后一次提交之后经过同样的时间过期。新建的组同样没有 Offset；自 Kafka 4.0 起，查询任何不存在的组都会得到 `GROUP_ID_NOT_FOUND`。较早的版本还可能在空组的首次事务提交期间将其删除（KAFKA-19163）。
 offsets-expired-confirmation = 最后一个消费者停止并经过一个保留期后，协调器日志会显示 `expired offsets`（Kafka 3）或 `tombstone records while cleaning up group metadata`（Kafka 4）。
-offsets-expired-advice-reset = 把该组重置到早于所有分区中最旧的未处理记录的 UTC 时间（`YYYY-MM-DDTHH:mm:SS.sss`）。时间偏晚会跳过记录，偏早会重复处理。把 `--execute` 换成 `--dry-run` 可预览 Offset。
-offsets-expired-advice-retention = 把 broker 的 `offsets.retention.minutes` 调到高于两次运行之间的最长间隔。该设置对所有组生效。
+offsets-expired-advice-reset =
+    .action = 把该组重置到早于所有分区中最旧的未处理记录的 UTC 时间（`YYYY-MM-DDTHH:mm:SS.sss`）。
+    .note = 时间偏晚会跳过记录，偏早会重复处理。把 `--execute` 换成 `--dry-run` 可预览 Offset。
+offsets-expired-advice-retention =
+    .action = 把 broker 的 `offsets.retention.minutes` 调到高于两次运行之间的最长间隔。
+    .note = 该设置对所有组生效。
 
 duplicate-instance-id-title = 两个消费者使用了相同的 group.instance.id
 duplicate-instance-id-repair = 让每个消费者使用自己的 group.instance.id
 duplicate-instance-id-explanation = 一个实例 ID 只能由一个成员持有。classic 协议会隔离较早的消费者。consumer 协议会拒绝较新的消费者，即使较早的那个已经崩溃、只是会话尚未过期。两种错误都是致命的。
 duplicate-instance-id-confirmation = 请查看是否有两个消费者的日志包含相同的实例 ID。`{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --members` 会显示哪台主机持有该 ID。
-duplicate-instance-id-advice-unique = 为每个消费者设置各自的实例 ID，例如 StatefulSet 的 pod 名称，并在启动新进程之前停止旧进程。
+duplicate-instance-id-advice-unique =
+    .action = 为每个消费者设置各自的实例 ID。
+    .note = 例如使用 StatefulSet 的 pod 名称，并在启动新进程之前停止旧进程。
 duplicate-instance-id-advice-task = 去掉 connector 的 `consumer.override.group.instance.id` 和 worker 的 `consumer.group.instance.id`：多个任务会得到相同的值。
 duplicate-instance-id-advice-crash = 崩溃后，请等旧会话过期（默认 45 秒）再重启消费者，或去掉它的实例 ID。
-duplicate-instance-id-advice-stale = 如果使用该 ID 的唯一进程在故障转移后被隔离，请保留 ID 并重启该消费者。上次提交之后的记录会被重复处理。请升级低于 2.6.1 的 broker。
+duplicate-instance-id-advice-stale =
+    .action = 如果使用该 ID 的唯一进程在故障转移后被隔离，请保留 ID 并重启该消费者。
+    .note = 上次提交之后的记录会被重复处理。请升级低于 2.6.1 的 broker。
 
 protocol-mismatch-title = 消费者的分配器或协议不受支持
 protocol-mismatch-repair = 使用该组支持的分配器和协议
 protocol-mismatch-explanation = 消费者无法加入。它与其他成员没有共同的分配器，或使用了 broker 不支持的分配器或协议版本，或 broker 拒绝在 classic 与 consumer 协议之间转换该组。
 protocol-mismatch-confirmation = 将被拒绝的请求版本与 `{ $bin }kafka-broker-api-versions{ $sh } { $connection }` 的输出比较；版本过低时请升级客户端。将被拒绝的分配策略与 `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --state` 的输出比较。
 protocol-mismatch-confirmation-malformed = 请使用消费者所用的地址运行 `kafka-broker-api-versions.sh --bootstrap-server "${"{BOOTSTRAP:?}"}"`，并通过 `--command-config` 传入其安全设置。如果同样失败，请先检查地址和这些设置，再检查客户端。
-protocol-mismatch-advice-java = 把该组当前的分配器加入 { $assignor }。更换分配器需要发布两次：先同时配置两者，再只保留新的。
-protocol-mismatch-advice-librdkafka = 把 `partition.assignment.strategy` 设为该组当前的分配器。librdkafka 不能混用 eager 和 cooperative 分配器，在两者之间切换须先停止所有成员。
-protocol-mismatch-advice-kafkajs = 让所有成员使用相同的 `partitionAssigners`。其他客户端库没有默认的 `RoundRobinAssigner`。
-protocol-mismatch-advice-other = 使用 Go 或 Python 客户端时，请把该组当前的分配器加入消费者的分配器列表。如果客户端库没有该分配器，请让所有成员使用一种共有的分配器，例如 range。
-protocol-mismatch-advice-unknown = 把该组当前的分配器加入消费者的列表。如果客户端库没有它，请让所有成员使用共同支持的分配器，例如 range。
+protocol-mismatch-advice-java =
+    .action = 把该组当前的分配器加入 { $assignor }。
+    .note = 更换分配器需要发布两次：先同时配置两者，再只保留新的。
+protocol-mismatch-advice-librdkafka =
+    .action = 把 `partition.assignment.strategy` 设为该组当前的分配器。
+    .note = librdkafka 不能混用 eager 和 cooperative 分配器，在两者之间切换须先停止所有成员。
+protocol-mismatch-advice-kafkajs =
+    .action = 让所有成员使用相同的 `partitionAssigners`。
+    .note = 其他客户端库没有默认的 `RoundRobinAssigner`。
+protocol-mismatch-advice-other =
+    .action = 使用 Go 或 Python 客户端时，请把该组当前的分配器加入消费者的分配器列表。
+    .note = 如果客户端库没有该分配器，请让所有成员使用一种共有的分配器，例如 range。
+protocol-mismatch-advice-unknown =
+    .action = 把该组当前的分配器加入消费者的列表。
+    .note = 如果客户端库没有它，请让所有成员使用共同支持的分配器，例如 range。
 protocol-mismatch-advice-sarama = 该列表即 { $assignor }，默认只有 range；cooperative-sticky 需要 1.61 版本。
 protocol-mismatch-advice-kafka-go = 该列表即 { $assignor }；没有 cooperative 分配器。
 protocol-mismatch-advice-franz-go = 该列表即 { $assignor }，默认只有 cooperative-sticky。
 protocol-mismatch-advice-kafka-python = 该列表即 { $assignor }；cooperative-sticky 需要 3.0 版本。
 protocol-mismatch-advice-aiokafka = 该列表即 { $assignor }，默认只有 roundrobin。
-protocol-mismatch-advice-streams = 普通消费者不能把 Kafka Streams 的 `application.id` 用作自己的组 ID。新的组没有 Offset，请在首次运行前设置好（使用每行为 `TOPIC,PARTITION,OFFSET` 的文件）。
-protocol-mismatch-advice-worker = 任何消费者都不能使用 worker 的 `group.id`，包括 sink connector 的组 `connect-NAME`。新的组没有 Offset，请在首次运行前设置好（使用每行为 `TOPIC,PARTITION,OFFSET` 的文件）。
-protocol-mismatch-advice-group = 如果另一个应用使用了相同的组 ID，请为它单独设置一个。新的组没有 Offset，请在首次运行前设置好（使用每行为 `TOPIC,PARTITION,OFFSET` 的文件）。
+protocol-mismatch-advice-streams =
+    .action = 普通消费者不能把 Kafka Streams 的 `application.id` 用作自己的组 ID。
+    .note = 新的组没有 Offset，请在首次运行前设置好（使用每行为 `TOPIC,PARTITION,OFFSET` 的文件）。
+protocol-mismatch-advice-worker =
+    .action = 任何消费者都不能使用 worker 的 `group.id`，包括 sink connector 的组 `connect-NAME`。
+    .note = 新的组没有 Offset，请在首次运行前设置好（使用每行为 `TOPIC,PARTITION,OFFSET` 的文件）。
+protocol-mismatch-advice-group =
+    .action = 如果另一个应用使用了相同的组 ID，请为它单独设置一个。
+    .note = 新的组没有 Offset，请在首次运行前设置好（使用每行为 `TOPIC,PARTITION,OFFSET` 的文件）。
 protocol-mismatch-advice-assignor = 遇到 `UNSUPPORTED_ASSIGNOR` 时，消费者应不指定服务端分配器，或指定 broker 的 `group.consumer.assignors` 之一。
 protocol-mismatch-advice-remote = 去掉或改正消费者属性 `group.remote.assignor`。默认的 `uniform` 不保证多个主题的同号分区分给同一成员，`range` 可以。
 protocol-mismatch-advice-classic = 遇到 `UNSUPPORTED_VERSION` 时，请设置消费者属性 `group.protocol=classic`。
 protocol-mismatch-advice-version = 除非集群运行 Kafka 4.0 或更高版本并启用了特性 `group.version=1`，否则请使用 classic 协议。
 protocol-mismatch-advice-version-kaas = 请使用 classic 协议，因为 kaas 不支持 consumer 协议。
-protocol-mismatch-advice-migration = 如果 broker 拒绝转换该组，其日志会给出原因：`group.consumer.migration.policy`、组的大小或自定义分配器的数据。请消除该原因，或停止所有成员后以同一种协议启动。空组可以转换，并保留其 Offset。
-protocol-mismatch-advice-old = 如果 broker 版本太旧，不支持该行提到的配置，请升级 broker 或删除该配置。没有 `group.instance.id`，每次重启都会引发重平衡。没有 `exactly_once_v2`，记录可能被重复处理和写出。
+protocol-mismatch-advice-migration =
+    .action = 如果 broker 拒绝转换该组，请在其日志中查看原因：`group.consumer.migration.policy`、组的规模，或自定义分配器的数据。
+    .note = 请消除该原因，或停止所有成员后以同一种协议启动。空组可以转换，并保留其 Offset。
+protocol-mismatch-advice-old =
+    .action = 如果 broker 版本太旧，不支持该行提到的配置，请升级 broker 或删除该配置。
+    .note = 没有 `group.instance.id`，每次重启都会引发重平衡。没有 `exactly_once_v2`，记录可能被重复处理和写出。
 protocol-mismatch-advice-assign-call = 在重平衡回调中，使用 `cooperative-sticky` 或 `group.protocol=consumer` 时请调用 `incremental_assign` 和 `incremental_unassign`；使用 eager 分配器时请调用 `assign` 和 `unassign`。
 protocol-mismatch-advice-malformed = 如果客户端无法解析响应，请检查端口、TLS 与 SASL 设置以及代理。
 protocol-mismatch-advice-try-java = 如果都正确，请用 Java 客户端连接同一个 broker 试试。
@@ -234,11 +366,15 @@ not-authorized-explanation = 消费者的 principal 没有该组或某个主题�
 not-authorized-confirmation = broker 的授权日志会给出被拒绝的 principal。如需列出该组的 ACL，请运行 `{ $bin }kafka-acls{ $sh } { $connection } --list --group { $group } --resource-pattern-type match`。
 not-authorized-confirmation-topic = broker 的授权日志会给出被拒绝的 principal。如需列出该主题的 ACL，请运行 `{ $bin }kafka-acls{ $sh } { $connection } --list --topic { $topic } --resource-pattern-type match`。
 not-authorized-advice-acl = 检查组 ID 是否拼写有误。
-not-authorized-advice-grant = 如果组 ID 无误，请授权：`{ $bin }kafka-acls{ $sh } { $connection } --add --allow-principal "User:${"{PRINCIPAL:?}"}" --operation Read --group { $group }`。如果该组原本没有 ACL 且启用了 `allow.everyone.if.no.acl.found`，其他 principal 会因此失去访问权限。
+not-authorized-advice-grant =
+    .action = 如果组 ID 无误，请授权：`{ $bin }kafka-acls{ $sh } { $connection } --add --allow-principal "User:${"{PRINCIPAL:?}"}" --operation Read --group { $group }`。
+    .note = 如果该组原本没有 ACL 且启用了 `allow.everyone.if.no.acl.found`，其他 principal 会因此失去访问权限。
 not-authorized-advice-changed = 如果消费者此前工作正常，请查明发生了什么变化：ACL、凭据还是 principal。
 not-authorized-advice-authorizer = 如果都没有变，请在 broker 日志中查看授权器是否不可用或仍在加载。
 not-authorized-advice-topic = 如果涉及主题，请检查主题名是否拼写有误。
-not-authorized-advice-grant-topic = 如果主题名无误，请授权：`{ $bin }kafka-acls{ $sh } { $connection } --add --allow-principal "User:${"{PRINCIPAL:?}"}" --operation Read --topic { $topic }`；生产者需要的是 `Write`。如果该主题原本没有 ACL 且启用了 `allow.everyone.if.no.acl.found`，其他 principal 会因此失去访问权限。
+not-authorized-advice-grant-topic =
+    .action = 如果主题名无误，请授权：`{ $bin }kafka-acls{ $sh } { $connection } --add --allow-principal "User:${"{PRINCIPAL:?}"}" --operation Read --topic { $topic }`；生产者需要的是 `Write`。
+    .note = 如果该主题原本没有 ACL 且启用了 `allow.everyone.if.no.acl.found`，其他 principal 会因此失去访问权限。
 not-authorized-advice-task = sink connector 的组是 `connect-NAME`。它的凭据来自 `consumer.` 和 `consumer.override.` 设置，而不是 worker 自己的凭据。
 not-authorized-advice-streams = 组 ID 即 `application.id`。
 
@@ -254,17 +390,25 @@ conflicting-settings-repair = 修正消费者的配置
 conflicting-settings-explanation = 配置相互矛盾时，客户端要么拒绝启动，要么不断失去成员资格。被框架忽略的键不会改变默认值。
 conflicting-settings-confirmation = 消费者实际生效的配置会显示这些值；Java 客户端启动时会以 `ConsumerConfig values` 记录配置。诊断该日志即可检查这些值。
 conflicting-settings-advice-heartbeat = 把 { $heartbeat } 设为不超过 { $session } 的三分之一。
-conflicting-settings-advice-classic = 使用 consumer 协议时，请去掉 { $session } 和 { $heartbeat }。它们由 broker 控制。
+conflicting-settings-advice-classic =
+    .action = 使用 consumer 协议时，请去掉 { $session } 和 { $heartbeat }。
+    .note = 它们由 broker 控制。
 conflicting-settings-advice-assignor = 该协议在 broker 上分配分区，因此还须去掉 { $assignor }。
 conflicting-settings-advice-poll = 把 { $poll } 设为不小于 { $session }；否则 librdkafka 无法启动。
-conflicting-settings-advice-state = 如果 Kafka Streams 的状态目录被锁定，请停止较早的实例，或为每个实例设置各自的 `state.dir`。使用新目录的实例要先恢复状态才会处理记录。
-conflicting-settings-advice-ignored = 请把被忽略的键移到框架会读取的位置：Spring Boot 中是 `spring.kafka.consumer.properties.`，connector 中是 `consumer.override.`，Connect worker 中是 `consumer.`，Quarkus 和 Micronaut 中是 `kafka.` 或对应的 channel。Spring Cloud Stream 从 binding 的 `group` 读取组 ID；更改后的组没有 Offset，请先设置好。
+conflicting-settings-advice-state =
+    .action = 如果 Kafka Streams 的状态目录被锁定，请停止较早的实例，或为每个实例设置各自的 `state.dir`。
+    .note = 使用新目录的实例要先恢复状态才会处理记录。
+conflicting-settings-advice-ignored =
+    .action = 请把被忽略的键移到框架会读取的位置：Spring Boot 中是 `spring.kafka.consumer.properties.`，connector 中是 `consumer.override.`，Connect worker 中是 `consumer.`，Quarkus 和 Micronaut 中是 `kafka.` 或对应的 channel。
+    .note = Spring Cloud Stream 从 binding 的 `group` 读取组 ID；更改后的组没有 Offset，请先设置好。
 
 sync-timeout-title = 消费者已加入但没有发送 SyncGroup
 sync-timeout-repair = 找出没有发送 SyncGroup 的消费者
 sync-timeout-explanation = 某个成员完成了 JoinGroup，却没有在重平衡超时内发送 SyncGroup，因此被移除。如果它是组 leader，这段时间内所有成员都得不到分配方案。
 sync-timeout-confirmation = 协调器日志中的 `pending sync request expiration` 一行给出了该成员。该消费者的日志和线程转储会显示它停在何处。
-sync-timeout-advice-restart = 如果该消费者尚未重新加入，请重启它。其他消费者会在没有它的情况下继续。
+sync-timeout-advice-restart =
+    .action = 如果该消费者尚未重新加入，请重启它。
+    .note = 其他消费者会在没有它的情况下继续。
 sync-timeout-advice-leader = 如果它是 leader，请检查自定义分配器是否过慢，或元数据请求是否被阻塞。
 
 group-full-title = 消费者组已达到成员数上限
@@ -282,20 +426,41 @@ duplicate-member-id-title = 两个消费者共用一个成员 ID
 duplicate-member-id-repair = 让每个消费者使用自己的成员 ID
 duplicate-member-id-explanation = 每个 kaas 进程都从 0 开始为成员 ID 编号。故障切换后，新协调器把另一个消费者仍持有的 ID 分配了出去。它把两者当作同一个成员，于是它们消费相同的分区。
 duplicate-member-id-confirmation = 两个消费者日志的最后一条 `Successfully joined group` 具有相同的 `memberId`。
-duplicate-member-id-advice-restart = 重启其中一个消费者，使它获得新的成员 ID。该组不会自行恢复。
+duplicate-member-id-advice-restart =
+    .action = 重启其中一个消费者，使它获得新的成员 ID。
+    .note = 该组不会自行恢复。
 
 offset-out-of-range-title = 消费者的 Offset 已不在日志中
 offset-out-of-range-repair = 决定消费者从何处继续
 offset-out-of-range-explanation = 消费者请求的 Offset 在分区中不存在。通常是记录在被读取之前已因保留策略被删除；也可能是日志被截断或主题被重建，Java 可能把后者也记录为截断。消费者会重置位置，从而跳过或重复处理记录；没有重置策略时则会报错。
 offset-out-of-range-confirmation = 请将消费者报错中的 Offset 与 `{ $bin }kafka-get-offsets{ $sh } { $connection } --topic { $topic } --time earliest` 及 `--time latest` 的结果比较。
-offset-out-of-range-advice-retention = 请让主题的 `retention.ms` 和 `retention.bytes` 足以容纳最大的积压。已删除的记录只能从数据源重新写入。
-offset-out-of-range-advice-reset = 如果 { $reset } 从末尾开始，剩余的积压也会被跳过。如需读取，请把各消费者所有受影响的分区重置到第一个 Offset。跳转之后读过的记录会被重复处理。
-offset-out-of-range-advice-backlog = 如果 { $reset } 从末尾开始，剩余的积压也会被跳过。如需读取，请将该分区重置到第一个 Offset。跳转之后读过的记录会被重复处理。
-offset-out-of-range-advice-kafka-go = 此时 reader 不使用 { $reset }。低于第一个 Offset 时，它会跳到第一个 Offset。超出最后一个 Offset 时，它会保留自己的 Offset 并等待日志增长到该位置，因此会跳过低于该 Offset 的新记录。如果主题被重建过，请重置消费者组。已从新主题读取的记录会被重复处理。
-offset-out-of-range-advice-truncated = 日志被截断后，新记录会复用已丢失记录的 Offset，请将已处理的数据与数据源核对。如果主题被重建过，请把该组重置到 Offset 0；否则，若该组已越过截断点，请重置到截断点。
-offset-out-of-range-advice-recreated = 要从头读取重新创建的主题，请重置该组。已从新主题读取的记录会被重复处理。
-offset-out-of-range-advice-no-policy = 如果分区没有 Offset 且 `auto.offset.reset` 为 `none`，请选择它的起始位置。`earliest` 会读取它的全部记录，`latest` 会跳过它们。如果该组以前读过它，请改为恢复它的 Offset。
-offset-out-of-range-advice-election = 为避免截断，请保持 `unclean.leader.election.enable=false`，并以 `acks=all` 写入。此时没有同步副本的分区会保持离线。
+offset-out-of-range-advice-retention =
+    .action = 请让主题的 `retention.ms` 和 `retention.bytes` 足以容纳最大的积压。
+    .note = 已删除的记录只能从数据源重新写入。
+offset-out-of-range-advice-reset =
+    .condition = 如果 { $reset } 从末尾开始，剩余的积压也会被跳过。仅在需要这些记录时才继续。
+    .action = 把所有消费者受影响的分区重置到最早的 Offset。
+    .note = 跳转之后已读取的记录会重复。
+offset-out-of-range-advice-backlog =
+    .condition = 如果 { $reset } 从末尾开始，剩余的积压也会被跳过。仅在需要这些记录时才继续。
+    .action = 把该分区重置到最早的 Offset。
+    .note = 跳转之后已读取的记录会重复。
+offset-out-of-range-advice-kafka-go =
+    .condition = 此时 reader 不使用 { $reset }。低于第一个 Offset 时，它会跳到第一个 Offset。超出最后一个 Offset 时，它会保留自己的 Offset 并等待日志增长到该位置，因此会跳过低于该 Offset 的新记录。
+    .action = 如果主题被重建过，请重置消费者组。
+    .note = 已从新主题读取的记录会被重复处理。
+offset-out-of-range-advice-truncated =
+    .warning = 日志被截断后，新记录会复用已丢失记录的 Offset，请将已处理的数据与数据源核对。
+    .action = 如果主题被重建过，请把该组重置到 Offset 0；否则，若该组已越过截断点，请重置到截断点。
+offset-out-of-range-advice-recreated =
+    .action = 要从头读取重新创建的主题，请重置该组。
+    .note = 已从新主题读取的记录会被重复处理。
+offset-out-of-range-advice-no-policy =
+    .action = 如果分区没有 Offset 且 `auto.offset.reset` 为 `none`，请选择它的起始位置。
+    .note = `earliest` 会读取它的全部记录，`latest` 会跳过它们。如果该组以前读过它，请改为恢复它的 Offset。
+offset-out-of-range-advice-election =
+    .action = 为避免截断，请保持 `unclean.leader.election.enable=false`，并以 `acks=all` 写入。
+    .note = 此时没有同步副本的分区会保持离线。
 
 offsets-deleted-title = 消费者组或其 Offset 被删除
 offsets-deleted-repair = 从删除中恢复
@@ -304,7 +469,9 @@ offsets-deleted-confirmation = 在 Kafka 上，组被删除时协调器日志会
     [no] {""}
    *[any] Java 消费者下次启动时会记录 `Found no committed offset`。
 }
-offsets-deleted-advice-kaas = 用文件设置最后已知的 Offset，并以 `TOPIC,PARTITION,OFFSET` 的格式列出该组的所有分区；kaas 可能丢弃未列出的分区。Offset 偏大会跳过记录，偏小会重复处理。
+offsets-deleted-advice-kaas =
+    .action = 用文件设置最后已知的 Offset，并以 `TOPIC,PARTITION,OFFSET` 的格式列出该组的所有分区；kaas 可能丢弃未列出的分区。
+    .note = Offset 偏大会跳过记录，偏小会重复处理。
 offsets-deleted-advice-source = 找出执行删除的脚本、operator 或人员。
 offsets-deleted-advice-permission = 在 Kafka 上，请限制对组和主题的 Delete 权限。
 
@@ -312,7 +479,9 @@ unstable-offsets-title = 未结束的事务阻塞了已提交的 Offset
 unstable-offsets-repair = 结束未完成的事务
 unstable-offsets-explanation = 某个生产者把该组的 Offset 加入了尚未结束的事务。在事务提交、中止或超时之前，分区的下一个持有者无法获取已提交的 Offset，也就无法消费该分区。
 unstable-offsets-confirmation = 消费者日志会反复出现 `still have unstable offsets` 或 `UNSTABLE_OFFSET_COMMIT`。如需找出该事务，请运行 `{ $bin }kafka-transactions{ $sh } { $connection } list` 并查找 `Ongoing`。
-unstable-offsets-advice-wait = 事务通常在超时后结束，默认为 60 秒。如需提前中止，请以相同的事务 ID 重启生产者。缩短超时可以减少等待，但较慢的事务会被中止。
+unstable-offsets-advice-wait =
+    .action = 等待事务超时，默认为 60 秒。
+    .note = 若要提前中止，请用相同的事务 ID 重启生产者。缩短超时可以减少等待，但会中止较慢的事务。
 unstable-offsets-advice-hanging = 如果超时后仍未结束，请对协调器运行 `{ $bin }kafka-transactions{ $sh } { $connection } find-hanging --broker-id "${"{BROKER:?}"}"`。
 unstable-offsets-advice-abort = 只中止 `find-hanging` 列出的事务；其中的 Offset 会被丢弃，记录会被再次处理。
 
@@ -320,7 +489,10 @@ unclean-shutdown-title = 消费者未离开消费者组就重启了
 unclean-shutdown-repair = 在停止时关闭消费者
 unclean-shutdown-explanation = 旧进程结束时没有发送 LeaveGroup，因此其成员会留在组内直到会话过期。在此期间它的分区无人消费；在 classic 协议下，新进程触发的重平衡也要等待它。
 unclean-shutdown-confirmation = 协调器日志会显示新成员加入后不久，旧成员的会话过期。在消费者日志中，启动之前没有正常关闭的记录，且加入耗时最长可达一个会话超时。
-unclean-shutdown-advice-close = 收到 SIGTERM 时应关闭客户端，并在强制终止前留出足够的时间。关闭之前请先处理完当前批次：启用自动提交时，关闭可能提交尚未处理的记录，使其丢失。如果进程是崩溃或内存不足，请先解决该问题。
+unclean-shutdown-advice-close =
+    .warning = 关闭之前请先处理完当前批次：启用自动提交时，关闭可能提交尚未处理的记录，使其丢失。
+    .action = 收到 SIGTERM 时应关闭客户端，并在强制终止前留出足够的时间。
+    .note = 如果进程是崩溃或内存不足，请先解决该问题。
 unclean-shutdown-advice-java = 在关闭钩子中调用 `wakeup()`，并等待执行 poll 的线程调用完 `close()`。
 unclean-shutdown-advice-kafkajs = 在信号处理函数中 await `consumer.disconnect()`。
 unclean-shutdown-advice-python = 除非安装了信号处理函数，否则 Python 收到 SIGTERM 时不会执行 `finally` 块。
@@ -331,15 +503,35 @@ commit-during-rebalance-repair = 处理重平衡期间失败的提交
 commit-during-rebalance-explanation = 消费者在该组进入新一代的过程中提交，提交被拒绝。该消费者通常仍是成员。如果它的分区被迁移，新的持有者会再次处理上次成功提交之后的记录。
 commit-during-rebalance-confirmation = 消费者日志会显示提交失败，随后成功加入。协调器日志会在 `Preparing to rebalance group` 中给出原因，且没有移除成员。
 commit-during-rebalance-confirmation-stale = 在有新记录写入时，运行两次 `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group }`。如果提交都没有成功，该成员所持分区的 CURRENT-OFFSET 不会增长，而 LAG 会增大。
-commit-during-rebalance-advice-repeat = 偶尔失败是正常的，因此处理逻辑必须能容忍重复的记录。如果频繁发生，请查明触发重平衡的原因。不要在处理之前提交：否则崩溃会丢失记录。
-commit-during-rebalance-advice-java = 捕获 `RebalanceInProgressException` 并调用 `poll()`，这次调用可能返回新的记录。请先处理这些记录，再调用 `commitSync()`。如需更早提交，请为仍然持有的分区显式提交已处理记录的 Offset，之后仍须处理这些新记录。不带参数的 `commitSync()` 会连同未处理的记录一起提交，崩溃时这些记录会丢失。
-commit-during-rebalance-advice-revoked = 同时在 `onPartitionsRevoked` 中提交已处理的 Offset 并捕获提交失败的异常，还要重写 `onPartitionsLost`，使它不提交。它默认会调用 `onPartitionsRevoked`，而此时的提交会失败；异常若未被捕获，`poll()` 就会抛出异常，可能导致消费者退出。
-commit-during-rebalance-advice-librdkafka = 保持自动提交开启，设置 `enable.auto.offset.store=false`，并在处理完成后保存 Offset。客户端会在分区被撤销时提交。{ commit-during-rebalance-advice-store }
-commit-during-rebalance-advice-store = 从 librdkafka 1.9 起，如果分区已被撤销，保存其 Offset 会以 `Local: Erroneous state` 失败。请只在这个调用处捕获该错误并继续；新的消费者会再次处理该记录。
+commit-during-rebalance-advice-repeat =
+    .warning = 不要在处理之前提交，否则崩溃会丢失记录。
+    .action = 如果提交经常失败，请查明是什么引发了重平衡。
+    .note = 偶尔失败是正常的，因此处理逻辑必须容忍重复的记录。
+commit-during-rebalance-advice-java =
+    .warning = 不带参数的 `commitSync()` 会连同未处理的记录一起提交，崩溃时这些记录会丢失。
+    .action = 捕获 `RebalanceInProgressException` 并调用 `poll()`，这次调用可能返回新的记录。
+    .note = 请先处理这些记录，再调用 `commitSync()`。如需更早提交，请为仍然持有的分区显式提交已处理记录的 Offset，之后仍须处理这些新记录。
+commit-during-rebalance-advice-revoked =
+    .action = 同时在 `onPartitionsRevoked` 中提交已处理的 Offset 并捕获提交失败的异常，还要重写 `onPartitionsLost`，使它不提交。
+    .note = 它默认会调用 `onPartitionsRevoked`，而此时的提交会失败；异常若未被捕获，`poll()` 就会抛出异常，可能导致消费者退出。
+commit-during-rebalance-advice-librdkafka =
+    .action = 保持自动提交开启，设置 `enable.auto.offset.store=false`，并在处理完成后保存 Offset。
+    .note = 客户端会在分区被撤销时提交。{ commit-during-rebalance-advice-store }
+commit-during-rebalance-advice-store =
+    .action = 从 librdkafka 1.9 起，如果分区已被撤销，保存其 Offset 会以 `Local: Erroneous state` 失败。
+    .note = 请只在这个调用处捕获该错误并继续；新的消费者会再次处理该记录。
 commit-during-rebalance-confirmation-store = 堆栈中有 `StoreOffset`，且日志显示紧接在它之前发生了分区撤销。
-commit-during-rebalance-advice-franz-go = 使用 `kgo.BlockRebalanceOnPoll`，并在 `AllowRebalance` 之前提交。每批须在 { $poll } 之内处理完。
-commit-during-rebalance-advice-python = 在监听器的 `on_partitions_revoked` 中显式提交已处理记录的 Offset，并捕获提交失败的异常。不带 Offset 的 `commit()` 会连同未处理的记录一起提交，这些记录可能丢失。如果监听器有 `on_partitions_lost`（如 kafka-python 3），请重写它，使它不提交：它默认会调用 `on_partitions_revoked`，未捕获的异常可能导致消费者退出。
-commit-during-rebalance-advice-stale = 如果提交持续因 `STALE_MEMBER_EPOCH` 失败，说明该成员没有拿到当前的 epoch。请在它的日志中查找失败的心跳，并在协调器日志中查找它的成员 ID。重启会让它获得新的 epoch，上次成功提交之后的记录会被再次处理。
+commit-during-rebalance-advice-franz-go =
+    .action = 使用 `kgo.BlockRebalanceOnPoll`，并在 `AllowRebalance` 之前提交。
+    .note = 每批须在 { $poll } 之内处理完。
+commit-during-rebalance-advice-python =
+    .warning = 不带 Offset 的 `commit()` 会连同未处理的记录一起提交，这些记录可能丢失。
+    .action = 在监听器的 `on_partitions_revoked` 中显式提交已处理记录的 Offset，并捕获提交失败的异常。
+    .note = 如果监听器有 `on_partitions_lost`（如 kafka-python 3），请重写它，使它不提交：它默认会调用 `on_partitions_revoked`，未捕获的异常可能导致消费者退出。
+commit-during-rebalance-advice-stale =
+    .condition = 如果提交持续因 `STALE_MEMBER_EPOCH` 失败，说明该成员没有拿到当前的 epoch。
+    .action = 请在它的日志中查找失败的心跳，并在协调器日志中查找它的成员 ID。
+    .note = 重启会让它获得新的 epoch，上次成功提交之后的记录会被再次处理。
 
 rebalance-loop-title = 消费者组反复重平衡
 rebalance-loop-repair = 查明是什么触发了重平衡
@@ -352,7 +544,10 @@ rebalance-loop-advice-member = 找出每次触发重平衡的成员，将其停�
 rebalance-loop-advice-alike = 让所有成员使用相同的版本和配置。
 rebalance-loop-advice-subscribe = 只订阅一次，并让每个成员订阅相同的主题。
 rebalance-loop-advice-streams = 在预热副本追上之前，每隔 `probing.rebalance.interval.ms`（默认 10 分钟）发生一次重平衡是正常的。
-rebalance-loop-advice-config-topic = 如果 Connect worker 无法追上配置主题，请确认该组所有 worker 使用相同的 `config.storage.topic`，且该主题启用压缩、只有一个分区。如果它被重建过，请先停止所有 worker 再启动。不要删除该主题：它保存着所有 connector 的配置。
+rebalance-loop-advice-config-topic =
+    .warning = 不要删除配置主题：其中保存着所有连接器的配置。
+    .action = 如果 Connect worker 无法追上配置主题，请确认该组所有 worker 使用相同的 `config.storage.topic`，且该主题启用压缩、只有一个分区。
+    .note = 如果它被重建过，请先停止所有 worker 再启动。
 
 poison-record-title = 同一条记录反复处理失败
 poison-record-repair = 查明该记录失败的原因，然后越过它
@@ -360,19 +555,30 @@ poison-record-explanation = 应用处理某条记录时失败，提交无法越�
 poison-record-confirmation = 消费者日志会针对同一分区和 Offset 反复出现同一个错误。在 Kafka 上，`{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group }` 会显示该分区的 CURRENT-OFFSET 不再增长。
 poison-record-advice-handler = 修复处理逻辑，或限制重试次数并把该记录发送到死信主题。
 poison-record-advice-format = 如果记录无法反序列化，请先检查反序列化器和 schema registry：若问题出在它们，跳过会丢弃所有记录。
-poison-record-advice-large = 如果一批记录对客户端来说太大，请调高该行提到的上限。客户端随后需要更多内存。
-poison-record-advice-undecodable = 如果客户端无法解码一批记录，请在另一台主机上用新版客户端读取该 Offset。若能读取，请升级此客户端并检查其压缩库；否则这批记录在 broker 上已损坏。librdkafka 可能跳过这样的批次，请检查其中的记录是否已处理。
+poison-record-advice-large =
+    .action = 如果一批记录对客户端来说太大，请调高该行提到的上限。
+    .note = 客户端随后需要更多内存。
+poison-record-advice-undecodable =
+    .action = 如果客户端无法解码一批记录，请在另一台主机上用新版客户端读取该 Offset。
+    .note = 若能读取，请升级此客户端并检查其压缩库；否则这批记录在 broker 上已损坏。librdkafka 可能跳过这样的批次，请检查其中的记录是否已处理。
 poison-record-advice-java = 捕获 `RecordDeserializationException`，保存该记录，再 `seek()` 到其 Offset 加一的位置。
 poison-record-advice-spring = 使用 `DefaultErrorHandler`，并配置有限的退避和 `DeadLetterPublishingRecoverer`。没有 recoverer 时，该记录只会写入日志。
-poison-record-advice-spring-format = 用 `ErrorHandlingDeserializer` 包装反序列化器。请添加 `DeadLetterPublishingRecoverer`，否则该记录只会写入日志。批量监听器则会收到键或值为 null 的记录，必须检查消息头中的反序列化异常，并针对该记录抛出 `BatchListenerFailedException`，否则 Offset 会被提交，该记录随之丢失。
+poison-record-advice-spring-format =
+    .action = 用 `ErrorHandlingDeserializer` 包装反序列化器。
+    .note = 请添加 `DeadLetterPublishingRecoverer`，否则该记录只会写入日志。批量监听器则会收到键或值为 null 的记录，必须检查消息头中的反序列化异常，并针对该记录抛出 `BatchListenerFailedException`，否则 Offset 会被提交，该记录随之丢失。
 poison-record-advice-streams = 自 Kafka 3.9 起，`processing.exception.handler` 可以选择继续，该记录会被丢弃。
 poison-record-advice-streams-format = 把 `deserialization.exception.handler`（Kafka 4.0 之前带 `default.` 前缀）设为 `LogAndContinueExceptionHandler` 会丢弃这类记录。
 poison-record-advice-streams-dead-letter = 自 Kafka 4.2 起，内置的处理器会把该记录保存到 `errors.dead.letter.queue.topic.name` 指定的主题。
-poison-record-advice-task = `errors.tolerance=all` 会跳过在 converter 或 transform 中失败的记录。除非设置 `errors.deadletterqueue.topic.name`，否则这些记录会丢失。
+poison-record-advice-task =
+    .action = `errors.tolerance=all` 会跳过在 converter 或 transform 中失败的记录。
+    .note = 除非设置 `errors.deadletterqueue.topic.name`，否则这些记录会丢失。
 poison-record-advice-smallrye = 为该 channel 设置 `failure-strategy=dead-letter-queue`；`ignore` 会丢弃该记录。
 poison-record-advice-smallrye-format = 为该 channel 配置一个保存该记录的 `DeserializationFailureHandler`。
 poison-record-advice-kafkajs = 抛出错误会使客户端重新拉取该记录。请逐条捕获错误，把记录存入死信主题，保存失败时再抛出。如果处理函数只捕获错误，Offset 会被提交，该记录随之丢失；默认情况下，从 `eachBatch` 提前返回还会丢失该批次的其余记录。
-poison-record-advice-skip = 如需不经处理直接跳过，请先复制该记录，再将其分区重置到下一个 Offset。它之前未提交的记录也会被跳过。
+poison-record-advice-skip =
+    .or = 或者跳过这条记录
+    .warning = 这样这条记录永远不会被处理，它之前未提交的记录也是如此。
+    .action = 保存这条记录，并把其分区重置到下一个 Offset。
 
 processing-stalled-title = 应用处理过慢或已停止处理
 processing-stalled-repair = 让应用恢复处理
@@ -381,17 +587,27 @@ processing-stalled-confirmation = 请运行两次 `{ $bin }kafka-consumer-groups
     [kafka] {""}
    *[any] ；在 kaas 上请比较该组的 Offset 文件
 }。线程或 goroutine 转储会显示处理函数在等待什么。
-processing-stalled-advice-handler = 查明处理函数在等待什么（通常是数据库或远程调用），并为该调用设置超时。重启会重复处理未提交的记录。
-processing-stalled-advice-sarama = 记录未在 `Consumer.MaxProcessingTime`（默认 100 毫秒）内被取走时，客户端会暂停该分区，之后恢复，不会丢失记录。如果处理本来就慢，请调高该值。
-processing-stalled-advice-smallrye = 在每条代码路径上对每条消息执行 ack 或 nack；一条未确认的消息就会阻塞其分区的提交。仅在处理较慢时才调高该 channel 的 `throttled.unprocessed-record-max-age.ms`（默认 60 秒）。关闭该检查可能耗尽内存。
+processing-stalled-advice-handler =
+    .action = 查明处理函数在等待什么（通常是数据库或远程调用），并为该调用设置超时。
+    .note = 重启会重复处理未提交的记录。
+processing-stalled-advice-sarama =
+    .action = 如果处理本来就慢，请调高 `Consumer.MaxProcessingTime`。
+    .note = 记录未在 `Consumer.MaxProcessingTime`（默认 100 毫秒）内被取走时，客户端会暂停该分区，之后恢复，不会丢失记录。
+processing-stalled-advice-smallrye =
+    .action = 在每条代码路径上对每条消息执行 ack 或 nack；一条未确认的消息就会阻塞其分区的提交。
+    .note = 仅在处理较慢时才调高该 channel 的 `throttled.unprocessed-record-max-age.ms`（默认 60 秒）。关闭该检查可能耗尽内存。
 processing-stalled-advice-task = 检查 sink 写入的目标系统。调低 { $batch }，或调高 worker 的 `offset.flush.timeout.ms`（默认 5 秒）。
 
 topic-missing-title = 订阅的主题不存在
 topic-missing-repair = 修正订阅，或创建该主题
 topic-missing-explanation = broker 报告订阅的主题不存在。它可能尚未创建、已被删除、名称拼写有误，或位于另一个集群。消费者得不到它的任何分区；有些客户端会直接报错。
 topic-missing-confirmation = 请使用消费者的引导地址和凭据运行 `kafka-topics.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --describe --topic { $topic }`。主题刚创建时出现少量错误是正常的。
-topic-missing-advice-create = 如果主题名称和引导地址都无误，请显式创建该主题。自动创建会使用 broker 默认的分区数。
-topic-missing-advice-invalid = 如果主题名不合法，请改正。主题名由 1 到 249 个 ASCII 字母、数字、点、下划线或连字符组成。请检查是否有引号、空格、未解析的变量，或把列表当成了一个名称。
+topic-missing-advice-create =
+    .action = 如果主题名称和引导地址都无误，请显式创建该主题。
+    .note = 自动创建会使用 broker 默认的分区数。
+topic-missing-advice-invalid =
+    .action = 如果主题名不合法，请改正。
+    .note = 主题名由 1 到 249 个 ASCII 字母、数字、点、下划线或连字符组成。请检查是否有引号、空格、未解析的变量，或把列表当成了一个名称。
 topic-missing-advice-reset = 如果 { $start } 从末尾开始，首次分配之前写入的记录会被跳过。
 topic-missing-advice-streams = 先创建所有源主题，再重启应用。
 topic-missing-advice-kafka-go = 之后请重启 reader；它们可能一直保持空的分配方案。
@@ -401,19 +617,34 @@ broker-unreachable-title = 消费者无法连接 broker
 broker-unreachable-repair = 让消费者能连上 broker
 broker-unreachable-explanation = 消费者无法建立连接或通过认证。它先连接引导地址，再连接各 broker 公布的地址；两步都可能失败。没有这些连接，它就无法加入、拉取或提交。
 broker-unreachable-confirmation = 请在消费者所在的主机上运行 `kafka-broker-api-versions.sh --bootstrap-server "${"{BOOTSTRAP:?}"}"`，并通过 `--command-config` 传入其安全设置。它会列出每个公布的地址及其是否响应。
-broker-unreachable-advice-network = 确认 broker 正在运行，且消费者所在的主机能够解析并连接引导地址和每个公布的地址。
+broker-unreachable-advice-network =
+    .action = 确认 broker 正在运行。
+    .note = 消费者所在的主机必须能够解析并连接引导地址和每个公布的地址。
 broker-unreachable-advice-security = 确认该端口的监听器与客户端的 TLS 和 SASL 设置一致。
-broker-unreachable-advice-loopback = 如果 broker 公布的是 `localhost` 或 `127.0.0.1`，其他容器或主机中的消费者会连接到自身。请把 `advertised.listeners` 设为它能连接的地址并重启 broker。如果其他客户端仍需要原地址，请增加一个监听器。
-broker-unreachable-advice-loopback-kaas = 如果 broker 公布的是回环地址，请把 `KAAS_LISTENERS` 中该监听器的 `advertisedHost` 设为消费者能连接的名称。这会重启 broker 并迁移其上的组。{ $saved ->
-    [yes] {""}
-   *[no] 迁移可能抹掉 Offset，请先保存 Offset 文件。
-}
-broker-unreachable-advice-authentication = 如果认证失败，请将客户端的 TLS 设置、SASL 机制和凭据与监听器比较。broker 的证书必须未过期、受客户端信任，且对公布的主机名有效。不要关闭证书校验：那会暴露凭据。
-broker-unreachable-advice-renew = 如果令牌或证书已过期或即将过期，请续期或更换。使用 SCRAM 时，只有委托令牌会过期。客户端必须在重新认证之前刷新临时凭据，不能复用即将过期的缓存凭据。
+broker-unreachable-advice-loopback =
+    .condition = 如果 broker 公布的是 `localhost` 或 `127.0.0.1`，其他容器或主机中的消费者会连接到自身。
+    .action = 请把 `advertised.listeners` 设为它能连接的地址并重启 broker。
+    .note = 如果其他客户端仍需要原地址，请增加一个监听器。
+broker-unreachable-advice-loopback-kaas =
+    .warning = 请先用 `kaas-orrery copy` 保存 Offset。此变更会重启 broker 并迁移其上的组，而迁移可能抹掉 Offset。
+    .action = 如果 broker 公布的是回环地址，请把 `KAAS_LISTENERS` 中该监听器的 `advertisedHost` 设为消费者能连接的名称。
+broker-unreachable-advice-authentication =
+    .warning = 不要关闭证书校验：那会暴露凭据。
+    .action = 如果认证失败，请将客户端的 TLS 设置、SASL 机制和凭据与监听器比较。
+    .note = broker 的证书必须未过期、受客户端信任，且对公布的主机名有效。
+broker-unreachable-advice-renew =
+    .action = 如果令牌或证书已过期或即将过期，请续期或更换。
+    .note = 使用 SCRAM 时，只有委托令牌会过期。客户端必须在重新认证之前刷新临时凭据，不能复用即将过期的缓存凭据。
 broker-unreachable-advice-address = 如果客户端无法解析地址，请把 `bootstrap.servers` 中的每个地址写成 `host:port`，并用 `security.protocol` 选择协议。
-broker-unreachable-advice-key = 如果客户端无法读取证书或私钥，请检查它们是否为完整的 PEM 文本。加密的私钥需要 `ssl.key.password`。
-broker-unreachable-advice-cluster = 如果各 broker 报告的集群 ID 不同，请让所有地址指向同一个集群，并重启客户端。一个集群的 Offset 在另一个集群中没有意义，请检查该组从何处继续。
-broker-unreachable-advice-task = sink 任务不会继承 worker 的安全设置。请在 worker 配置中加上 `consumer.` 前缀再设置一遍。
+broker-unreachable-advice-key =
+    .action = 如果客户端无法读取证书或私钥，请检查它们是否为完整的 PEM 文本。
+    .note = 加密的私钥需要 `ssl.key.password`。
+broker-unreachable-advice-cluster =
+    .action = 如果各 broker 报告的集群 ID 不同，请让所有地址指向同一个集群，并重启客户端。
+    .note = 一个集群的 Offset 在另一个集群中没有意义，请检查该组从何处继续。
+broker-unreachable-advice-task =
+    .action = 在 worker 的配置中，加上前缀 `consumer.` 再写一遍它的安全设置。
+    .note = Sink 任务不会继承这些设置。
 
 assignor-failed-title = 组 leader 的分配器执行失败
 assignor-failed-repair = 修复组 leader 的分配器
@@ -421,10 +652,17 @@ assignor-failed-explanation = 分配器在计算分配方案时出错，因此�
 assignor-failed-confirmation = 组 leader 的日志在其加入之后会有分配器的异常。使用 `group.protocol=consumer` 时，协调器日志会显示 `Failed to compute a new target assignment`。
 assignor-failed-advice-exception = 查看分配器的异常。
 assignor-failed-advice-member = 如果问题始于某个使用其他客户端库、版本或订阅的成员加入，请停止该成员。
-assignor-failed-advice-replace = 否则请升级客户端，或把 { $assignor } 设为另一种内置分配器。更改时须停止所有成员；分区会发生迁移。
+assignor-failed-advice-replace =
+    .warning = 更换分配器需要停止所有成员，并会移动分区。
+    .action = 否则请升级客户端，或把 { $assignor } 设为另一种内置分配器。
 assignor-failed-advice-consumer = 检查 broker 的 `group.consumer.assignors` 中的自定义类。
-assignor-failed-advice-streams = 参与 join 的主题须有相同的分区数；可用 `repartition()` 使其一致。增加分区不可撤销，会改变键的映射并使现有状态失效。
-assignor-failed-advice-internal = 如果 Kafka Streams 内部主题的分区数不对，仅靠重启无法解决。如果修改过拓扑，请撤销修改。否则（例如输入主题增加了分区），请停止所有实例，运行 Kafka 的应用重置工具并删除本地状态。重置会删除所有内部主题，因此状态存储和尚未处理的重分区记录都会丢失。传给该工具的输入主题会从头重新处理，其输出也会再次写出。
+assignor-failed-advice-streams =
+    .warning = 增加分区不可撤销，会改变键的映射并使现有状态失效。
+    .action = 参与 join 的主题须有相同的分区数；可用 `repartition()` 使其一致。
+assignor-failed-advice-internal =
+    .warning = Kafka 的应用重置工具会删除所有内部主题，因此状态存储和尚未处理的重分区记录都会丢失。交给它的输入主题会从头重新处理，其输出也会再写一次。
+    .action = 如果 Kafka Streams 的内部主题分区数有误，请撤销导致此问题的拓扑变更。
+    .note = 仅靠重启无济于事。如果拓扑没有变化（例如输入主题增加了分区），请停止所有实例，运行该工具，并删除它们的本地状态。
 
 group-id-shared-title = 不同的应用使用了同一个 group.id
 group-id-shared-repair = 让每个应用使用自己的 group.id
@@ -433,10 +671,18 @@ group-id-shared-confirmation = 请运行 `{ $bin }kafka-consumer-groups{ $sh } {
     [kafka] {""}
    *[any] kaas 不报告主机和主题。
 }
-group-id-shared-advice-separate = 如果是不同的应用，请为每个应用设置各自的组 ID。新的组没有 Offset，会从 { $start } 指定的位置开始，跳过或重复处理记录：请在首次运行前用每行为 `TOPIC,PARTITION,OFFSET` 的文件设置好。对于共用的主题，每个应用都漏掉了被对方消费的记录。
-group-id-shared-advice-release = 如果各成员属于同一应用，请保留组 ID 并完成部署，确保不再有旧实例。新主题没有 Offset：如果 { $start } 指定从末尾开始，最初的记录会被跳过。
-group-id-shared-advice-outside = 要用工具或 `assign()` 重置 Offset，请先停止该组的成员。要在该组之外独立读取，请为该客户端设置自己的组 ID；新的组没有 Offset。
-group-id-shared-advice-worker = 为每个 Connect 集群设置各自的 `group.id` 以及各自的配置、Offset 和状态主题。使用新主题时，集群启动后没有 connector，也没有 source Offset。
+group-id-shared-advice-separate =
+    .action = 如果是不同的应用，请为每个应用设置各自的组 ID。
+    .note = 新的组没有 Offset，会从 { $start } 指定的位置开始，跳过或重复处理记录：请在首次运行前用每行为 `TOPIC,PARTITION,OFFSET` 的文件设置好。对于共用的主题，每个应用都漏掉了被对方消费的记录。
+group-id-shared-advice-release =
+    .action = 如果各成员属于同一应用，请保留组 ID 并完成部署，确保不再有旧实例。
+    .note = 新主题没有 Offset：如果 { $start } 指定从末尾开始，最初的记录会被跳过。
+group-id-shared-advice-outside =
+    .action = 要用工具或 `assign()` 重置 Offset，请先停止该组的成员。
+    .note = 要在该组之外独立读取，请为该客户端设置自己的组 ID；新的组没有 Offset。
+group-id-shared-advice-worker =
+    .action = 为每个 Connect 集群设置各自的 `group.id` 以及各自的配置、Offset 和状态主题。
+    .note = 使用新主题时，集群启动后没有 connector，也没有 source Offset。
 group-id-shared-advice-streams = 组 ID 即 `application.id`。更换后，状态存储也是空的。
 group-id-shared-advice-task = 两个 Connect 集群中同名的 connector 会共用 `connect-NAME`。请为其中一个设置 `consumer.override.group.id`。
 group-id-shared-advice-spring = 除非 `@KafkaListener` 设置了 `groupId` 或 `id`，否则各监听器共用 `spring.kafka.consumer.group-id`。
@@ -448,8 +694,12 @@ producer-fenced-explanation = 生产者的 epoch 已失效：另一个生产者�
 producer-fenced-confirmation = 在 Kafka 上，事务超时后，事务协调器的日志会显示 `Completed rollback of ongoing transaction`；另一个生产者取得该 ID 时则显示 `Initialized transactionalId`。
 producer-fenced-advice-unique = 为每个运行中的生产者设置各自的事务 ID。
 producer-fenced-advice-close = 关闭被隔离的生产者，用新的生产者从已提交的 Offset 继续。
-producer-fenced-advice-timeout = 如果是事务超时，请减少每个事务的记录数，或调高生产者的事务超时。崩溃后，`read_committed` 消费者的等待时间也会随之变长。
-producer-fenced-advice-streams = 线程通常在一分钟内重新加入；否则请重启并升级应用。事务超时即 `producer.transaction.timeout.ms`，默认为 10 秒。
+producer-fenced-advice-timeout =
+    .action = 如果是事务超时，请减少每个事务的记录数，或调高生产者的事务超时。
+    .note = 崩溃后，`read_committed` 消费者的等待时间也会随之变长。
+producer-fenced-advice-streams =
+    .action = 线程通常在一分钟内重新加入；否则请重启并升级应用。
+    .note = 事务超时即 `producer.transaction.timeout.ms`，默认为 10 秒。
 producer-fenced-advice-spring = 各实例的 `spring.kafka.producer.transaction-id-prefix` 必须不同。
 producer-fenced-advice-worker = 启用 exactly-once source 支持后，Connect 会有意隔离旧的任务和 leader。仅在反复发生时才需处理。
 
@@ -468,11 +718,18 @@ advice-own-offsets = { $keeper ->
     [Flink] 请为 source 指定新的 `uid` 并设置起始 Offset，再用 `--allowNonRestoredState` 从 savepoint 恢复：Flink 会恢复自己保存的 Offset，因此重置消费者组对恢复的作业不起作用。这会跳过或重复处理记录，其他 ID 有变化的算子也会丢失状态。不从 savepoint 启动会丢失全部状态，checkpoint ID 也会重新计数，按该 ID 去重的 sink 可能静默丢弃新的输出。
    *[any] Druid、Spark 和 Flink 自行保存 Offset，因此重置消费者组对它们不起作用。以下操作都会跳过或重复处理记录。在 Druid 中，请在 supervisor 中设置 Offset。在 Spark 中，请用新的 checkpoint 和 `startingOffsets` 启动查询，这会丢失其状态。批次 ID 会从 0 重新开始，因此还要为文件 sink 指定新的输出路径，否则它会静默丢弃 ID 不大于其最后一个批次的所有批次。其他按批次 ID 去重的 sink 也要同样处理，例如在 Delta Lake 中改用新的 `txnAppId`。在 Flink 中，请为 source 指定新的 `uid` 并设置起始 Offset，再用 `--allowNonRestoredState` 从 savepoint 恢复，ID 有变化的算子都会丢失状态。不从 savepoint 启动会丢失全部状态，checkpoint ID 也会重新计数，按该 ID 去重的 sink 可能静默丢弃新的输出。
 }
-advice-reset-to-first = 要补读被跳过的记录，请把受影响的分区重置到各自的第一个 Offset。这些分区中所有已读的记录都会被重复处理。
-advice-reset-on-kaas = 在 kaas 上，重置可能清除未列出分区的 Offset。请先保存该组的 Offset 文件，并在一个文件中按 `TOPIC,PARTITION,OFFSET` 列出每个分区。
-advice-reset-save = 重置之前请用 `kaas-orrery copy` 保存所有分区的 Offset。重置之后用 `kaas-orrery diff` 比较新快照，它会说明如何恢复丢失的 Offset。
-advice-reset-how = 请先停止消费者，此命令成功后才能启动它们；它会等到该组变为 Empty。
-advice-reset-inline = { advice-reset-how }`{ $command }`
+advice-reset-to-first =
+    .action = 要补读被跳过的记录，请把受影响的分区重置到各自的第一个 Offset。
+    .note = 这些分区中所有已读的记录都会被重复处理。
+advice-reset-on-kaas =
+    .warning = 在 kaas 上，重置可能清除未列出分区的 Offset。
+    .action = 请先保存该组的 Offset 文件，并在一个文件中按 `TOPIC,PARTITION,OFFSET` 列出每个分区。
+advice-reset-save =
+    .action = 用 `kaas-orrery copy` 保存所有分区的 Offset，因为在 kaas 上重置可能抹掉其中一些。
+    .note = 重置之后，用 `kaas-orrery diff` 比较新快照，它会说明如何恢复丢失的 Offset。
+advice-reset-inline = 请先停止消费者，此命令成功后才能启动它们；它会等到该组变为 Empty。`{ $command }`
 advice-restart-save = 如果集群运行的是 kaas，请在重启 broker 之前保存 Offset 文件：其上的组会迁移，而迁移可能抹掉其 Offset。
-advice-restart-consumer = 排除原因后重启消费者。它已因该错误而结束，日志没有显示重启。若组 ID 不变，它会重复处理上次提交之后的记录。
+advice-restart-consumer =
+    .action = 排除原因后重启消费者。
+    .note = 它已因该错误而结束，日志没有显示重启。若组 ID 不变，它会重复处理上次提交之后的记录。
 advice-suggestion = 建议值：`{ $setting }`。

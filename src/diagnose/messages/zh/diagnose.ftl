@@ -92,23 +92,41 @@ seen-start = { $name }，Offset { $offset }
 seen-not-shown = 这些日志未显示
 seen-no-partitions = 没有分区
 seen-partitions = { $count } 个分区
-step-confirm = 请确认疑似原因“{ $cause }”。{ $how }
+step-confirm =
+    .action = 请确认疑似原因“{ $cause }”。
+    .note = { $how }
 heading-confirm = 确认原因
+heading-reset = 重置该组的 Offset
+heading-skip = 或者跳过这条记录
+heading-either = 可以消除原因
 heading-other-causes = 或者排查其他原因
 heading-candidates = 查找原因
 heading-restart = 重启消费者
-step-restart-ended = 除非已有其他实例接替，否则请重启该消费者。它的进程可能仍在运行但不再消费。它会重复处理上次提交之后的记录。
-step-candidate = 请排查“{ $cause }”（{ $code }）。{ $how }
-step-other-candidate = 或者，如果第 1 步排除了该原因，请排查“{ $cause }”（{ $code }）。{ $how }
-step-if-failing-again = 仅当协调器再次故障时：{ $remedy }
-step-alternative = 或者：{ $remedy }
-step-fewer-records = 减少每次 poll 的记录数。若该批为默认的 { $records } 条且每条耗时相同，{ $fewer } 条约需 { $seconds } 秒。如已设为其他值，请按比例调低。
-step-longer-session = 或者调高会话超时。此值是日志中静默时间（至多 { $gap } 秒）的两倍；现值更高时请保留现值。发现崩溃也将需要这么久。
-step-fewer-than-set = 减少每次 poll 的记录数。若该批为配置的 { $records } 条且每条耗时相同，{ $fewer } 条约需 { $seconds } 秒。
-step-longer-interval = { $records ->
-    [0] 延长
-   *[other] 或者延长
-}允许的 poll 间隔。{ $basis ->
+step-restart-ended =
+    .condition = 如果已有其他实例接替，请跳过。
+    .action = 重启消费者。
+    .note = 它的进程可能仍在运行但不再消费。它会重复处理上次提交之后的记录。
+step-candidate =
+    .action = 请排查“{ $cause }”（{ $code }）。
+    .note = { $how }
+step-other-candidate =
+    .action = 如果第 1 步排除了该原因，请排查“{ $cause }”（{ $code }）。
+    .note = { $how }
+step-if-failing-again = 仅当协调器再次故障时才继续。
+step-fewer-records =
+    .action = 减少每次 poll 的记录数。
+    .note = 若该批为默认的 { $records } 条且每条耗时相同，{ $fewer } 条约需 { $seconds } 秒。如已设为其他值，请按比例调低。
+step-longer-session =
+    .or = 或者容忍停顿
+    .action = 调高会话超时。
+    .note = 此值是日志中静默时间（至多 { $gap } 秒）的两倍；现值更高时请保留现值。发现崩溃也将需要这么久。
+step-fewer-than-set =
+    .action = 减少每次 poll 的记录数。
+    .note = 若该批为配置的 { $records } 条且每条耗时相同，{ $fewer } 条约需 { $seconds } 秒。
+step-longer-interval =
+    .or = 或者延长间隔
+    .action = 延长允许的 poll 间隔。
+    .note = { $basis ->
     [default] 仅当现值为默认的 { $limit } 秒时才使用此值：它
    *[other] 此值
 }是测得的最长间隔（{ $gap } 秒）的两倍。卡住的消费者也会因此更久地占用分区。
@@ -427,7 +445,9 @@ note-volume = { $file }：{ $verdict }。单独分析该卷可查看详情。
 note-table = { $file }:{ $line }：{ $code }：{ $finding }
 note-table-error = { $file }:{ $line }：未读取：{ $reason }
 note-table-lag = 表格中有组存在积压。单独分析这些表格可查看位置，比较两份快照可判断它是否在追赶。
-step-analyze-tables = 对同样的表格运行 `kaas-orrery analyze`。它会说明各项发现的紧急程度和处理步骤。
+step-analyze-tables =
+    .action = 对同样的表格运行 `kaas-orrery analyze`。
+    .note = 它会说明各项发现的紧急程度和处理步骤。
 hidden = kaas-orrery analyze --redact 可给出不含名称的说明。
 replay-limit = 只重放前 { $limit } 项诊断。
 

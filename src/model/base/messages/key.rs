@@ -5,7 +5,7 @@ use std::fmt;
 use borsh::{BorshDeserialize, BorshSerialize};
 
 use self::source::Source;
-use super::{Arg, Catalogue, Locale, Translations};
+use super::{Arg, Catalogue, Locale, Part, Translations};
 
 /// Identifies a message in a catalogue.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, BorshSerialize, BorshDeserialize)]
@@ -16,6 +16,9 @@ pub struct Key {
     catalogue: Catalogue,
     #[borsh(skip)]
     source: Source,
+    /// `None` for the whole message.
+    #[borsh(skip)]
+    part: Option<Part>,
 }
 
 /// Finds a crate's part of a catalogue.
@@ -30,14 +33,23 @@ impl Key {
             id,
             catalogue,
             source: Source::new(translations),
+            part: None,
         }
+    }
+
+    pub(super) fn part(self, part: Part) -> Option<Self> {
+        let texts = self.source.translations(self.catalogue)?;
+        texts.has_part(self.id, part).then_some(Self {
+            part: Some(part),
+            ..self
+        })
     }
 
     /// Formats the message. A key that the catalogue lacks is shown as its id.
     #[must_use]
     pub fn format(self, locale: Locale, args: &[(&str, Arg)]) -> String {
         let texts = self.source.translations(self.catalogue);
-        let text = texts.and_then(|texts| texts.format(self.id, locale, args));
+        let text = texts.and_then(|texts| texts.format_part(self.id, self.part, locale, args));
         text.unwrap_or_else(|| self.id.to_owned())
     }
 }

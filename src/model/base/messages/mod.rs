@@ -7,12 +7,16 @@
 mod catalogue;
 mod key;
 mod localize;
+#[doc(hidden)]
+mod part;
 mod translations;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 pub use catalogue::{Catalogue, Locale};
 pub use key::Key;
 pub use localize::Localize;
+#[doc(hidden)]
+pub use part::{Part, with_whole_texts};
 use serde::{Serialize, Serializer, ser::SerializeMap};
 pub use translations::{Segment, Translations};
 
@@ -80,6 +84,16 @@ impl Message {
     #[doc(hidden)]
     pub fn naming(self, name: &'static str, list: String) -> Option<Self> {
         (!list.is_empty()).then(|| self.with(name, list))
+    }
+
+    /// One part of the message with the same arguments, if it has that part.
+    #[must_use]
+    #[doc(hidden)]
+    pub fn part(&self, part: Part) -> Option<Self> {
+        Some(Self {
+            key: self.key.part(part)?,
+            ..self.clone()
+        })
     }
 
     /// The locale of [`Self::text`].

@@ -6,7 +6,7 @@ use std::{fmt, ptr};
 use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
 
-use super::{Arg, Locale, grouped, joined};
+use super::{Arg, Locale, Part, grouped, joined, with_whole_texts};
 
 /// Fluent sources, each parsed on first use. Messages without a translation fall back to English.
 pub struct Translations {
@@ -38,9 +38,24 @@ impl Translations {
     /// A missing argument appears as `{$name}`.
     #[must_use]
     pub fn format(&self, id: &str, locale: Locale, args: &[(&str, Arg)]) -> Option<String> {
+        self.format_part(id, None, locale, args)
+    }
+
+    pub(super) fn has_part(&self, id: &str, part: Part) -> bool {
+        let message = self.bundle(Locale::English).get_message(id);
+        message.is_some_and(|message| message.get_attribute(part.into()).is_some())
+    }
+
+    pub(super) fn format_part(
+        &self,
+        id: &str,
+        part: Option<Part>,
+        locale: Locale,
+        args: &[(&str, Arg)],
+    ) -> Option<String> {
         // Enough for most messages. Fluent writes many short pieces, which would each reallocate.
         let mut text = String::with_capacity(128);
-        self.write(&mut text, id, locale, args)?;
+        self.write(&mut text, id, part, locale, args)?;
         Some(text)
     }
 
@@ -51,7 +66,7 @@ impl Translations {
             args,
             segments: Vec::new(),
         };
-        self.write(&mut writer, id, locale, args)?;
+        self.write(&mut writer, id, None, locale, args)?;
         Some(writer.segments)
     }
 
@@ -59,12 +74,18 @@ impl Translations {
         &self,
         out: &mut impl fmt::Write,
         id: &str,
+        part: Option<Part>,
         locale: Locale,
         args: &[(&str, Arg)],
     ) -> Option<()> {
         let find = |locale| {
             let bundle = self.bundle(locale);
-            Some((locale, bundle, bundle.get_message(id)?.value()?))
+            let message = bundle.get_message(id)?;
+            let pattern = match part {
+                Some(part) => message.get_attribute(part.into())?.value(),
+                None => message.value()?,
+            };
+            Some((locale, bundle, pattern))
         };
         let (locale, bundle, pattern) = find(locale).or_else(|| find(Locale::English))?;
         // Reversed, so that the first of two arguments with the same name wins.
@@ -90,7 +111,8 @@ impl Translations {
 
 fn parse(source: &str, locale: Locale) -> Bundle {
     // The build scripts and tests reject syntax errors and duplicate ids.
-    let resource = FluentResource::try_new(source.to_owned()).unwrap_or_else(|(valid, _)| valid);
+    let resource = FluentResource::try_new(with_whole_texts(source, locale))
+        .unwrap_or_else(|(valid, _)| valid);
     let mut bundle = Bundle::new_concurrent(locale.tag().parse().into_iter().collect());
     // Bidi isolation marks would end up in JSON, terminals and copied commands.
     bundle.set_use_isolating(false);

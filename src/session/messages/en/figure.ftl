@@ -686,7 +686,9 @@ outcome-in-group = in { $name }, { $effect }
 outcome-why-lost = A commit reached a coordinator that had not loaded the stored offsets, and replaced their file.
 outcome-why-no-broker = Consumers can neither fetch nor commit while no broker runs.
 outcome-why-missed = A new partition has no committed offset, so with auto.offset.reset=latest its first owner starts at its end.
-outcome-read-from-start = Set auto.offset.reset=earliest before you add partitions or create the topic. The group then also rereads any partition whose offset it loses.
+outcome-read-from-start =
+    .action = Set auto.offset.reset=earliest before you add partitions or create the topic.
+    .note = The group then also rereads any partition whose offset it loses.
 outcome-why-skipped = { $name } never commits, because autoCommitIntervalMs is not set, so with auto.offset.reset=latest each new owner starts at the end.
 outcome-why-unstorable = kaas cannot use the group id { $name } as the name of an offsets file, so that group lost its offsets when its coordinator moved or restarted. auto.offset.reset=latest then started its consumers at the end.
 outcome-why-repeated = { $origin }, which left processed records uncommitted.

@@ -524,7 +524,9 @@ outcome-in-group = 在 { $name } 中，{ $effect }
 outcome-why-lost = 协调器尚未加载已存储的 Offset 就收到了提交，Offset 文件因此被覆盖。
 outcome-why-no-broker = 没有 broker 运行时，消费者既不能拉取也不能提交。
 outcome-why-missed = 新分区没有已提交的 Offset，因此在 auto.offset.reset=latest 下，它的第一个所有者从末尾开始读取。
-outcome-read-from-start = 在添加分区或创建主题之前设置 auto.offset.reset=earliest。此后，消费者组若丢失某个分区的 Offset，也会从头重读该分区。
+outcome-read-from-start =
+    .action = 在添加分区或创建主题之前设置 auto.offset.reset=earliest。
+    .note = 此后，消费者组若丢失某个分区的 Offset，也会从头重读该分区。
 outcome-why-skipped = 未设置 autoCommitIntervalMs，{ $name } 从不提交，因此在 auto.offset.reset=latest 下，每个新的所有者都从末尾开始读取。
 outcome-why-unstorable = kaas 无法把组 ID { $name } 用作 Offset 文件名，因此协调器迁移或重启时，该组丢失了 Offset。随后 auto.offset.reset=latest 使其消费者从末尾开始读取。
 outcome-why-repeated = { $origin }，已处理的记录因此未能提交。

@@ -100,7 +100,8 @@ async function recreateTopic(rehearsal, records) {
 /** A copy of kaas has no topic ids, so a step tells the user to edit the offsets. */
 function followForNewTopic(rehearsal, answer) {
   const beforeStep = async (text) => {
-    if (/created again.* to 0/.test(text)) await rehearsal.shell("sed -i 's/[0-9]*$/0/' restore-*/*.csv");
+    if (text.startsWith("Restore") && /created again.* to 0/.test(answer))
+      await rehearsal.shell("sed -i 's/[0-9]*$/0/' restore-*/*.csv");
   };
   return rehearsal.follow(answer, rehearsal.cluster.system === "kaas" ? { beforeStep } : {});
 }
@@ -180,7 +181,7 @@ async function damagedFile(rehearsal, damage) {
   await rehearsal.expectAllRead(["billing"]);
 }
 
-/** Runs the runbook's Kafka commands. Each reset must undo a skip, and the last command must remove the offsets. */
+/** Runs the runbook's Kafka commands. Each reset must undo a skip, and a deletion must remove the offsets. */
 async function wholeRunbook(rehearsal) {
   const { applications, cluster } = rehearsal;
   const variables = {
@@ -206,11 +207,12 @@ async function wholeRunbook(rehearsal) {
       await rehearsal.countWithoutSteps();
       await rehearsal.stop();
     }
-    if (command.includes("--delete-offsets")) await rehearsal.stop();
+    const isDeletion = command.includes("--delete-offsets");
+    if (isDeletion) await rehearsal.stop();
     assert.doesNotMatch(await rehearsal.runPrinted(command, variables), /^Error/m);
     if (isReset) await rehearsal.expectAllRead();
+    if (isDeletion) assert.deepEqual(await rehearsal.admin((admin) => admin.fetchOffsets({ groupId: "billing" })), []);
   }
-  assert.deepEqual(await rehearsal.admin((admin) => admin.fetchOffsets({ groupId: "billing" })), []);
 }
 
 const COMMON = {

@@ -1,6 +1,6 @@
 //! A plan as Markdown or CSV.
 
-use orrery::analysis::answer::Answer;
+use orrery::analysis::answer::{Answer, Costs};
 use orrery::plan::{Load, Plan};
 use orrery::scenario::Flavor;
 
@@ -57,7 +57,7 @@ pub fn markdown(
     let mut blocks = vec![
         answer.markdown(2, locale()),
         escape(&lead(request, title).text()) + "\n",
-        table(plan),
+        table(plan, &answer.costs),
     ];
     if let Some(paths) = paths {
         let command = code(&request.command(&paths));
@@ -66,7 +66,7 @@ pub fn markdown(
     blocks.join("\n")
 }
 
-fn table(plan: &Plan) -> String {
+fn table(plan: &Plan, costs: &Costs) -> String {
     let brokers = steps::brokers(plan);
     let names = brokers.iter().map(|(broker, is_listed)| match is_listed {
         true => (*broker).to_owned(),
@@ -96,11 +96,11 @@ fn table(plan: &Plan) -> String {
     for step in &plan.steps {
         out += &row(
             tell(&step.action),
-            steps::metrics(step.moved.len() as u64, step.unserved, &step.bill),
+            steps::metrics(step.moved.len() as u64, step.unserved, &step.bill, costs),
             &step.load,
             steps::explanation(step),
         );
     }
-    let totals = steps::metrics(plan.moves.into(), plan.unserved(), &plan.bill);
+    let totals = steps::metrics(plan.moves.into(), plan.unserved(), &plan.bill, costs);
     out + &table_row([t(keys::PLAN_TOTAL)].into_iter().chain(totals))
 }

@@ -9,7 +9,7 @@ mod request;
 mod steps;
 mod systems;
 
-use orrery::analysis::answer::{Command, Target};
+use orrery::analysis::answer::{Command, Costs, Target};
 use orrery::plan::{Forecast, PlanStart, Repairs, VolumeHealth};
 use orrery::scenario::Flavor;
 use yew::prelude::*;
@@ -206,7 +206,7 @@ fn Planner(props: &PlannerProps) -> Html {
                         controls: Some(&show_findings),
                     },
                 ),
-                details(props, forecast),
+                details(props, forecast, &answer.costs),
             )
         }
     };
@@ -256,7 +256,7 @@ fn figure(props: &PlannerProps, forecast: &Same<Forecast>) -> Html {
     }
 }
 
-fn details(props: &PlannerProps, forecast: &Same<Forecast>) -> Html {
+fn details(props: &PlannerProps, forecast: &Same<Forecast>, costs: &Costs) -> Html {
     let command_hint = if props.paths.iter().flatten().any(|path| path == PASTED_FILE) {
         keys::TABLES_PLAN_COMMAND
     } else if props.paths.iter().flatten().any(|path| path == PLACEHOLDER) {
@@ -272,7 +272,7 @@ fn details(props: &PlannerProps, forecast: &Same<Forecast>) -> Html {
     };
     html! {
         <div class="card summary">
-            <Line title={t(keys::PLAN_STEPS)}><steps::StepTable forecast={forecast.clone()} /></Line>
+            <Line title={t(keys::PLAN_STEPS)}><steps::StepTable forecast={forecast.clone()} costs={costs.clone()} /></Line>
             <Line title={t(keys::PLAN_ALL_MOVES)}><Moves forecast={forecast.clone()} on_navigate={&props.on_navigate} /></Line>
             if let Some(start) = kaas {
                 <Line title={t(keys::PLAN_ALTERNATIVES)}><Alternatives request={props.request.clone()} start={start.clone()} on_navigate={&props.on_navigate} /></Line>

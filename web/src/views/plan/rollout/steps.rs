@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use orrery::analysis::answer::Costs;
 use orrery::base::messages::grouped;
 use orrery::base::names::natural_key;
 use orrery::plan::impact::{Amount, Impact};
@@ -20,8 +21,16 @@ pub const METRICS: [Key; 5] = [
     keys::PLAN_ERRORS,
     keys::PLAN_UNCONSUMED,
 ];
+
+#[derive(PartialEq, Properties)]
+pub struct StepTableProps {
+    pub forecast: Same<Forecast>,
+    /// Those of its answer.
+    pub costs: Costs,
+}
+
 #[component]
-pub fn StepTable(props: &ForecastProps) -> Html {
+pub fn StepTable(props: &StepTableProps) -> Html {
     let plan = &props.forecast.plan;
     let peak = loads(plan).map(Load::groups).fold(1, u32::max);
     let brokers = brokers(plan);
@@ -50,13 +59,13 @@ pub fn StepTable(props: &ForecastProps) -> Html {
                     for step in &plan.steps {
                         <tr>
                             <th scope="row">{ tell(&step.action) }</th>
-                            { metric_cells(step.moved.len() as u64, step.unserved, &step.bill) }
+                            { metric_cells(step.moved.len() as u64, step.unserved, &step.bill, &props.costs) }
                             { load_cells(&step.load) }
                         </tr>
                         { explanation_row(step, 1 + METRICS.len() + brokers.len()) }
                     }
                 </tbody>
-                <tfoot><tr><th scope="row">{ t(keys::PLAN_TOTAL) }</th>{ metric_cells(plan.moves.into(), plan.unserved(), &plan.bill) }</tr></tfoot>
+                <tfoot><tr><th scope="row">{ t(keys::PLAN_TOTAL) }</th>{ metric_cells(plan.moves.into(), plan.unserved(), &plan.bill, &props.costs) }</tr></tfoot>
             </table>
             <p class="hint">{ t(keys::PLAN_LOAD_LEGEND) }</p>
         </div>
@@ -78,24 +87,18 @@ fn explanation_row(step: &PlanStep, columns: usize) -> Html {
     html! { if !text.is_empty() { <tr class="plan-causes"><td colspan={columns.to_string()}><p class="hint">{ text }</p></td></tr> } }
 }
 
-fn metric_cells(moves: u64, unserved: u32, impact: &Impact) -> Html {
-    html! { for cell in metrics(moves, unserved, impact) { <td class={classes!("number", (unserved > 0).then_some("error-text"))}>{ cell }</td> } }
+fn metric_cells(moves: u64, unserved: u32, impact: &Impact, costs: &Costs) -> Html {
+    html! { for cell in metrics(moves, unserved, impact, costs) { <td class={classes!("number", (unserved > 0).then_some("error-text"))}>{ cell }</td> } }
 }
 
 /// The values of [`METRICS`].
-pub fn metrics(moves: u64, unserved: u32, impact: &Impact) -> [String; 5] {
+pub fn metrics(moves: u64, unserved: u32, impact: &Impact, costs: &Costs) -> [String; 5] {
     let text = |amount| match amount {
         Amount::Exact(count) => grouped(count),
         Amount::AtLeast(count) => format!("≥ {}", grouped(count)),
         Amount::Unknown => t(keys::PLAN_UNKNOWN),
     };
-    [
-        grouped(moves),
-        grouped(impact.rebalances.into()),
-        grouped(unserved.into()),
-        text(impact.errors(unserved)),
-        text(impact.unconsumed(unserved)),
-    ]
+    impact.figures(moves, unserved, costs).map(text)
 }
 
 fn groups_on(load: &[Load], broker: &str) -> u32 {

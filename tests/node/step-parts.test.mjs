@@ -1,0 +1,80 @@
+// A step is one action after its warning, alternatives have headings, and only the most urgent problem has its steps at first.
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import { cli, tests } from "./support/project.mjs";
+
+const run = (line) => cli(line.split(" "), { cwd: join(tests, "cases") }).stdout;
+const answerOf = (line) => JSON.parse(run(`${line} --format=json`)).answer;
+const MESSY = "analyze ../snapshots/messy.tar";
+const HARMED = [
+  MESSY,
+  "analyze harms/frozen.tar.gz",
+  "analyze repairs/kafka/lagging.tar.gz",
+  "diff gates/before.tar.gz gates/erased.tar.gz",
+  "diff harms/several-harms/before.tar.gz harms/several-harms/after.tar.gz --fail-on=worse",
+  "diagnose logs/reports/01/input.log",
+  "diagnose reasons/consumer.log",
+];
+
+test("the second line is the action of step 1, and each action is one sentence", () => {
+  for (const line of HARMED) {
+    const { steps } = answerOf(line);
+    assert.equal(run(line).split("\n")[1], `  First: ${steps[0].action}`);
+    for (const { action } of steps) assert.doesNotMatch(action, /[.?!] [A-Z]/);
+  }
+});
+
+test("a warning stands on the line before its step", () => {
+  assert.match(
+    run("analyze harms/frozen.tar.gz"),
+    /\n {2}Do not use --force\..*\n {2}\d\. Delete the pod of kaas-\d\.\n/,
+  );
+});
+
+test("alternatives have a heading each, and no marker stands twice", () => {
+  const text = run(MESSY);
+  assert.match(text, /\nEither move the groups .*\nOr bring kaas-3 back\n.*\nThen, in either case\n/s);
+  assert.deepEqual(text.match(/(?<=^ {2})\w(?=\. )/gm), ["1", "2", "a", "b", "c", "3"]);
+});
+
+test("the steps for less urgent problems need --all, and the JSON has them", () => {
+  const deferred = answerOf(MESSY).steps.filter(({ isDeferred }) => isDeferred);
+  const { action } = deferred.find((step) => /byte order mark/.test(step.action));
+  assert.ok(!run(MESSY).includes(action) && run(`${MESSY} --all`).includes(action));
+  assert.match(run(MESSY), /--all also shows: The steps for the other problems/);
+});
+
+test("a restore is shown after the repairs that it must wait for", () => {
+  assert.match(run(HARMED[4]), /\nBring the brokers back\n.*\nRestore the offsets of "events-app"\n/s);
+});
+
+test("a gate that passes during an outage says so in its first line", () => {
+  const { status, stdout } = cli(["analyze", "snapshots/messy.tar", "--fail-on=none"], { cwd: tests });
+  assert.equal(status, 0);
+  assert.match(stdout, /^Passed[^\n]*No coordinator/i);
+});
+
+test("a plan says that a kill pauses records, and shows no 0 for groups that it does not know", () => {
+  const killed = "plan kafka-tables/healthy --restart=all --how=kill";
+  assert.match(run(killed), /kill.*pause|pause.*kill/i);
+  assert.doesNotMatch(run(killed), /without a consumer +0\n/);
+  assert.doesNotMatch(run("plan kafka-tables/healthy/offsets-topic.txt --restart=all"), /(moves|Rebalances) +0\n/);
+});
+
+test("a plan for the only broker of Kafka shows no move", () => {
+  const input = [
+    "Topic: __consumer_offsets\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: min.insync.replicas=1",
+    "\tTopic: __consumer_offsets\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1",
+    "GROUP COORDINATOR (ID) ASSIGNMENT-STRATEGY STATE #MEMBERS",
+    "g kafka:9092 (1) range Stable 1",
+    "",
+    "GROUP STATE",
+    "g Stable",
+    "",
+  ].join("\n");
+  const { stdout } = cli(["plan", "-", "--restart=all"], { input });
+  assert.match(stdout, /only broker|one broker/i);
+  assert.doesNotMatch(stdout, /Coordinator moves|change coordinator/);
+});
