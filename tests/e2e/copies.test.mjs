@@ -72,7 +72,7 @@ test("a copy is added to an open one, and its loss is accepted, reopened and cop
   await compareWith(page, sample("gates/before.tar.gz"));
   await concludes(page, lost);
 
-  await page.getByText("Or, instead of repairing a problem").click();
+  await page.getByText("Or accept a known problem").click();
   await button(page, "Accept for these snapshots").press("Enter");
   await concludes(page, "apart from what is ignored");
   assert.doesNotMatch(await page.getByRole("main").innerText(), /--now|matched nothing/);

@@ -67,9 +67,10 @@ test("findings are searched, grouped, stepped through and exported", async (t) =
   assert.deepEqual(JSON.parse(await save("JSON")).map(essentials), REPORT.findings.map(essentials));
   assert.equal((await save("CSV")).split("\r\n").length, REPORT.findings.length + 2);
   const headings = (await save("Markdown")).match(/^##? .*/gm);
-  const repairs = ["## Give the groups a coordinator", "## Let the groups commit again", "## Repair the offsets file"];
-  assert.deepEqual(headings.slice(1, 4), repairs);
-  assert.equal(headings.length, REPORT.findings.length + repairs.length);
+  const repairs = ["## Give the groups a coordinator", "## Either move the groups to running brokers"];
+  assert.deepEqual(headings.slice(1, 3), repairs);
+  await button(page, "Steps for the other problems").click();
+  assert.equal(headings.length, REPORT.findings.length + (await page.locator("h2.answer-label").count()));
 });
 
 test("the page and the command share the list of accepted findings", async (t) => {

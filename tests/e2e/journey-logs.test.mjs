@@ -56,7 +56,7 @@ test("a pasted log leads to its cause and its lesson, and Back returns to the re
   await assertInViewport(page.locator(".logs-evidence"));
   assert.deepEqual(await page.locator(".logs-figure .partition").allTextContents(), ["invoices-0, invoices-1"]);
   await assertInViewport(page.locator("pre", { hasText: "spring.kafka.consumer.properties.max.poll.records=200" }));
-  await page.getByText("Or allow more time between polls.").click();
+  await page.getByText("Allow more time between polls.").waitFor();
   for (const name of ["max.poll.records=", "max.poll.interval.ms="]) {
     const { height } = await page.locator(".long-setting", { hasText: name }).boundingBox();
     assert.ok(height < 26, `${name} wraps`);

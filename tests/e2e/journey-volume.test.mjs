@@ -32,7 +32,7 @@ test("drop a volume, see the worst finding, go to its group, plan a restart and 
   await assertInViewport(page.locator(".answer-harms li", { hasText: "Offsets cannot be loaded" }));
   await assertInViewport(button(page, "roaster-ctl, no coordinator"));
   // The steps follow the sample's long list of harms.
-  const firstStep = page.locator(".answer-steps li").first().getByText("Save the offsets files");
+  const firstStep = page.locator(".answer-steps li").first().getByText("Save the offsets of all groups");
   await firstStep.scrollIntoViewIfNeeded();
   await assertInViewport(firstStep);
   assert.equal(

@@ -50,7 +50,7 @@ test("every view works at 200 % zoom without horizontal clipping", async (t) => 
   await showView(page, "Diagnose");
   await assertFits(title);
   await button(page, "Try an example volume").click();
-  await assertFits(page.locator(".answer-steps").getByText("Save the offsets files"));
+  await assertFits(page.locator(".answer-steps").getByText("Save the offsets of all groups"));
   for (const name of ["Groups", "Snapshot"]) {
     await page.getByRole("tab", { name }).click();
     await assertFits(title);

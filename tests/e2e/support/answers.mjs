@@ -28,23 +28,26 @@ const plain = (text) => text.replaceAll("`", "").replace(/\s+/g, " ").trim();
 /** The answer within `scope`, as the lines that the command prints for it. */
 export async function answerLines(page, scope) {
   await page.locator(`${scope} .answer-conclusion`).first().waitFor();
+  for (const others of await page.locator(`${scope} .answer-others[aria-expanded=false]`).all()) await others.click();
   const lines = await page.evaluate((selector) => {
     const root = document.querySelector(selector);
     const all = (part) => [...root.querySelectorAll(part)];
     // The page draws a space at the end of a name, and the command quotes the name.
     const quoted = (name) => (name.includes("␠") ? `"${name.replaceAll("␠", " ")}"` : name);
+    const actionOf = (item) => item.querySelector("b.step-text").textContent;
     const step = (item) => [
-      (item.hasAttribute("value") ? `${item.value}. ` : "") +
-        [...item.querySelectorAll(".step-text")].map((part) => part.textContent).join(""),
+      ...[...item.querySelectorAll(".answer-caveat, .step-warning")].map((line) => line.textContent),
+      item.querySelector(".step").dataset.number?.concat(". ", actionOf(item)) ?? actionOf(item),
       ...[...item.querySelectorAll(".step-groups > p")].map((names) =>
         names.textContent.split(", ").map(quoted).join(", "),
       ),
+      ...(item.querySelector("span.step-text").textContent ? [item.querySelector("span.step-text").textContent] : []),
       ...[...item.querySelectorAll("pre")].flatMap((pre) => pre.textContent.split("\n")),
     ];
     // The command's answer to two copies begins with the status of its gate instead.
     const headline = all(root.closest(".pair") ? ".answer-conclusion" : ".answer-urgency, .answer-conclusion");
     const facts = ".answer-first, .answer-reason, .answer-group, .answer-harms > li, .answer-costs :is(caption, tr)";
-    const remedy = ".answer-label, .answer-caveat, .answer-steps > li";
+    const remedy = ".answer-label, .answer-steps > li";
     // The story opens all its costs below their button, which follows the steps.
     const parts = root.matches(".story-answer") ? [facts, remedy].flatMap(all) : all(`${facts}, ${remedy}`);
     return [

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
-use orrery::analysis::answer::{Amount, Answer, Costs, Tone, Urgency};
+use orrery::analysis::answer::{Amount, Answer, Costs, Step, Tone, Urgency};
 use orrery::base::messages::Message;
 use web_sys::Element;
 use yew::html::ChildrenProps;
@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use crate::app::messages::{keys, t, tell};
 use crate::platform::dom;
-use crate::widgets::fold::Fold;
+use crate::widgets::fold::{Fold, use_fold};
 pub use crate::widgets::steps::steps;
 use crate::widgets::steps::{Controls, steps_under_headings};
 use crate::widgets::ui;
@@ -68,8 +68,15 @@ pub fn answer(
 ) -> Html {
     let reason = answer.unlisted_reason().map(|reason| text(answer, reason));
     let codes = answer.unlisted_codes();
-    let steps = Vec::from_iter(answer.steps.iter().filter(|step| step.is_shown()).cloned());
-    let deferred = Vec::from_iter(answer.steps.iter().filter(|step| step.is_deferred).cloned());
+    let [urgent, all] = [Step::is_shown, |step: &Step| !step.is_detail].map(|is_listed| {
+        let steps = Vec::from_iter(answer.steps.iter().filter(|step| is_listed(step)).cloned());
+        steps_under_headings(
+            &steps,
+            &answer.target,
+            answer.marks_code,
+            controls.unwrap_or(&|_| None),
+        )
+    });
     let is_long = answer.harms.len() > FEW_HARMS;
     let figure = html! { <div class="stack answer-figure" aria-live="off">{ figure }</div> };
     html! {
@@ -94,10 +101,7 @@ pub fn answer(
             { harms(answer) }
             if !answer.costs.is_avoidable { { costs(&answer.costs) } }
             if !is_long { { figure } }
-            { steps_under_headings(&steps, &answer.target, answer.marks_code, controls.unwrap_or(&|_| None)) }
-            if !deferred.is_empty() {
-                <Fold title={t(keys::COMMON_OTHER_REPAIRS)}>{ steps_under_headings(&deferred, &answer.target, answer.marks_code, controls.unwrap_or(&|_| None)) }</Fold>
-            }
+            if answer.steps.iter().any(|step| step.is_deferred) { <Repairs {urgent} {all} /> } else { { all } }
             if answer.costs.is_avoidable { { costs(&answer.costs) } }
             if !answer.limits.is_empty() {
                 <p class="answer-limits">for limit in &answer.limits { <span>{ text(answer, limit) }</span>{ " " } }if !answer.can_erase_offsets { { link } }</p>
@@ -108,6 +112,24 @@ pub fn answer(
                 </Fold>
             }
         </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct RepairsProps {
+    urgent: Html,
+    all: Html,
+}
+
+/// The steps for the most urgent problem. A button adds the others, whose numbers continue.
+#[component]
+fn Repairs(RepairsProps { urgent, all }: &RepairsProps) -> Html {
+    let (is_open, onclick) = use_fold(false, Callback::noop());
+    html! {
+        <>
+            { if is_open { all.clone() } else { urgent.clone() } }
+            <button type="button" class="fold-title answer-others" aria-expanded={is_open.to_string()} {onclick}>{ ui::icon("chevr") }{ t(keys::COMMON_OTHER_REPAIRS) }</button>
+        </>
     }
 }
 
