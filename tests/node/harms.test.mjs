@@ -357,7 +357,7 @@ test("the name that analyze prints explains its own remedy, and it and the older
       "offsets-too-few",
       "offsets-below-min-isr-too-few-replicas",
       "offsets-below-min-isr",
-      /Give these partitions more replicas/,
+      /Give the partitions of __consumer_offsets more replicas/,
     ],
   ]) {
     const findings = (...flags) => JSON.parse(run("analyze", path, "--format=json", ...flags).stdout).findings;

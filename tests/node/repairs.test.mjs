@@ -79,7 +79,7 @@ test("the verdict and the first action are those of the first harm", () => {
   const { conclusion, firstAction, harms, steps } = answerOf("analyze", "kafka/lagging.tar.gz");
   assert.deepEqual(harms[0].kinds, ["under-replicated"]);
   assert.match(conclusion, /under-replicated/);
-  assert.deepEqual([firstAction, steps[0].heading], [`First: ${steps[0].action}`, harms[0].repair]);
+  assert.deepEqual([firstAction, steps[0].heading], [`First: ${steps[0].action} ${steps[0].caveat}`, harms[0].repair]);
 });
 
 test("scaling up stops the consumers first, and scales under guard", () => {

@@ -18,10 +18,10 @@ const HARMED = [
   "diagnose reasons/consumer.log",
 ];
 
-test("the second line is the action of step 1, and each action is one sentence", () => {
+test("the second line is the action of step 1 with its condition, and each action is one sentence", () => {
   for (const line of HARMED) {
     const { steps } = answerOf(line);
-    assert.equal(run(line).split("\n")[1], `  First: ${steps[0].action}`);
+    assert.equal(run(line).split("\n")[1], `  First: ${steps[0].action} ${steps[0].caveat ?? ""}`.trimEnd());
     for (const { action } of steps) assert.doesNotMatch(action, /[.?!] [A-Z]/);
   }
 });
@@ -36,7 +36,8 @@ test("a warning stands on the line before its step", () => {
 test("alternatives have a heading each, and no marker stands twice", () => {
   const text = run(MESSY);
   assert.match(text, /\nEither move the groups .*\nOr bring kaas-3 back\n.*\nThen, in either case\n/s);
-  assert.deepEqual(text.match(/(?<=^ {2})\w(?=\. )/gm), ["1", "2", "a", "b", "c", "3"]);
+  assert.deepEqual(text.match(/(?<=^ {2})\w(?=\. )/gm), ["1", "2", "3", "a", "b", "c", "4", "5"]);
+  assert.match(text, /2\. Stop the consumers .*\nEither .*either case\n {2}4\. [^\n]*start the consumers again/s);
 });
 
 test("the steps for less urgent problems need --all, and the JSON has them", () => {
@@ -77,4 +78,9 @@ test("a plan for the only broker of Kafka shows no move", () => {
   const { stdout } = cli(["plan", "-", "--restart=all"], { input });
   assert.match(stdout, /only broker|one broker/i);
   assert.doesNotMatch(stdout, /Coordinator moves|change coordinator/);
+});
+
+test("a cause whose steps are hidden has no first action", () => {
+  const text = run("diagnose repairs/edited/poison.log logs/field/java-offset-out-of-range/input.log");
+  assert.equal(text.match(/First: /g).length, 1);
 });

@@ -40,7 +40,7 @@ export function diagnosisDocument({ answer, causes, sections, timeline: events }
 /** Only the most urgent cause has its steps. */
 function withoutSteps(cause: AnsweredCause): AnsweredCause {
   const steps = cause.answer.steps.map((step) => ({ ...step, isDetail: true, isDeferred: true }));
-  return { ...cause, answer: { ...cause.answer, steps } };
+  return { ...cause, answer: { ...cause.answer, steps, firstAction: null } };
 }
 
 function described(diagnosis: AnsweredCause, all: boolean): Block[] {

@@ -2,7 +2,7 @@
 
 use orrery_model::base::messages::Message;
 
-use super::{Answer, Command, Harm, Remedy, Stage, Step, Tone, Urgency};
+use super::{Answer, Command, Harm, Remedy, Stage, Step, Tone, Urgency, then};
 use crate::keys;
 
 /// Sorts harms by urgency, and then in the order of their repair.
@@ -109,11 +109,15 @@ impl Answer {
         self.steps.insert(0, remedy.step());
     }
 
-    /// The second line, which has the action of step 1. `None` unless that begins a repair.
+    /// The second line, which has the action of step 1 and its condition. `None` unless that begins a repair.
     #[must_use]
     pub fn first_action(&self) -> Option<Message> {
-        let first = self.steps.first().filter(|step| !step.is_routine)?;
-        Some(Message::new(keys::ANSWER_FIRST).with("rest", vec![first.action.clone()]))
+        let first = self
+            .steps
+            .first()
+            .filter(|step| step.heading.is_some() && !step.is_routine)?;
+        let action = Message::new(keys::ANSWER_FIRST).with("rest", vec![first.action.clone()]);
+        Some(first.condition.clone().into_iter().fold(action, then))
     }
 
     /// The harms to show, by urgency. There are none if they would only repeat the conclusion.

@@ -174,7 +174,7 @@ harms! {
     OffsetsTopicGrown    { urgency: ActNow,  restart: Allows, outage: No,       stage: Topics, loss: No,
                            only_in: Some(System::Kafka), steps: &[Say(WORSE_DO_STOP_ALL), Run(WORSE_DO_SAVE_GROWN, Action::Export), Say(WORSE_DO_RESTART_GROWN), Run(WORSE_DO_COMMIT_GROWN, Action::Import), START_CONSUMERS] }
     UnlistedLeader       { urgency: ActNow,  restart: Allows, outage: No,       stage: Files, loss: No,
-                           only_in: Some(System::Kaas), steps: &[SAVE_OFFSETS, RECOMPUTE, Use(Remedy::CompareAgain(System::Kaas))] }
+                           only_in: Some(System::Kaas), steps: &[SAVE_OFFSETS, STOP_FOR_MOVE, RECOMPUTE, START_CONSUMERS, Use(Remedy::CompareAgain(System::Kaas))] }
     LogTruncated         { urgency: ActNow,  restart: Allows, outage: No,       stage: Records, loss: Records,
                            only_in: Some(System::Kafka), steps: &[Say(WORSE_DO_TRUNCATED), Follow(RESEND_RECORDS)] }
     OffsetLost           { urgency: ActNow,  restart: Allows, outage: No,       stage: Offsets, loss: Past,

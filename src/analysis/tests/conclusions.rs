@@ -218,7 +218,7 @@ fn an_answer_names_its_groups_and_has_one_remedy_for_all() {
             .concat()
             .contains(r#""shift-pay""#)
     );
-    assert!(both.steps[2].prose().text().contains("producer_ids/kaas-3"));
+    assert!(both.steps[3].prose().text().contains("producer_ids/kaas-3"));
 
     let files = answer("messy", "code=entry-*\ncode=fence-*");
     assert!(files.reason.unwrap().text().contains(r#"include "bom", "#));
@@ -304,7 +304,7 @@ fn a_single_finding_names_the_working_groups_that_move() {
     let mut found = report.findings_of(&volume, |kind| kind.code() == "entry-names-unknown-broker");
     let steps = RecomputeForecast::of(&volume, &report).steps(&found.next().unwrap());
     assert!(
-        steps[1].prose().text().contains("roaster-alarm"),
+        steps[2].prose().text().contains("roaster-alarm"),
         "{steps:?}"
     );
 }

@@ -30,7 +30,7 @@ pub(super) fn of_slow_poll(found: &DiagnosedCause) -> Option<(Message, Vec<Cause
             .with("limit", seconds(timer.ms))
             .with("basis", <&str>::from(timer.basis))
     };
-    let raise = say(keys::STEP_LONGER_INTERVAL).with("records", records);
+    let raise = say(keys::STEP_LONGER_INTERVAL);
     let mut steps = vec![CauseRemedy::new(raise, Some(Command::Setting(interval)))];
     if records > 0 {
         let fitting = (records * timer.ms / 2 / gap).max(1);

@@ -7,12 +7,20 @@ use crate::keys::*;
 
 pub const SAVE_OFFSETS: Operation = Use(Remedy::SaveOffsets);
 pub const SAVE_FILE: Operation = Run(STEP_SAVE_FILE, Action::Backup);
+pub const STOP_FOR_MOVE: Operation = Say(STEP_STOP_FOR_MOVE);
 pub const RECOMPUTE: Operation = Run(STEP_RECOMPUTE, Action::Recompute);
 pub const START_CONSUMERS: Operation = Use(Remedy::StartConsumers);
 pub const CHECK_RESULT: Operation = Use(Remedy::CheckResult);
 
 /// Makes the controller of kaas write a new assignment.
-pub const NEW_ASSIGNMENT: Procedure = &[SAVE_OFFSETS, RepairFiles, RECOMPUTE, CHECK_RESULT];
+pub const NEW_ASSIGNMENT: Procedure = &[
+    SAVE_OFFSETS,
+    RepairFiles,
+    STOP_FOR_MOVE,
+    RECOMPUTE,
+    START_CONSUMERS,
+    CHECK_RESULT,
+];
 
 /// Replaces the pod of a kaas broker that does not answer.
 pub const REPLACE_POD: Procedure = &[

@@ -316,23 +316,23 @@ file-is-no-directory = it is not a directory
 finding-assignment-ignored = The file has controller epoch/version { $assignment }, but later commits were stored under { $stamp }. Brokers load only a higher version, so the file may not show the real coordinators.
 finding-assignment-ignored-advice = { step-confirm-fence } { step-stop-exposed } { step-restart-controller } { plan-do-start-consumers } { step-check-result }
 finding-assignment-went-back = The file has controller epoch/version { $assignment }, but brokers store commits under { $stamp }. An older file has replaced theirs, so a restarted broker would disagree with them.
-finding-assignment-went-back-advice = { step-confirm-refused } { step-save-offsets } { step-recompute } { step-check-result }
+finding-assignment-went-back-advice = { step-confirm-refused } { step-save-offsets } { step-stop-for-move } { step-recompute } { plan-do-start-consumers } { step-check-result }
 finding-assignment-leftover = A temporary file of assignment.json exists{ $version ->
     [none] {""}
    *[other] {" "}(version { $version })
 }. Brokers do not read it.
 finding-assignment-leftover-advice = No action is needed. The next write replaces it.
 finding-assignment-missing = There is no assignment.json. Without it, a broker that starts coordinates no group.
-finding-assignment-missing-advice = { step-find-assignment } { step-save-offsets } { step-recompute } { step-check-result }
+finding-assignment-missing-advice = { step-find-assignment } { step-save-offsets } { step-stop-for-move } { step-recompute } { plan-do-start-consumers } { step-check-result }
 finding-assignment-refused = Brokers cannot parse assignment.json: { $reason } Running brokers keep their last assignment; a restarted broker coordinates no group.
-finding-assignment-refused-advice = { step-confirm-refused } { step-save-offsets } { step-recompute } { step-check-result }
+finding-assignment-refused-advice = { step-confirm-refused } { step-save-offsets } { step-stop-for-move } { step-recompute } { plan-do-start-consumers } { step-check-result }
 finding-assignment-unknown-field = assignment.json has fields that brokers ignore: { $items }.
 finding-assignment-unknown-field-advice =
     .action = Check whether a newer kaas release wrote the file.
     .note = If so, this report may not cover its behaviour.
 finding-assignment-unreadable = This tool could not read assignment.json: { $reason }.
 finding-broker-row-twice = Broker "{ $broker }" is listed { $rows } times. Each listing counts in the hash; the last one sets its health.
-finding-broker-row-twice-advice = { step-wait-for-rehash } { step-save-offsets } { step-recompute } { step-check-result }
+finding-broker-row-twice-advice = { step-wait-for-rehash } { step-save-offsets } { step-stop-for-move } { step-recompute } { plan-do-start-consumers } { step-check-result }
 finding-broker-stopped-committing = { $broker } may be frozen. It is listed as alive, but its { $count } active groups all stopped committing while commits elsewhere continued for { $duration }: { $items }.
 finding-broker-stopped-committing-advice = { step-check-frozen } { step-stop-exposed } { step-delete-pod } { plan-do-start-consumers } { step-check-result }
 finding-groups-stopped-committing = The { $count } active groups of { $broker } all stopped committing, while commits elsewhere continued for { $duration }: { $items }. Its pod is Ready.
@@ -360,11 +360,11 @@ finding-entry-differs-from-hash-advice = No action is needed. The group moves wh
 finding-entry-for-empty-group-id = assignment.json pins a group whose id is empty.
 finding-entry-for-empty-group-id-advice = { step-find-members } { step-id-not-empty } { step-switch-id }
 finding-entry-names-dead-broker = Group "{ $group }" has no coordinator: it is pinned to { $broker }, which is listed as dead.
-finding-entry-names-dead-broker-advice = { step-save-offsets } { step-recompute } { step-start-broker } { step-check-result }
+finding-entry-names-dead-broker-advice = { step-save-offsets } { step-stop-for-move } { step-recompute } { step-start-broker } { plan-do-start-consumers } { step-check-result }
 finding-entry-names-draining-broker = Group "{ $group }" is pinned to { $broker }, which is draining and serves it only until it stops.
-finding-entry-names-draining-broker-advice = { step-unless-restarting } { step-save-offsets } { step-recompute } { step-check-result }
+finding-entry-names-draining-broker-advice = { step-unless-restarting } { step-save-offsets } { step-stop-for-move } { step-recompute } { plan-do-start-consumers } { step-check-result }
 finding-entry-names-unknown-broker = Group "{ $group }" has no coordinator: it is pinned to "{ $broker }", which is not in the broker list. FindCoordinator answers COORDINATOR_NOT_AVAILABLE.
-finding-entry-names-unknown-broker-advice = { step-save-offsets } { step-recompute } { step-check-result }
+finding-entry-names-unknown-broker-advice = { step-save-offsets } { step-stop-for-move } { step-recompute } { plan-do-start-consumers } { step-check-result }
 finding-entry-without-offsets-file = Group "{ $group }" is pinned but has no offsets file: it has stored no commit, or it was deleted.
 finding-entry-without-offsets-file-advice = No action is needed unless the group should have offsets.
 finding-fence-in-camel-case = The fence in the offsets file of group "{ $group }" uses camelCase ({ $items }), so kaas ignores it.
@@ -391,11 +391,11 @@ finding-group-has-equal-entries-advice =
     .action = Find out what edited the file.
     .note = The next assignment keeps one entry and does not move the group.
 finding-group-has-two-entries = Group "{ $group }" has { $entries } conflicting entries. Brokers use the first ({ $first }); a controller that loads the file keeps the last ({ $last }).
-finding-group-has-two-entries-advice = { step-wait-for-rebalance } { step-save-offsets } { step-recompute } { step-check-result }
+finding-group-has-two-entries-advice = { step-wait-for-rebalance } { step-save-offsets } { step-stop-for-move } { step-recompute } { plan-do-start-consumers } { step-check-result }
 finding-group-id-at-length-limit = This group id has { $bytes } bytes, the most for which kaas can store commits: "{ $group }".
 finding-group-id-at-length-limit-advice =
-    .action = The group works.
-    .note = Do not make its id longer.
+    .action = Do not make the group's id longer.
+    .note = The group works.
 finding-group-id-ends-in-blank = The id of group "{ $group }" starts or ends with whitespace.
 finding-group-id-ends-in-blank-advice = Check that all its consumers spell group.id the same way.
 finding-group-id-ends-in-json = The id of group "{ $group }" itself ends in ".json".
@@ -547,8 +547,8 @@ finding-transaction-ongoing = Transaction "{ $transaction }" on { $coordinator -
    *[other] has been open for at least { $duration }
 }. Its timeout is { $timeout } s.
 finding-transaction-ongoing-advice =
-    .action = kaas normally aborts a transaction within 10 s after its timeout.
-    .note = If in doubt, analyze a new snapshot then.
+    .action = If in doubt, analyze a new snapshot 10 s after the transaction's timeout.
+    .note = kaas has normally aborted it by then.
 finding-transaction-overdue = Transaction "{ $transaction }" on { $coordinator ->
     [nobody] no broker
    *[other] { $coordinator }
@@ -572,9 +572,10 @@ finding-transaction-without-timeout-advice =
 
 # The steps of that advice. volume/findings/remedy.rs lists them in the same order.
 
-step-recompute =
-    .warning = Until the groups have moved, stop the consumers that must not skip records.
-    .action = Create and delete a topic, which makes the controller write a new assignment.
+step-recompute = Create and delete a topic, which makes the controller write a new assignment.
+step-stop-for-move =
+    .action = Stop the consumers that must not skip records.
+    .note = A new assignment can move their groups, and a move can erase the offsets of a running group.
 step-restart-controller =
     .action = Restart the controller, { $broker }.
     .note = Its groups move. This line saves the offsets, and fails if any are lost.
@@ -639,7 +640,7 @@ step-correct-slot =
     .action = Correct the JSON at the finding's position in a copy of the file, and put that back.
     .note = No restart is needed.
 step-stop-consumers =
-    .condition = Skip this if "{ $group }" is consuming normally, because its next commit rewrites the file.
+    .condition = Skip all of these steps if "{ $group }" is consuming normally, because its next commit rewrites the file.
     .action = Stop the consumers of "{ $group }".
 step-repair-offsets = Correct a copy of the file, or take it from an earlier snapshot, and put that back.
 step-remove-byte-order-mark = Remove the byte order mark.
@@ -1222,7 +1223,7 @@ plan-do-await-rollout =
     .action = Wait until the StatefulSet has finished.
     .note = Then plan again from a new snapshot.
 plan-do-resolve-hold =
-    .action = Follow the steps that this command prints.
+    .action = Analyze the snapshot, and follow the steps of that answer.
     .note = Then plan again from a new snapshot.
 # shared
 only-early-commit-tried = For lost offsets, only a commit before the first join was tried here. Verify and the command explore try the other orders of events.

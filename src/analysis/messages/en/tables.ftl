@@ -88,7 +88,7 @@ finding-below-min-isr = Producers with acks=all get NOT_ENOUGH_REPLICAS for thes
    *[other] brokers
 } { $brokers }.
 finding-below-min-isr-advice = { step-sync-brokers }
-finding-too-few-replicas = The replication factor of { $items } is below min.insync.replicas. Writes with acks=all fail, unless the brokers cap the setting at the replication factor, as they do since Kafka 3.7.
+finding-too-few-replicas = The replication factor of { $items } is below min.insync.replicas. Before Kafka 3.7, writes with acks=all then fail. Later brokers cap the setting at the replication factor.
 finding-too-few-replicas-advice =
     .action = Reassign these partitions to more replicas than min.insync.replicas.
     .note = The command only lists the partitions.
@@ -163,15 +163,15 @@ step-sync-replicas =
     .note = If a running broker stays out of sync, look for fetch errors in its log. This command only checks: wait until it prints no partition.
 step-remove-throttle =
     .condition = Keep the throttle if a reassignment needs it.
-    .action = Remove the replication throttle of { $topic }.
+    .action = Remove the replication throttle of topic { $topic }.
     .note = It can keep replicas out of sync. Without it, they catch up at full speed, which can slow clients down.
 step-add-offsets-replicas =
-    .action = Give these partitions more replicas than min.insync.replicas, with kafka-reassign-partitions.
+    .action = Give the partitions of __consumer_offsets more replicas than min.insync.replicas, with kafka-reassign-partitions.
     .note = kafka-topics --describe lists the replicas that they have. The command only lists the partitions.
 step-or-lower-min-isr =
     .either = Either get more replicas in sync
     .or = Or accept fewer replicas
-    .warning = Commits then succeed at once, but one more failure can lose them.
+    .warning = With a lower minimum, commits succeed at once, but one more failure can lose them.
     .action = Lower min.insync.replicas of __consumer_offsets.
 step-compare-lag =
     .action = Describe "{ $group }" again in a minute.
@@ -248,8 +248,9 @@ finding-coordinators-skewed = Coordinators are skewed: broker { $broker } leads 
 tables-skewed-groups = Coordinators are skewed: broker { $broker } coordinates { $count } of { $total } groups, and broker { $other } coordinates { $fewest }.
 finding-coordinators-skewed-hot-partition = Offsets partition { $partition } is hot: { $hot } of { $total } groups hash to it, so its leader, broker { $broker }, coordinates { $count } groups while broker { $other } coordinates { $fewest }.
 finding-coordinators-skewed-hot-partition-advice =
-    .action = A new leader for partition { $partition } would take all of its groups with it.
-    .note = If broker { $broker } is overloaded, make other brokers the preferred leaders of its other partitions, or let the busiest groups commit less often, which repeats more records after a crash. Only a new group.id spreads the groups. It has no offsets, so stop the consumers and commit their offsets under it first. Do not add partitions to __consumer_offsets: groups would then map to partitions that do not have their offsets.
+    .warning = Do not add partitions to __consumer_offsets: groups would then map to partitions that do not have their offsets.
+    .action = If broker { $broker } is overloaded, make other brokers the preferred leaders of its other partitions.
+    .note = A new leader for partition { $partition } would take all of its groups with it. The busiest groups can also commit less often, which repeats more records after a crash. Only a new group.id spreads the groups. It has no offsets, so stop the consumers and commit their offsets under it first.
 tables-one-coordinator = Broker { $broker } coordinates all { $total } groups. Unless it is the only broker, coordinators are skewed.
 finding-coordinators-skewed-advice =
     .action = If leaders differ from the first replicas, run kafka-leader-election --election-type preferred --all-topic-partitions, which elects for every topic.
@@ -515,7 +516,7 @@ diff-or-recreated =
 diff-heading-restore-unnamed = Restore the offsets
 diff-steps-redacted = Steps that need real names are left out. Before you repair the cluster, compare the snapshots again without redaction.
 diff-do-start =
-    .action = If that succeeded, start the consumers.
+    .action = If the offsets are restored, start the consumers.
     .note = They repeat all records from those offsets on. Before you resume a rollout, make a new plan from a new snapshot, and follow its steps.
 diff-left-unknown = Records may stay unread where that snapshot has no offset: { $items }.
 diff-left-deleted = The offsets of deleted topics cannot be restored: { $items }.
@@ -981,8 +982,8 @@ step-add-voters =
 step-check-voters = Check that each controller is the Leader, or a Follower with a Lag near 0.
 step-remove-voters = Remove the voters from the quorum before their nodes stop.
 step-static-quorum =
-    .action = This quorum is static (controller.quorum.voters), and remove-controller works only in a dynamic one.
-    .note = Keep these controllers running, or accept that the quorum tolerates fewer failures.
+    .action = Keep these controllers running, or accept that the quorum tolerates fewer failures.
+    .note = This quorum is static (controller.quorum.voters), and remove-controller works only in a dynamic one.
 tables-plan-voters-left = { $count ->
     [one] Node { $items } stays a voter of the quorum after its removal
    *[other] Nodes { $items } stay voters of the quorum after their removal

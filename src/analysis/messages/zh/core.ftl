@@ -299,23 +299,23 @@ file-is-no-directory = 它不是目录
 finding-assignment-ignored = 该文件的控制器 epoch/版本为 { $assignment }，但之后的提交是在 { $stamp } 下保存的。broker 只加载更高的版本，因此该文件可能未反映真实的协调器。
 finding-assignment-ignored-advice = { step-confirm-fence }{ step-stop-exposed }{ step-restart-controller }{ plan-do-start-consumers }{ step-check-result }
 finding-assignment-went-back = 该文件的控制器 epoch/版本为 { $assignment }，但 broker 正在 { $stamp } 下保存提交。一份较旧的文件替换了它们的分配，因此重启后的 broker 会与它们不一致。
-finding-assignment-went-back-advice = { step-confirm-refused }{ step-save-offsets }{ step-recompute }{ step-check-result }
+finding-assignment-went-back-advice = { step-confirm-refused }{ step-save-offsets }{ step-stop-for-move }{ step-recompute }{ plan-do-start-consumers }{ step-check-result }
 finding-assignment-leftover = 存在 assignment.json 的临时文件{ $version ->
     [none] {""}
    *[other] （版本 { $version }）
 }。broker 不会读取它。
 finding-assignment-leftover-advice = 无需处理。下次写入会替换它。
 finding-assignment-missing = 没有 assignment.json。缺少该文件时，新启动的 broker 不协调任何消费者组。
-finding-assignment-missing-advice = { step-find-assignment }{ step-save-offsets }{ step-recompute }{ step-check-result }
+finding-assignment-missing-advice = { step-find-assignment }{ step-save-offsets }{ step-stop-for-move }{ step-recompute }{ plan-do-start-consumers }{ step-check-result }
 finding-assignment-refused = broker 无法解析 assignment.json：{ $reason }运行中的 broker 继续使用上一份分配；重启后的 broker 不协调任何消费者组。
-finding-assignment-refused-advice = { step-confirm-refused }{ step-save-offsets }{ step-recompute }{ step-check-result }
+finding-assignment-refused-advice = { step-confirm-refused }{ step-save-offsets }{ step-stop-for-move }{ step-recompute }{ plan-do-start-consumers }{ step-check-result }
 finding-assignment-unknown-field = assignment.json 含有 broker 会忽略的字段：{ $items }。
 finding-assignment-unknown-field-advice =
     .action = 检查该文件是否由更新版本的 kaas 写入。
     .note = 若是，本报告可能未涵盖其行为。
 finding-assignment-unreadable = 本工具无法读取 assignment.json：{ $reason }。
 finding-broker-row-twice = broker "{ $broker }" 被列出 { $rows } 次。每一次都参与哈希取模，状态以最后一次为准。
-finding-broker-row-twice-advice = { step-wait-for-rehash }{ step-save-offsets }{ step-recompute }{ step-check-result }
+finding-broker-row-twice-advice = { step-wait-for-rehash }{ step-save-offsets }{ step-stop-for-move }{ step-recompute }{ plan-do-start-consumers }{ step-check-result }
 finding-broker-stopped-committing = { $broker } 可能已卡死。它被列为存活，但其 { $count } 个活跃的消费者组全部停止了提交，而其他 broker 上的组又继续提交了 { $duration }：{ $items }。
 finding-broker-stopped-committing-advice = { step-check-frozen }{ step-stop-exposed }{ step-delete-pod }{ plan-do-start-consumers }{ step-check-result }
 finding-groups-stopped-committing = { $broker } 上的 { $count } 个活跃组都停止了提交，而其他 broker 上的提交又持续了 { $duration }：{ $items }。它的 Pod 处于 Ready 状态。
@@ -342,11 +342,11 @@ finding-entry-differs-from-hash-advice = 无需处理。{ $broker } 下次重启
 finding-entry-for-empty-group-id = assignment.json 固定了一个 id 为空的消费者组。
 finding-entry-for-empty-group-id-advice = { step-find-members }{ step-id-not-empty }{ step-switch-id }
 finding-entry-names-dead-broker = 消费者组 "{ $group }" 没有协调器：它固定在 { $broker }，而该 broker 被列为已宕机。
-finding-entry-names-dead-broker-advice = { step-save-offsets }{ step-recompute }{ step-start-broker }{ step-check-result }
+finding-entry-names-dead-broker-advice = { step-save-offsets }{ step-stop-for-move }{ step-recompute }{ step-start-broker }{ plan-do-start-consumers }{ step-check-result }
 finding-entry-names-draining-broker = 消费者组 "{ $group }" 固定在正在排空的 { $broker }，该 broker 停止后便不再为其服务。
-finding-entry-names-draining-broker-advice = { step-unless-restarting }{ step-save-offsets }{ step-recompute }{ step-check-result }
+finding-entry-names-draining-broker-advice = { step-unless-restarting }{ step-save-offsets }{ step-stop-for-move }{ step-recompute }{ plan-do-start-consumers }{ step-check-result }
 finding-entry-names-unknown-broker = 消费者组 "{ $group }" 没有协调器：它固定在不在 broker 列表中的 "{ $broker }"。FindCoordinator 返回 COORDINATOR_NOT_AVAILABLE。
-finding-entry-names-unknown-broker-advice = { step-save-offsets }{ step-recompute }{ step-check-result }
+finding-entry-names-unknown-broker-advice = { step-save-offsets }{ step-stop-for-move }{ step-recompute }{ plan-do-start-consumers }{ step-check-result }
 finding-entry-without-offsets-file = 消费者组 "{ $group }" 已固定但没有 Offset 文件：它尚未保存过提交，或已被删除。
 finding-entry-without-offsets-file-advice = 除非该组本应有 Offset，否则无需处理。
 finding-fence-in-camel-case = 消费者组 "{ $group }" Offset 文件中的 fence 使用了 camelCase（{ $items }），因此被 kaas 忽略。
@@ -373,11 +373,11 @@ finding-group-has-equal-entries-advice =
     .action = 查明是什么修改了该文件。
     .note = 下一份分配只保留一个条目，不会迁移该组。
 finding-group-has-two-entries = 消费者组 "{ $group }" 有 { $entries } 个相互冲突的条目。broker 使用第一个（{ $first }）；加载该文件的控制器保留最后一个（{ $last }）。
-finding-group-has-two-entries-advice = { step-wait-for-rebalance }{ step-save-offsets }{ step-recompute }{ step-check-result }
+finding-group-has-two-entries-advice = { step-wait-for-rebalance }{ step-save-offsets }{ step-stop-for-move }{ step-recompute }{ plan-do-start-consumers }{ step-check-result }
 finding-group-id-at-length-limit = 该组 id 长 { $bytes } 字节，已达到 kaas 能保存提交的上限："{ $group }"。
 finding-group-id-at-length-limit-advice =
-    .action = 该组工作正常。
-    .note = 不要再加长其 id。
+    .action = 不要再加长该组的 id。
+    .note = 该组工作正常。
 finding-group-id-ends-in-blank = 消费者组 "{ $group }" 的 id 以空白字符开头或结尾。
 finding-group-id-ends-in-blank-advice = 检查其所有消费者的 group.id 写法是否一致。
 finding-group-id-ends-in-json = 消费者组 "{ $group }" 的 id 本身以 ".json" 结尾。
@@ -522,8 +522,8 @@ finding-transaction-ongoing = { $coordinator ->
    *[other] 已持续至少 { $duration }
 }。其超时为 { $timeout } 秒。
 finding-transaction-ongoing-advice =
-    .action = kaas 通常在事务超时后 10 秒内将其中止。
-    .note = 如有疑问，请届时分析一份新的快照。
+    .action = 如有疑问，请在事务超时 10 秒后分析一份新的快照。
+    .note = 届时 kaas 通常已将其中止。
 finding-transaction-overdue = { $coordinator ->
     [nobody] （无）
    *[other] { $coordinator }
@@ -547,9 +547,10 @@ finding-transaction-without-timeout-advice =
 
 # The steps of that advice. volume/findings/remedy.rs lists them in the same order.
 
-step-recompute =
-    .warning = 在各组迁移完毕之前，请停止不允许跳过记录的消费者。
-    .action = 创建并删除一个主题，让控制器写出新的分配。
+step-recompute = 创建并删除一个主题，让控制器写出新的分配。
+step-stop-for-move =
+    .action = 停止不允许跳过记录的消费者。
+    .note = 新的分配可能迁移它们的消费者组，而迁移可能抹掉运行中的组的 Offset。
 step-restart-controller =
     .action = 重启控制器 { $broker }。
     .note = 它协调的消费者组会迁移。这一行会保存 Offset，若有丢失则失败。
@@ -614,7 +615,7 @@ step-correct-slot =
     .action = 在文件副本中更正检查结果所指位置的 JSON，再把副本放回。
     .note = 无需重启。
 step-stop-consumers =
-    .condition = 如果 "{ $group }" 正常消费，请跳过，因为它的下一次提交会重写该文件。
+    .condition = 如果 "{ $group }" 正常消费，请跳过所有这些步骤，因为它的下一次提交会重写该文件。
     .action = 停止 "{ $group }" 的消费者。
 step-repair-offsets = 修正文件的副本，或从较早的快照中取出该文件，再把它放回去。
 step-remove-byte-order-mark = 删除字节顺序标记。
@@ -1007,7 +1008,7 @@ plan-do-await-rollout =
     .action = 等待 StatefulSet 完成更新。
     .note = 然后用新的快照重新制定计划。
 plan-do-resolve-hold =
-    .action = 按此命令输出的步骤处理。
+    .action = 分析该快照，并按其结果中的步骤处理。
     .note = 然后用新的快照重新制定计划。
 only-early-commit-tried = 对于 Offset 丢失，这里只尝试了先于第一次加入的提交。“验证”和 explore 命令会尝试其他事件顺序。
 plan-recovery-omits = 恢复时间不含 Pod 启动和 DNS。在一次测试中，估计的 8 秒实际长达 25 秒。

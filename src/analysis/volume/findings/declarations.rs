@@ -78,7 +78,7 @@ kinds! {
         steps: &[Run(STEP_FIND_MEMBERS, Members), Say(STEP_ID_NOT_EMPTY), Say(STEP_SWITCH_ID)] }
     ENTRY_NAMES_DEAD_BROKER { code: Own, severity: Error, harm: NoCoordinator, effect: NoCoordinator, row: "A1",
         messages: [FINDING_ENTRY_NAMES_DEAD_BROKER, FINDING_ENTRY_NAMES_DEAD_BROKER_ADVICE],
-        steps: &[SAVE_OFFSETS, RepairMovedFiles, RECOMPUTE, OrStartBroker, CHECK_RESULT] }
+        steps: &[SAVE_OFFSETS, RepairMovedFiles, STOP_FOR_MOVE, RECOMPUTE, OrStartBroker, START_CONSUMERS, CHECK_RESULT] }
     ENTRY_NAMES_DRAINING_BROKER { code: Own, severity: Warning, harm: Draining, effect: Fragile, row: "A2",
         messages: [FINDING_ENTRY_NAMES_DRAINING_BROKER, FINDING_ENTRY_NAMES_DRAINING_BROKER_ADVICE],
         steps: &[Unless(STEP_UNLESS_RESTARTING), Follow(NEW_ASSIGNMENT)] }

@@ -110,7 +110,10 @@ const INTERNAL_PARTITIONS: Case = Case {
         Cause::AssignorFailed,
         keys::STATED_INTERNAL_PARTITIONS,
         keys::EFFECT_NO_ASSIGNMENT,
-        &[&[Action.of(keys::ASSIGNOR_FAILED_ADVICE_INTERNAL, &[])]],
+        &[&[
+            Action.of(keys::ASSIGNOR_FAILED_ADVICE_INTERNAL, &[]),
+            Alternative.of(keys::ASSIGNOR_FAILED_ADVICE_RESET, &[]),
+        ]],
     )
 };
 
