@@ -59,6 +59,8 @@ mod scene;
 mod script;
 mod settle;
 #[doc(hidden)]
+pub mod snapshot;
+#[doc(hidden)]
 pub mod status;
 mod story;
 mod tables;

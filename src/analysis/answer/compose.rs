@@ -96,6 +96,17 @@ impl Answer {
             .for_each(|step| step.0.is_deferred = false);
     }
 
+    /// The conclusion, the harms and the most urgent repair, which is as much as a slide has room for.
+    #[must_use]
+    pub fn essentials(&self) -> Self {
+        let mut answer = self.clone();
+        answer
+            .steps
+            .retain(|step| step.is_shown() && !step.is_alternative);
+        (answer.limits, answer.notes, answer.costs) = Default::default();
+        answer
+    }
+
     /// Adds a step at the end, unless the answer has it already.
     pub(crate) fn advise(&mut self, remedy: &Remedy<'_>) {
         let step = remedy.step();

@@ -3,7 +3,7 @@
 use serde::Deserialize;
 
 /// The fields of the `StatefulSet` that show its progress. The pods show which brokers are Ready.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Rollout {
     /// It rises with each change of the specification.

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use super::Cluster;
+use crate::base::time::{Millis, WallTime};
 use crate::kaas::files::{AssignmentFile, Content};
 use crate::kaas::lost_offsets::LostOffsets;
 use crate::kaas::ownership::View;
@@ -29,6 +30,13 @@ impl Cluster {
     #[doc(hidden)]
     pub const fn lost_offsets(&self) -> &LostOffsets {
         &self.files.lost_offsets
+    }
+
+    /// Returns the wall-clock time of a virtual time.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn wall_time(&self, at: Millis) -> Option<WallTime> {
+        WallTime::parse(&self.started_at.after(at))
     }
 
     /// Returns the paths of all files under `__cluster`, sorted.
