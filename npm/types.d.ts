@@ -2489,6 +2489,11 @@ export interface RunbookEntry {
   essentialRemedies?: string[];
 }
 
+/** One of five incidents that real kaas has had. `fix` has up to 10 ids of `fixes`, which the model runs in that order. */
+export function drill(
+  seed: number,
+  options: { flavor: "kaas"; cause?: string; fix?: string[]; lang?: "en" | "zh" },
+): KaasDrill;
 /** Simulates the incident of a seed from 0 to 2^32-1. `cause` and `fix` are ids from the drill's choices. */
 export function drill(seed: number, options?: { cause?: string; fix?: string; lang?: "en" | "zh" }): Drill;
 
@@ -2505,7 +2510,36 @@ export interface Drill {
   /** The incident with the chosen fix. Null if none was chosen. */
   fixed: FixedReplay | null;
   /** Null until the cause is right or the fix works. */
-  solution: { cause: CauseId; explanation: string[]; advice: string[]; scenario: object } | null;
+  solution: {
+    cause: CauseId;
+    explanation: string[];
+    advice: string[];
+    /** Says that no fix brings the skipped records back. Null if none were skipped. */
+    unrecovered?: string | null;
+    scenario: object;
+  } | null;
+}
+
+/** An incident of kaas with a hidden cause, and the result of an attempt to solve it. */
+export interface KaasDrill extends Pick<Drill, "seed" | "briefing" | "observations" | "fixes" | "correct"> {
+  flavor: "kaas";
+  /** Each id is that of an entry of the runbook. */
+  causes: { id: string; text: string }[];
+  /** What the evidence shows if the named cause is the right one. Null if none was named. */
+  sign: string | null;
+  /** The incident with the chosen actions. Null if none were given. */
+  outcome: {
+    /** Whether the group commits, no record stays skipped, and the controller stays. */
+    resolved: boolean;
+    verdict: string;
+    /** On actions that did nothing, or that the model cannot run. */
+    remarks: string[];
+    skipped: number;
+    repeated: number;
+    scenario: object;
+  } | null;
+  /** What the product answers about the evidence, with its steps. Null until the actions resolve the incident. */
+  solution: { cause: string; answer: Answer } | null;
 }
 
 // ---------------------------------------------------------------------------------------------- claims

@@ -23,9 +23,17 @@ export function lessons() {
   return core().lessons();
 }
 
-/** @returns {[string, number[]][]} The title and the lesson numbers of each section. */
+/** @returns {[string, string, number[]][]} The title, the length and the lesson numbers of each chapter. */
 export function course() {
   return core().course();
+}
+
+/**
+ * @param {string} lessonName
+ * @returns {import("./types.js").Answer[]} What the commands answer about its snapshots.
+ */
+export function lessonDiagnoses(lessonName) {
+  return core().lessonDiagnoses(lessonName);
 }
 
 /**

@@ -1,10 +1,11 @@
 //! Claims, lessons and the runbook.
 
 use orrery::base::messages::Locale;
-use orrery::content::{self, Check, Evidence, Section};
+use orrery::content::{self, Chapter, Check, Evidence, Lesson};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
+use crate::answer::AnswerJson;
 use crate::convert::to_js;
 use crate::error::in_argument;
 use crate::messages::locale;
@@ -37,13 +38,26 @@ pub fn lessons() -> Result<JsValue, JsValue> {
     to_js(&content::lessons())
 }
 
-/// Returns the title and the lesson numbers of each section of the course.
+/// Returns the title, the length and the lesson numbers of each chapter of the course.
 #[wasm_bindgen]
 pub fn course() -> Result<JsValue, JsValue> {
-    to_js(&Section::ALL.map(|section| {
-        let numbers: Vec<_> = section.lessons().map(|(number, _)| number).collect();
-        (section.title().text_in(locale()), numbers)
+    to_js(&Chapter::all().map(|chapter| {
+        let numbers = Vec::from_iter(chapter.lessons.iter().map(|(number, _)| *number));
+        (
+            chapter.title().text_in(locale()),
+            chapter.length().text_in(locale()),
+            numbers,
+        )
     }))
+}
+
+/// Returns what the commands answer about the snapshots of a lesson.
+#[wasm_bindgen(js_name = lessonDiagnoses)]
+pub fn lesson_diagnoses(name: &str) -> Result<JsValue, JsValue> {
+    let answers = content::lesson(name)
+        .map(Lesson::diagnoses)
+        .unwrap_or_default();
+    to_js(&Vec::from_iter(answers.into_iter().map(AnswerJson::from)))
 }
 
 /// Returns the entries of the runbook that match a query.

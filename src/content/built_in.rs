@@ -3,7 +3,7 @@
 use orrery_model::base::messages::{Locale, Message};
 use orrery_scenario::{self as scenario, Scenario, ScenarioError};
 
-use super::{Lesson, course, embed};
+use super::{Chapter, Lesson, course, embed};
 use crate::keys;
 
 /// The name of the tour.
@@ -56,14 +56,16 @@ impl BuiltIn {
         }
     }
 
-    /// The next one of the design or of the course.
+    /// The next one of the design or of the course. The path for on-call engineers ends with its last lesson.
     #[must_use]
     pub fn next(self) -> Option<Self> {
         let next = Self::all()
             .skip_while(|each| each.name() != self.name())
             .nth(1)?;
+        let last = Chapter::on_call().lessons.pop();
+        let is_last = self.name() == TOUR || last.is_some_and(|(_, last)| last.name == self.name());
         let is_same_series =
-            self.name() != TOUR && std::mem::discriminant(&self) == std::mem::discriminant(&next);
+            !is_last && std::mem::discriminant(&self) == std::mem::discriminant(&next);
         is_same_series.then_some(next)
     }
 

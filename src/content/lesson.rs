@@ -6,10 +6,16 @@
 use std::error::Error;
 use std::sync::LazyLock;
 
-use orrery_scenario::{self as scenario, Outcome, ParseOptions, Scenario, ScenarioError, Step};
+use orrery_analysis::problems;
+use orrery_model::base::messages::Locale;
+use orrery_scenario::{
+    self as scenario, Outcome, ParseOptions, Playback, Scenario, ScenarioError, Step,
+};
+use orrery_session::snapshot::Check;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
+use super::runbook::paragraphs;
 use super::{Translated, load, unpacked};
 
 /// Returns all lessons by number. [`course`](super::course()) has the order in which to take them.
@@ -53,7 +59,11 @@ pub struct Lesson {
     /// The root cause.
     pub cause: Translated,
     /// What to do, and whether the problem can recur.
+    #[serde(default)]
     pub remedy: Translated,
+    /// The declared problem whose steps are the `remedy`.
+    #[serde(default, skip_serializing)]
+    repair: Option<String>,
     /// How to confirm the cause on a real cluster, most important first.
     pub checks: Vec<Translated>,
     /// A question about the outcome of the scenario.
@@ -131,12 +141,64 @@ impl Lesson {
         Ok(scenario)
     }
 
+    /// What the commands answer about its snapshots.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn diagnoses(&self) -> Vec<orrery_analysis::answer::Answer> {
+        let played = self.walkthrough().ok().and_then(|scenario| {
+            let end = scenario.steps.last()?.at;
+            Playback::new(scenario, end).ok()
+        });
+        let answers = played.iter().flat_map(|playback| {
+            playback
+                .scenario()
+                .walkthrough()
+                .into_iter()
+                .filter_map(|step| {
+                    Check::in_caption(step.text.get(Locale::English))?.answer(playback, step.at?)
+                })
+        });
+        answers.collect()
+    }
+
+    /// The time that a reader needs for its English text, its figures and its question.
+    pub(crate) fn seconds(&self) -> usize {
+        const WORDS_PER_MINUTE: usize = 200;
+        const FIGURE_SECONDS: usize = 10;
+        const ANSWER_SECONDS: usize = 40;
+        const PREDICTION_SECONDS: usize = 30;
+
+        let steps = self.scenario.get("walkthrough").and_then(Value::as_array);
+        let seconds = |step: &Value| {
+            let [title, text] = ["/title/en", "/text/en"].map(|path| {
+                step.pointer(path)
+                    .and_then(Value::as_str)
+                    .unwrap_or_default()
+            });
+            let words = title.split(' ').count() + text.split(' ').count();
+            words * 60 / WORDS_PER_MINUTE
+                + Check::in_caption(text).map_or(FIGURE_SECONDS, |_| ANSWER_SECONDS)
+        };
+        PREDICTION_SECONDS + steps.into_iter().flatten().map(seconds).sum::<usize>()
+    }
+
     /// Reads a lesson's file.
     ///
     /// # Errors
     /// It is not JSON of that shape.
     pub fn parse(text: &str) -> Result<Self, Box<dyn Error>> {
         let mut lesson: Self = serde_json::from_str(text)?;
+        if let Some(name) = &lesson.repair {
+            let problem = problems::declared()
+                .into_iter()
+                .find(|one| one.name == name);
+            let steps = problem.ok_or("`repair` is no declared problem")?.steps;
+            let text = |locale| paragraphs(&steps, locale).join(" ");
+            lesson.remedy = Translated {
+                en: text(Locale::English),
+                zh: text(Locale::Chinese),
+            };
+        }
         for answer in &mut lesson.answers {
             answer.scenario = lesson.scenario.clone();
             answer

@@ -27,15 +27,19 @@ use serde::{Deserialize, Serialize};
 
 pub use built_in::{BuiltIn, TOUR};
 pub use claim::{Claim, Document, SentenceRef, Verdict, claims, documents};
+#[doc(hidden)]
+pub use course::Chapter;
 pub use course::{Section, course};
 pub use drill::{Drill, DrillStatus, LabDrill, Observation};
+#[doc(hidden)]
+pub use drill::{DrillAction, DrillOutcome, KaasCause, KaasDrill};
 pub use evidence::{BrokerSet, Check, Evidence, InvariantCheck, MovementCheck, SearchOutcome};
 pub use lesson::{Answer, Lesson, lesson, lessons};
 pub use runbook::{RunbookEntry, RunbookMatches, runbook, search_runbook};
 pub use scenarios::bundled_scenario;
 
 /// A text in every supported locale.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Translated {
     /// English.

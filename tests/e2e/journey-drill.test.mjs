@@ -10,12 +10,13 @@ const showTab = (page, name) => page.getByRole("tab", { name, exact: true }).cli
 test("a drill is solved after a wrong cause and a wrong fix, and Back returns to it from its replay", async (t) => {
   const page = await openPage(t, { path: "/#view=learn" });
   await showTab(page, "Drills");
+  await page.getByRole("radio", { name: "Incidents of any group" }).click();
   await assertInViewport(page.getByText("some records were processed twice"));
   await assertInViewport(page.locator(".drill-chart").getByRole("img").first());
   await assertInViewport(page.getByText(/records skipped/));
   assert.equal(await page.getByText("finds no committed offset").count(), 0);
   await showTab(page, "Broker events");
-  await assertInViewport(page.getByText("Removed expired offsets"));
+  await assertInViewport(page.getByText("tombstone records"));
   await button(page, "A consumer took too long between polls").click();
   await assertInViewport(page.getByText("Incorrect"));
   await assertAccessible(page);
@@ -24,7 +25,7 @@ test("a drill is solved after a wrong cause and a wrong fix, and Back returns to
   await page.getByRole("button", { name: "smaller batches" }).click();
   await assertInViewport(page.getByText("The fix did not work"));
   await page.getByRole("button", { name: "offsets.retention.minutes" }).click();
-  await assertInViewport(page.getByText("The fix worked"));
+  await assertInViewport(page.getByText(/The fix worked.*recovers none of the/));
   await page.getByRole("row", { name: "Offsets lost 6 0" }).waitFor();
   await page.getByRole("row", { name: /^Records skipped [1-9][\d,]* 0$/ }).waitFor();
   await assertAccessible(page);
@@ -52,12 +53,31 @@ test("on a phone, the runbook finds an error without putting it in the URL", asy
   await assertNoHorizontalScroll(page);
   await assertAccessible(page);
   await showTab(page, "Drills");
-  await showTab(page, "Consumers");
+  await showTab(page, "Consumer logs");
   await assertNoHorizontalScroll(page);
 });
 
 test("the chart of a ten-day outage shows who consumed before it", async (t) => {
-  const page = await openPage(t, { path: "/#view=learn&learn.tab=drills" });
+  const page = await openPage(t, { path: "/#view=learn&learn.tab=drills&learn.drill=1" });
   await page.getByText("10 days without a consumer").waitFor();
   await page.locator(".drill-chart .owner").getByText("billing-1").first().waitFor();
+});
+
+test("deleting a frozen broker's pod skips records, unless the consumers are stopped first", async (t) => {
+  const page = await openPage(t, { path: "/#view=learn&learn.tab=drills&learn.flavor=kaas&learn.drill=3" });
+  const press = (name) => page.getByRole("button", { name }).press("Enter");
+  await assertInViewport(page.getByRole("row", { name: "kaas-1 alive not Ready" }));
+  await press("pinned to a dead broker");
+  await assertInViewport(page.getByText("Incorrect"));
+  await press("The coordinator is frozen");
+  await page.locator(".drill-cause:focus").waitFor();
+  for (const name of ["Delete the pod", "Run these actions"]) await press(name);
+  await assertInViewport(page.getByText(/^Not solved\. \d+ records were skipped/));
+  for (const name of ["Delete the pod", "Stop the consumers", "Delete the pod", "Start all", "Run these actions"])
+    await press(name);
+  await assertInViewport(page.getByText(/^Solved/));
+  await page.getByText("Delete the pod of kaas-1.").waitFor();
+  await assertAccessible(page);
+  await page.reload();
+  await page.getByText(/^Solved/).waitFor();
 });

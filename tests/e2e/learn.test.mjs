@@ -43,11 +43,11 @@ test("with motion, a step starts before its event", async (t) => {
 test("the course counts from 1, a wrong answer is explained, a setting picks a run, and only a correct answer earns a tick", async (t) => {
   const page = await openPage(t, { path: "/#view=learn" });
   const ticks = page.getByRole("main").locator('use[href="#i-check"]');
-  const first = page.locator(".learn-index li").first();
-  assert.match(await first.innerText(), /^Lesson 1\n/);
+  assert.match(await page.locator(".learn-index li").first().innerText(), /^Lesson 1\n/);
   await assertInViewport(button(page, "Start with lesson 1"));
-  await page.locator(".learn-picture .figure").nth(3).waitFor();
-  await first.getByRole("button").click();
+  await page.getByRole("button", { name: /^Basics · 11 lessons, about \d+ minutes/ }).click();
+  await page.locator(".learn-picture .figure").nth(1).waitFor();
+  await button(page, "What does a consumer read?").click();
   await atStep(page, 1);
   for (let step = 2; (await answers(page).count()) === 0; step++) await goToStep(page, step);
   await answers(page).first().click();
@@ -55,20 +55,22 @@ test("the course counts from 1, a wrong answer is explained, a setting picks a r
   await assertInViewport(page.getByText("a consumer can read any number of partitions"));
   await assertAccessible(page);
   await button(page, "Close the walkthrough").click();
-  await page.getByText(/0 of \d+ answered correctly/).waitFor();
+  await page.getByText("0 of 11 answered correctly").waitFor();
   await page.goBack();
-  await page.getByRole("button", { name: /What happens$/ }).click();
+  await page.getByRole("button", { name: /Right answer$/ }).click();
   for (let step = 2; (await page.getByRole("radio").count()) === 0; step++) await goToStep(page, step);
   const figure = await page.locator(".present-room").innerText();
   await page.getByRole("radio").last().click();
   assert.notEqual(await page.locator(".present-room").innerText(), figure);
   await goToStep(page, await page.locator(".present-dots button").count());
   await assertAccessible(page);
+  await assertInViewport(page.locator(".present-code mark").first());
   await button(page, "Next lesson").click();
-  await page.getByText("Lesson 2").waitFor();
+  await page.getByText("Lesson 8").waitFor();
   await button(page, "Close the walkthrough").click();
   await page.reload();
-  await page.getByText(/1 of \d+ answered correctly/).waitFor();
+  await page.getByText("1 of 11 answered correctly").click();
+  await ticks.waitFor();
   assert.equal(await ticks.count(), 1);
 });
 
@@ -102,4 +104,39 @@ test("the runbook lists its results beside the open entry", async (t) => {
   await assertInViewport(third);
   await third.click();
   await assertInViewport(page.getByRole("heading", { name: await third.innerText() }));
+});
+
+for (const [name, context] of [
+  ["desktop", undefined],
+  ["phone", PHONE],
+]) {
+  test(`on a ${name}, the path for kaas is taken by keyboard, and leads to the drills`, async (t) => {
+    const page = await openPage(t, { path: "/#view=learn", context });
+    await assertInViewport(page.getByText("6 lessons, about 20 minutes"));
+    await button(page, "Start with lesson 1").press("Enter");
+    for (let lesson = 1; lesson <= 6; lesson++) {
+      await page.locator(".present-title").getByText(`Lesson ${lesson}`).waitFor();
+      const count = await page.locator(".present-dots button").count();
+      for (let step = 1; step <= count; step++) {
+        await atStep(page, step);
+        if ((await answers(page).count()) > 0) await answers(page).first().press("Enter");
+        if (step === count) {
+          await assertInViewport(page.locator(".present-answer .answer-conclusion"));
+          await assertNoHorizontalScroll(page);
+          await assertAccessible(page);
+        }
+        await page.locator(".present-next").press("Enter");
+      }
+    }
+    await page.getByText("2 of 6 answered correctly").first().waitFor();
+    await button(page, "Try the five drills").press("Enter");
+    await page.getByRole("heading", { name: "Drill 1 of 5" }).waitFor();
+  });
+}
+
+test("the tour shows what the sweep keeps and drops, and ends with a loss of offsets", async (t) => {
+  const page = await openPage(t, { path: "/#lesson=tour&step=5" });
+  for (const word of ["kept", "dropped"]) await page.locator(".present-room").getByText(word).first().waitFor();
+  await goToStep(page, 7);
+  assert.match(await stepTitle(page).innerText(), /loses 2 of its offsets/);
 });

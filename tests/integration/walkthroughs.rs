@@ -4,6 +4,7 @@ use std::sync::LazyLock;
 
 use orrery::base::messages::Locale;
 use orrery::content::BuiltIn;
+use orrery::content::Chapter;
 use orrery::input::log::is_diagnosable;
 use orrery::scenario::walkthrough::{FigureKind, Step, Text};
 use orrery::scenario::{self, Outcome};
@@ -314,7 +315,7 @@ fn a_lesson_has_a_prediction_a_setting_and_real_lines() {
         let BuiltIn::Lesson(lesson) = each else {
             continue;
         };
-        let (session, _) = built_in(each);
+        let (session, shown) = built_in(each);
         let steps = session.walkthrough();
         let question = steps
             .iter()
@@ -332,18 +333,39 @@ fn a_lesson_has_a_prediction_a_setting_and_real_lines() {
             "{}: a chart shows the outcome",
             lesson.name
         );
-        assert!(
+        // The path is short, and ends each lesson with the product's answer instead.
+        if Chapter::on_call()
+            .lessons
+            .iter()
+            .any(|(_, own)| own.name == lesson.name)
+        {
+            assert!(shown.last().unwrap().answer().is_some(), "{}", lesson.name);
+        } else {
+            assert!(
+                steps
+                    .iter()
+                    .any(|step| step.choose && !step.compare.is_empty()),
+                "{}",
+                lesson.name
+            );
+            let code = &steps.last().unwrap().code;
+            assert!(
+                code.iter().any(|line| line.starts_with("$ ")),
+                "{}",
+                lesson.name
+            );
+            assert!(
+                code.iter().any(|line| line.contains('⟦'))
+                    || code.iter().all(|line| line.starts_with("$ ")),
+                "{}",
+                lesson.name
+            );
+        }
+        let code = Vec::from_iter(
             steps
                 .iter()
-                .any(|step| step.choose && !step.compare.is_empty()),
-            "{}",
-            lesson.name
-        );
-        let code = &steps.last().unwrap().code;
-        assert!(
-            code.iter().any(|line| line.starts_with("$ ")),
-            "{}",
-            lesson.name
+                .flat_map(|step| &step.code)
+                .map(|line| line.replace(['⟦', '⟧'], "")),
         );
         for line in code.iter().filter(|line| {
             ["INFO", "WARN", "ERROR"]

@@ -245,12 +245,12 @@ test("json is what the functions of the package return", async () => {
 
 test("commands that lessons name run on a volume as they are written", () => {
   const lessons = readdirSync(join(tests, "../src/content/lessons")).map((name) => json(`../src/content/lessons/${name}`));
-  const texts = lessons.flatMap(({ remedy, checks }) => [remedy, ...checks]).flatMap(Object.values);
+  const texts = lessons.flatMap(({ remedy, checks }) => [remedy ?? {}, ...checks]).flatMap(Object.values);
   const named = new Set(texts.flatMap((text) => [...text.matchAll(/`kaas-orrery ([^`]+)`/g)].map(([, command]) => command)));
   assert.ok(named.size > 0);
   const pod = { cwd: folder(), env: { PATH: installTools(folder(), { kubectl: KUBECTL }), KAAS_DATA_DIR: join(work, "mid-rollout") } };
   for (const command of named) {
-    const filled = command.replace("/data/__cluster", "mid-rollout/__cluster").replace('"${GROUP:?}"', "triage").replace('"${BROKER:?}"', "kaas-2").replace('"${RELEASE:?}"', "prod");
+    const filled = command.replace("/data/__cluster", "mid-rollout/__cluster").replace('"${GROUP:?}"', "triage").replace('"${BROKER:?}"', "kaas-2").replace('"${RELEASE:?}"', "prod").replace('"${BEFORE:?}"', "mid-rollout");
     assert.doesNotMatch(filled, /[A-Z]{3}/, "nothing else is left to fill in");
     const { status, stderr } = cli(filled.split(" "), filled.startsWith("copy ") ? pod : { cwd: work });
     assert.deepEqual([command, status, stderr], [command, 0, ""]);

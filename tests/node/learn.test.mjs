@@ -34,6 +34,12 @@ test("the commands print their verdict and exit with its code", () => {
     ["drill 1 --cause poll-timeout --fix smaller-batches --lang zh", 1],
     ["drill 1 --cause offsets-expired --fix raise-retention", 0],
     ["drill 1 --fix reboot", 2],
+    ["drill 3 --flavor kaas", 0],
+    ["drill 3 --flavor kaas --cause broker-not-ready", 0],
+    ["drill 3 --flavor kaas --cause offset-lost --fix delete-pod --lang zh", 1],
+    ["drill 3 --flavor kaas --fix stop-consumers,delete-pod,start-consumers", 0],
+    ["drill 3 --flavor kaas --fix stop-consumers,reboot", 2],
+    ["drill 3 --flavor kafka", 2],
   ];
   const transcript = calls.map(([command, expected]) => {
     const { status, stdout, stderr } = cli(command.split(" "));
@@ -41,4 +47,38 @@ test("the commands print their verdict and exit with its code", () => {
     return `$ kaas-orrery ${command}\n${stdout}${stderr}`;
   });
   golden("drill.txt", transcript.join("\n"));
+});
+
+test("a kaas drill runs actions in their order, and has the product's answer once it is solved", () => {
+  const attempt = (...fix) => drill(1, { flavor: "kaas", fix });
+  const wrong = attempt("restore-offsets", "stop-consumers", "start-consumers");
+  assert.deepEqual([wrong.outcome.resolved, wrong.outcome.skipped > 0, wrong.solution], [false, true, null]);
+  const { outcome, solution } = attempt("stop-consumers", "restore-offsets", "start-consumers");
+  assert.deepEqual([outcome.resolved, outcome.skipped, solution.cause], [true, 0, "offset-lost"]);
+  assert.match(solution.answer.firstAction, /Stop the consumers of "billing"/);
+  assert.ok(runScenario(outcome.scenario).ok);
+  for (const fix of ["stop-consumers", [undefined], Array(11).fill("delete-pod")])
+    assert.throws(() => drill(1, { flavor: "kaas", fix }), /options\.fix/);
+});
+
+test("all kaas drills offer the same choices", () => {
+  const choices = [1, 2, 3, 4, 5]
+    .map((seed) => drill(seed, { flavor: "kaas" }))
+    .map(({ causes, fixes }) => JSON.stringify([causes, fixes]));
+  assert.equal(new Set(choices).size, 1);
+});
+
+test("learn leads through the path by name to the drills, and a released number keeps its lesson", () => {
+  const names = [];
+  for (let next = cli(["learn"]).stdout; ; ) {
+    const [, command, name] = /kaas-orrery (learn|drill) (.*)\n$/.exec(next);
+    if (command === "drill") {
+      assert.deepEqual([names.length, name], [6, "1 --flavor kaas"]);
+      break;
+    }
+    names.push(name);
+    next = cli(["learn", name, "--answer=1"]).stdout;
+    assert.match(next, /What kaas-orrery answers in this incident/);
+  }
+  assert.equal(cli(["learn", "6"]).stdout, cli(["learn", names[0]]).stdout);
 });

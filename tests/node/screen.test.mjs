@@ -58,6 +58,6 @@ test("the essential remedies of an entry have one for each system, and the cauti
   const essential = (id) => runbook(id)[0].essentialRemedies.join("\n");
   assert.match(essential("coordinator-unavailable"), /^Kafka: .*\nkaas: /m);
   assert.match(essential("coordinator-moved"), /offsets advance.*Keep the earlier snapshots/s);
-  assert.match(essential("poison-record"), /skipping would then drop every record/);
+  assert.match(essential("poison-record"), /skipping would drop every record/);
   assert.doesNotMatch(essential("offset-out-of-range"), /^kaas: /m);
 });

@@ -1,14 +1,17 @@
 import { Command } from "commander";
 
-import { ids, SEED_MAX } from "../../lib/learn.js";
+import { ids, KAAS_DRILLS, ORDER_MAX, SEED_MAX } from "../../lib/learn.js";
 import { language, sentence } from "../../lib/messages.js";
-import type { Drill } from "../../types.d.ts";
+import type { Drill, KaasDrill } from "../../types.d.ts";
 import { type Block, heading, items, line, section, table, title } from "../document.ts";
 import { orrery } from "../library.ts";
 import { ExitCode, type OutputOptions, printResult } from "../output.ts";
-import { formatOption, oneOf, parseInteger } from "../usage.ts";
+import { formatOption, invalidValue, oneOf, parseInteger } from "../usage.ts";
+import { answerBlocks, asSection } from "../views/answer.ts";
+import { count } from "../words.js";
 
 interface Options extends OutputOptions {
+  flavor?: string;
   inspect?: string;
   cause?: string;
   fix?: string;
@@ -19,6 +22,7 @@ export function drillCommand(): Command {
     .summary(sentence("help-drill"))
     .description(sentence("help-drill-details"))
     .argument("[seed]", sentence("help-drill-seed"))
+    .option("--flavor <kaas>", sentence("help-drill-flavor"))
     .option("--inspect <id>", sentence("help-drill-inspect"))
     .option("--cause <id>", sentence("help-drill-cause"))
     .option("--fix <id>", sentence("help-drill-fix"))
@@ -28,37 +32,53 @@ export function drillCommand(): Command {
 
 async function runDrill(number: string | undefined, options: Options): Promise<void> {
   const seed = parseInteger(number ?? "1", "seed", 0, SEED_MAX);
-  const { observations, causes, fixes } = orrery.drill(seed);
-  const chosen = (name: "inspect" | "cause" | "fix", known: string[]) => {
+  const chosen = (name: "flavor" | "inspect" | "cause" | "fix", known: string[]) => {
     const value = options[name];
     return value === undefined ? undefined : oneOf(value, `--${name}`, known);
   };
+  const isKaas = chosen("flavor", ["kaas"]) !== undefined;
+  const { observations, causes, fixes } = isKaas ? orrery.drill(seed, { flavor: "kaas" }) : orrery.drill(seed);
   const inspected = chosen("inspect", [...ids(observations), "all"]);
-  const cause = chosen("cause", ids(causes));
-  const drill = orrery.drill(seed, {
-    cause,
-    fix: chosen("fix", ids(fixes)),
-    lang: options.format === "json" ? "en" : language(),
-  });
-  if (drill.correct === false || drill.fixed?.resolved === false) process.exitCode = ExitCode.checkFailed;
+  const given = { cause: chosen("cause", ids(causes)), lang: options.format === "json" ? "en" : language() };
+  const drill = isKaas
+    ? orrery.drill(seed, { ...given, flavor: "kaas", fix: order(options.fix, ids(fixes)) })
+    : orrery.drill(seed, { ...given, fix: chosen("fix", ids(fixes)) });
+  const attempt = "flavor" in drill ? drill.outcome : drill.fixed;
+  if (drill.correct === false || attempt?.resolved === false) process.exitCode = ExitCode.checkFailed;
   await printResult(options, drill, () => {
-    const requested = [...causeVerdict(drill, cause), ...fixVerdict(drill), ...evidence(drill, inspected)];
+    const requested = [
+      ...causeVerdict(drill, given.cause),
+      ...(drill.correct && attempt === null ? fixChoices(drill) : []),
+      ...("flavor" in drill ? orderVerdict(drill) : fixVerdict(drill)),
+      ...evidence(drill, inspected),
+    ];
     return [title(sentence("drill-title", { seed })), ...(requested.length > 0 ? requested : briefing(drill))];
   });
 }
 
-function briefing(drill: Drill): Block[] {
-  const { seed } = drill;
+function order(text: string | undefined, known: string[]): string[] | undefined {
+  const actions = text?.split(",").map((id) => oneOf(id.trim(), "--fix", known));
+  if (text && actions && actions.length > ORDER_MAX) throw invalidValue("--fix", text, `1 … ${ORDER_MAX} × ID`);
+  return actions;
+}
 
+/** The arguments that select a drill. */
+const selection = (drill: Drill | KaasDrill, seed = drill.seed) => ({
+  seed: "flavor" in drill ? `${seed} --flavor kaas` : String(seed),
+});
+
+/** The fixes would hint at the cause, so they follow it. */
+function briefing(drill: Drill | KaasDrill): Block[] {
   return [
     line(drill.briefing),
-    ...section(sentence("drill-step-inspect", { seed }), [line(ids(drill.observations).join(", "))]),
-    ...section(sentence("drill-step-cause", { seed }), choices(drill.causes)),
-    ...section(sentence("drill-step-fix", { seed }), choices(drill.fixes)),
+    ...section(sentence("drill-step-inspect", selection(drill)), [
+      line([...ids(drill.observations), "all"].join(", ")),
+    ]),
+    ...section(sentence("drill-step-cause", selection(drill)), choices(drill.causes)),
   ];
 }
 
-function* evidence({ observations }: Drill, inspected?: string): Generator<Block> {
+function* evidence({ observations }: Drill | KaasDrill, inspected?: string): Generator<Block> {
   for (const each of observations.filter(({ id }) => inspected === id || inspected === "all")) {
     yield heading(each.title);
     if (each.rows.length === 0) yield line(sentence("drill-empty"));
@@ -66,24 +86,42 @@ function* evidence({ observations }: Drill, inspected?: string): Generator<Block
   }
 }
 
-function* causeVerdict({ seed, correct, solution, fixed, fixes }: Drill, named?: string): Generator<Block> {
-  if (correct === false) {
-    yield heading(sentence("drill-incorrect"));
-    yield line(orrery.runbook(named, { lang: language() })[0].explanation);
-  }
-  if (!correct || solution === null) return;
-  yield heading(sentence("drill-correct"));
-  yield* solution.explanation.map((text) => line(text));
-  if (fixed === null) yield* section(sentence("drill-step-fix", { seed }), choices(fixes));
+function causeVerdict(drill: Drill | KaasDrill, named?: string): Block[] {
+  if (drill.correct === null) return [];
+  const verdict = heading(sentence(drill.correct ? "drill-correct" : "drill-incorrect"));
+  if ("flavor" in drill) return [verdict, line(drill.sign ?? "")];
+  const texts = drill.correct
+    ? drill.solution?.explanation
+    : [orrery.runbook(named, { lang: language() })[0].explanation];
+  return [verdict, ...(texts ?? []).map((text) => line(text))];
 }
 
-function* fixVerdict({ seed, fixed, solution }: Drill): Generator<Block> {
+function fixChoices(drill: Drill | KaasDrill): Block[] {
+  const key = "flavor" in drill ? "drill-step-order" : "drill-step-fix";
+  return section(sentence(key, selection(drill)), choices(drill.fixes));
+}
+
+function* fixVerdict(drill: Drill): Generator<Block> {
+  const { seed, fixed, solution } = drill;
   if (fixed === null) return;
   yield heading(sentence(fixed.resolved ? "drill-worked" : "drill-failed"));
   yield* [line(fixed.change), line(fixed.difference)];
   if (!fixed.resolved || solution === null) return;
+  if (solution.unrecovered) yield line(solution.unrecovered, "warning");
   yield* section(sentence("drill-advice"), items(solution.advice, true));
-  yield heading(sentence("drill-next", { seed: (seed % SEED_MAX) + 1 }));
+  yield heading(sentence("drill-next", selection(drill, (seed % SEED_MAX) + 1)));
+}
+
+function* orderVerdict(drill: KaasDrill): Generator<Block> {
+  const { seed, outcome, solution } = drill;
+  if (outcome === null) return;
+  yield heading(outcome.verdict);
+  yield* outcome.remarks.map((text) => line(text));
+  yield line(sentence("drill-repeated", { count: count(outcome.repeated) }));
+  if (solution === null) return;
+  yield heading(sentence("drill-diagnosis"));
+  yield* asSection(answerBlocks(solution.answer, false));
+  if (seed % KAAS_DRILLS > 0) yield heading(sentence("drill-next", selection(drill, seed + 1)));
 }
 
 function choices(list: { id: string; text: string }[]): Block[] {

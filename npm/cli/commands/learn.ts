@@ -1,8 +1,10 @@
 import { Command } from "commander";
-import { correctAnswer, course, lessons } from "../../lib/internal.js";
+import { correctAnswer, course, lessonDiagnoses, lessons } from "../../lib/internal.js";
 import { language as currentLanguage, sentence } from "../../lib/messages.js";
-import { ExitCode, print } from "../output.ts";
+import { title } from "../document.ts";
+import { ExitCode, print, printResult } from "../output.ts";
 import { invalidValue, type Language, parseInteger, UsageError } from "../usage.ts";
+import { answerBlocks, asSection } from "../views/answer.ts";
 
 interface Options {
   answer?: string;
@@ -19,7 +21,7 @@ export function learnCommand(): Command {
     .action(learn);
 }
 
-function learn(wanted: string | undefined, options: Options): void {
+async function learn(wanted: string | undefined, options: Options): Promise<void> {
   const language = currentLanguage();
   const all = lessons();
   if (wanted === undefined) {
@@ -28,56 +30,73 @@ function learn(wanted: string | undefined, options: Options): void {
     return;
   }
   const lesson = all.find(({ name }, index) => name === wanted || String(index + 1) === wanted);
-  if (lesson === undefined) throw invalidValue("lesson", wanted, `1 … ${all.length}`);
-  const number = all.indexOf(lesson) + 1;
+  if (lesson === undefined) throw invalidValue("lesson", wanted, all.map(({ name }) => name).join(", "));
   if (options.answer === undefined) {
-    printQuestion(lesson, number, language);
+    printQuestion(lesson, language);
     return;
   }
-  checkAnswer(lesson, parseInteger(options.answer, "--answer", 1, lesson.answers.length) - 1, language);
-  const order = course().flatMap(([, numbers]) => numbers);
+  await checkAnswer(lesson, parseInteger(options.answer, "--answer", 1, lesson.answers.length) - 1, language);
+  print(`\n${whatFollows(all, all.indexOf(lesson) + 1)}\n`);
+}
+
+/** The first chapter leads to the drills on kaas, and the last to the others. */
+function whatFollows(all: Lesson[], number: number): string {
+  const [path, ...others] = course().map(([, , numbers]) => numbers);
+  const order = path.includes(number) ? path : others.flat();
   const next = order[order.indexOf(number) + 1];
-  print(`\n${next === undefined ? sentence("drill-next", { seed: 1 }) : sentence("learn-next", { number: next })}\n`);
+  if (next !== undefined) return sentence("learn-next", { name: all[next - 1].name });
+  return sentence("drill-next", { seed: order === path ? "1 --flavor kaas" : "1" });
 }
 
 function printCourse(all: Lesson[], language: Language): void {
-  const sections = course();
-  const row = (number: number) => withNumber(number, all[number - 1].title[language]);
-  const [[, [first]]] = sections;
+  const chapters = course();
+  const width = Math.max(...all.map(({ name }) => name.length));
+  const row = (number: number) => `  ${all[number - 1].name.padEnd(width)}  ${all[number - 1].title[language]}`;
+  const [[, , [first]]] = chapters;
   printParagraphs(
-    ...sections.map(([title, numbers]) => [title, ...numbers.map(row)].join("\n")),
-    sentence("learn-begin", { number: first }),
+    ...chapters.map(([title, length, numbers]) =>
+      [sentence("learn-chapter", { title, length }), ...numbers.map(row)].join("\n"),
+    ),
+    sentence("learn-begin", { name: all[first - 1].name }),
   );
 }
 
-function printQuestion({ title, symptom, question, answers }: Lesson, number: number, language: Language): void {
+function printQuestion({ name, title, symptom, question, answers }: Lesson, language: Language): void {
   printParagraphs(
     title[language],
     symptom[language],
     question[language],
     numbered(answers.map(({ text }) => text[language])),
-    sentence("learn-answer", { number }, language),
+    sentence("learn-answer", { name }, language),
   );
 }
 
-function checkAnswer({ name, answers, cause, remedy, checks }: Lesson, chosen: number, language: Language): void {
+async function checkAnswer(
+  { name, answers, cause, remedy, checks }: Lesson,
+  chosen: number,
+  language: Language,
+): Promise<void> {
   const correct = correctAnswer(name);
   const answer = answers[correct].text[language];
+  const diagnoses = lessonDiagnoses(name);
   printParagraphs(
     sentence(chosen === correct ? "learn-correct" : "learn-incorrect", { answer }, language),
     cause[language],
-    sentence("learn-remedy", { remedy: remedy[language] }, language),
+    ...(diagnoses.length > 0 ? [] : [sentence("learn-remedy", { remedy: remedy[language] }, language)]),
     `${sentence("learn-checks", {}, language)}\n${numbered(checks.map((check) => check[language]))}`,
   );
+  if (diagnoses.length > 0) {
+    print("\n");
+    await printResult({ format: "text" }, diagnoses, () => [
+      title(sentence("drill-diagnosis")),
+      ...diagnoses.flatMap((one) => asSection(answerBlocks(one, false))),
+    ]);
+  }
   if (chosen !== correct) process.exitCode = ExitCode.checkFailed;
 }
 
 function numbered(items: string[]): string {
-  return items.map((item, index) => withNumber(index + 1, item)).join("\n");
-}
-
-function withNumber(number: number, text: string): string {
-  return `${String(number).padStart(3)}  ${text}`;
+  return items.map((item, index) => `${String(index + 1).padStart(3)}  ${item}`).join("\n");
 }
 
 function printParagraphs(...paragraphs: string[]): void {

@@ -105,3 +105,11 @@ function oneStep(step: AnswerStep, all: boolean, marksCode: boolean): Block[] {
     ...omitted(listed.length - groups.length),
   ];
 }
+
+/** Makes an answer's title a heading, and its headings lines below that. */
+export function asSection(blocks: Block[]): Block[] {
+  return blocks.flatMap((block) => {
+    if (block.kind === "heading") return apart([line(block.text, "strong")]);
+    return block.kind === "title" ? heading(block.text, block.tone) : block;
+  });
+}

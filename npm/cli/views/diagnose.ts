@@ -1,9 +1,9 @@
 import type { AnsweredCause, Answers } from "../../lib/diagnose-files.js";
 import { sentence } from "../../lib/messages.js";
 import type { LogLine, LogRemark } from "../../types.d.ts";
-import { apart, type Block, columns, heading, items, line, section, table } from "../document.ts";
+import { apart, type Block, columns, items, line, section, table } from "../document.ts";
 import { count, named } from "../words.js";
-import { answerBlocks } from "./answer.ts";
+import { answerBlocks, asSection } from "./answer.ts";
 
 /** Of evidence, without --all. */
 const LINES_MAX = 3;
@@ -61,14 +61,6 @@ function described(diagnosis: AnsweredCause, all: boolean): Block[] {
     ]),
     ...(replay ? asSection(answerBlocks(replay, true)) : []),
   ];
-}
-
-/** Makes an answer's title a heading, and its headings lines below that. */
-function asSection(blocks: Block[]): Block[] {
-  return blocks.flatMap((block) => {
-    if (block.kind === "heading") return apart([line(block.text, "strong")]);
-    return block.kind === "title" ? heading(block.text, block.tone) : block;
-  });
 }
 
 function others(causes: AnsweredCause[]): Block[] {

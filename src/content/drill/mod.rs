@@ -2,17 +2,20 @@
 //!
 //! No fix is marked as correct. The incident is simulated again with the chosen one.
 
+mod kaas;
 mod lab;
 mod observations;
 
+use orrery_analysis::ownership::{Ownership, Workload};
 use orrery_diagnose::incident::{
     Cause, Detail, Facts, Fix, FixTrial, FixedReplay, Incident, Measures, Protocol, Run, advice,
 };
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::hash::xxh64;
 use orrery_model::base::messages::{Key, Locale, Message};
-use orrery_scenario::Flavor;
+use orrery_scenario::{self as scenario, Flavor, ParseOptions, Playback};
 
+pub use kaas::{DrillAction, DrillOutcome, KaasCause, KaasDrill};
 pub use lab::{DrillStatus, LabDrill};
 pub use observations::Observation;
 use serde_json::Value;
@@ -173,6 +176,19 @@ impl Drill {
     /// The reason why the changed incident cannot be simulated.
     pub fn try_fix(&self, fix: Fix) -> Result<FixedReplay, Message> {
         Ok(self.trial(fix)?.into_replay(self.measures()))
+    }
+
+    /// Says that a fix brings no skipped record back, because it is tried on a second run. `None` if none were skipped.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn unrecovered(&self) -> Option<Message> {
+        let scenario =
+            scenario::checked(&self.scenario().clone().into(), ParseOptions::default()).ok()?;
+        let playback = Playback::new(scenario, self.run.simulation.now()).ok()?;
+        let skipped = Ownership::of(&playback, self.group())
+            .lag(Workload::default())
+            .skipped;
+        (skipped > 0).then(|| Message::new(keys::DRILL_UNRECOVERED).with("count", skipped))
     }
 
     /// The facts from which [`Self::try_fix`] is derived.

@@ -202,7 +202,9 @@ fn broker_line(event: &Event) -> Option<Message> {
             .with("generation", generation.to_string()),
         EventKind::GroupUnloaded => Message::new(keys::DRILL_LOG_UNLOADED),
         EventKind::GroupLoaded { .. } => Message::new(keys::DRILL_LOG_LOADED),
-        EventKind::OffsetsRemoved { .. } => Message::new(keys::DRILL_LOG_OFFSETS),
+        EventKind::OffsetsRemoved { offsets, .. } => {
+            Message::new(keys::DRILL_LOG_OFFSETS).with("count", offsets.len().to_string())
+        }
         _ => return None,
     })
 }

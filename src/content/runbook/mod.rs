@@ -150,9 +150,15 @@ fn scoped(Remedy { scope, text }: Remedy, locale: Locale) -> String {
     message.text_in(locale)
 }
 
-fn paragraphs(steps: &[Step], locale: Locale) -> Vec<String> {
+pub(crate) fn paragraphs(steps: &[Step], locale: Locale) -> Vec<String> {
     let text = |step: &Step| step.paragraph(&Target::default()).text_in(locale);
     steps.iter().map(text).collect()
+}
+
+/// The number of the first lesson that explains an entry.
+fn lesson_about(id: &str) -> Option<usize> {
+    let found = course().find(|(_, lesson)| lesson.explains.as_deref() == Some(id));
+    found.map(|(number, _)| number)
 }
 
 /// Clients that have the same remedy share a line.
@@ -204,7 +210,6 @@ impl RunbookEntry {
             (true, false) => keys::RUNBOOK_KAFKA,
             (false, _) => keys::RUNBOOK_KAAS,
         };
-        let lesson = course().find(|(_, lesson)| lesson.explains.as_deref() == Some(cause.id()));
         Self {
             id: cause.id(),
             title: cause.title().text_in(locale),
@@ -216,7 +221,7 @@ impl RunbookEntry {
                 .map(|remedy| scoped(remedy, locale))
                 .collect(),
             checks: vec![cause.confirmation().text_in(locale)],
-            lesson: lesson.map(|(number, _)| number),
+            lesson: lesson_about(cause.id()),
         }
     }
 
@@ -271,7 +276,7 @@ impl RunbookEntry {
                     .with("name", problem.name)
                     .text_in(locale),
             ],
-            lesson: None,
+            lesson: lesson_about(problem.name),
         }
     }
 

@@ -53,7 +53,7 @@ fn the_evidence_has_a_clue_and_the_choices_do_not() {
             Cause::MemberChurn => "is being closed",
             Cause::CoordinatorUnavailable => "is unavailable",
             Cause::CoordinatorLoading => "COORDINATOR_LOAD_IN_PROGRESS",
-            Cause::OffsetsExpired => "expired offsets",
+            Cause::OffsetsExpired => "tombstone records",
             Cause::DuplicateInstanceId => "_INSTANCE_ID",
             Cause::ProtocolMismatch => "INCONSISTENT_GROUP_PROTOCOL",
             Cause::InvalidSessionTimeout => "INVALID_SESSION_TIMEOUT",
@@ -148,4 +148,22 @@ fn a_drill_whose_commits_stop_has_a_growing_lag() {
             "drill {seed}"
         );
     }
+}
+
+#[test]
+fn a_fix_says_that_it_recovers_no_skipped_record() {
+    let unrecovered = |cause| {
+        let mut drills = (1..=ROUND).map(|seed| Drill::new(seed).unwrap());
+        drills
+            .find(|drill| drill.cause() == cause)
+            .unwrap()
+            .unrecovered()
+    };
+    assert!(
+        unrecovered(Cause::OffsetsExpired)
+            .unwrap()
+            .text()
+            .contains("recovers none of the 51,")
+    );
+    assert_eq!(unrecovered(Cause::PollTimeout), None);
 }

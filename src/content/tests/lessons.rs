@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use orrery_content::{Answer, course, lessons};
+use orrery_content::{Answer, Chapter, course, lessons};
 use orrery_model::base::messages::Locale;
 use orrery_scenario::{self as scenario, Outcome};
 use orrery_testing::{Tally, files, stem};
@@ -137,4 +137,34 @@ fn scenario_file(answer: &Answer) -> Value {
 fn passes(file: &Value) -> bool {
     let scenario = scenario::parse(&file.to_string()).unwrap();
     scenario::run(&scenario, None).outcome() == Outcome::Passed
+}
+
+#[test]
+fn the_path_takes_twenty_minutes_and_each_lesson_has_the_answer_of_the_product() {
+    let path = Chapter::on_call();
+    assert_eq!(path.length().text(), "6 lessons, about 20 minutes");
+    let kinds = path.lessons.iter().map(|(_, lesson)| {
+        let harms = lesson
+            .diagnoses()
+            .into_iter()
+            .map(|answer| answer.harms.first().map_or("none", |harm| harm.kinds[0]));
+        Vec::from_iter(harms).join(" ")
+    });
+    assert_eq!(
+        Vec::from_iter(kinds),
+        [
+            "broker-not-back",
+            "offset-lost",
+            "none offsets-at-risk",
+            "offset-lost",
+            "entry-names-dead-broker offsets-file-refused broker-not-ready",
+            "transaction-group-elsewhere"
+        ]
+    );
+    assert!(
+        course()
+            .map(|(number, _)| number)
+            .take(6)
+            .eq(path.lessons.iter().map(|(number, _)| *number))
+    );
 }

@@ -14,6 +14,7 @@
 
 mod claims;
 mod drills;
+mod kaas_drills;
 mod lessons;
 mod lossless_advice;
 mod runbook;

@@ -61,6 +61,7 @@ fn what_people_see_leads_to_its_cause() {
         ("OFFSET_METADATA_TOO_LARGE", "Broker: Offset metadata string too large"),
         ("kaas-no-current-controller", "[FIRING:1] KaasNoCurrentController"),
         ("finding-the-coordinator", "which broker"),
+        ("processing-stalled", "consumer lag keeps growing"),
         ("one-consumer-per-partition", "idle"),
         ("one-consumer-per-partition", "uneven"),
     ];
@@ -220,11 +221,11 @@ fn every_cause_and_lesson_has_an_entry() {
     for cause in Cause::ALL {
         assert_eq!(ids(cause.id()), [cause.id()]);
     }
-    let entries = runbook("", Locale::English);
-    assert_eq!(
-        entries.iter().filter_map(|entry| entry.lesson).count(),
-        lessons().len()
-    );
+    for lesson in lessons() {
+        let id = lesson.explains.as_ref().unwrap_or(&lesson.name);
+        let entry = runbook(id, Locale::English).remove(0);
+        assert!(entry.id == id && entry.lesson.is_some(), "{id}");
+    }
 }
 
 #[test]

@@ -12,6 +12,7 @@ use orrery_model::base::names::{shown, visible};
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::assignment::Health;
 use orrery_session::SceneBroker;
+use orrery_session::snapshot::Check;
 use orrery_session::view::activity::Listing;
 use orrery_session::view::inspect::{self, Activity};
 
@@ -92,7 +93,9 @@ pub(super) fn unfilled<'t>(
 }
 
 fn value(step: &ShownStep, placeholder: &str, run: usize) -> Option<Value> {
-    if step.picture.is_some() && Placeholder::parse(placeholder).is_some() {
+    if step.picture.is_some() && Placeholder::parse(placeholder).is_some()
+        || step.answer.is_some() && Check::parse(placeholder).is_some()
+    {
         return Some(Value::Name(String::new()));
     }
     let mut words = placeholder.splitn(2, ' ');

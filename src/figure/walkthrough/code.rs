@@ -9,6 +9,18 @@ use crate::keys;
 /// What starts a command.
 const PROMPT: &str = "$ ";
 
+/// What stands around the part of a line that the caption is about.
+const MARKS: [char; 2] = ['⟦', '⟧'];
+
+/// The parts of a line, and whether each is marked.
+pub fn marked_parts(line: &str) -> impl Iterator<Item = (&str, bool)> {
+    line.split(MARKS).zip([false, true].into_iter().cycle())
+}
+
+pub(super) fn unmarked(line: &str) -> String {
+    line.replace(MARKS, "")
+}
+
 /// Consecutive lines of one kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CodeBlock<'a> {
@@ -48,7 +60,7 @@ impl CodeKind {
 
     fn of_log_line(line: &str) -> Self {
         let (mut scanner, mut store) = (Scanner::new(0), Store::default());
-        scanner.push(line.as_bytes(), &mut store);
+        scanner.push(unmarked(line).as_bytes(), &mut store);
         scanner.finish(&mut store);
         match store.events().next().map(|(event, _)| event.program) {
             Some(Program::Kafka | Program::Kaas) => Self::BrokerLog,

@@ -10,6 +10,7 @@ use orrery_scenario::{Outcome, RunReport, Scenario};
 use orrery_session::{Job, Session};
 
 use super::caption::readable;
+use super::code::unmarked;
 use super::{ShownStep, code_blocks, show_all};
 use crate::keys;
 use crate::{Frame, Palette, Sheet};
@@ -89,7 +90,7 @@ pub fn files(title: &str, steps: &[ShownStep], locale: Locale) -> Vec<(String, S
     );
     let mut files = Vec::new();
     for (number, step) in (1..).zip(steps) {
-        let name = (step.step.code.is_empty()).then(|| format!("step-{number:02}.svg"));
+        let name = step.has_figure().then(|| format!("step-{number:02}.svg"));
         let title = escape_markup(&step.title(locale));
         document += &format!("\n## {number}. {title}\n");
         document += &step.markdown(name.as_deref(), locale);
@@ -125,7 +126,7 @@ impl ShownStep {
             let lines = block
                 .lines
                 .iter()
-                .map(|line| format!("\n    {}", visible(line)));
+                .map(|line| format!("\n    {}", visible(&unmarked(line))));
             let label = block.kind.label().text_in(locale);
             format!("**{label}**\n{}", String::from_iter(lines))
         });
@@ -136,6 +137,9 @@ impl ShownStep {
                 .map(|path| format!("![{}]({path})", escape_markup(&self.title(locale))))
                 .unwrap_or_default(),
             Vec::from_iter(code).join("\n\n"),
+            String::from_iter(self.answer().map(|answer| answer.markdown(3, locale)))
+                .trim_end()
+                .to_owned(),
             Vec::from_iter(answers.iter().map(item)).join("\n"),
         ];
         blocks

@@ -29,12 +29,14 @@ mod slides;
 use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 
+use orrery_analysis::answer::Answer;
 use orrery_analysis::ownership::Ownership;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names::shown;
 use orrery_scenario::walkthrough::{Comparison, FigureKind, Step, Text};
 use orrery_session::review::Picture;
+use orrery_session::snapshot::Check;
 use orrery_session::{Contrast, Job, Run, Scene, Session};
 
 pub use self::draw::Drawn;
@@ -42,7 +44,7 @@ use self::picture::Placeholder;
 #[doc(hidden)]
 pub use self::{
     arrange::add_slides,
-    code::{CodeBlock, CodeKind, code_blocks},
+    code::{CodeBlock, CodeKind, code_blocks, marked_parts},
     costs::{figure_of, set_figure, split_costs},
     draw::Fitted,
     made::MadeSlides,
@@ -67,6 +69,8 @@ pub struct ShownStep {
     needs_brokers: bool,
     /// It takes the place of the runs' figures.
     picture: Option<Arc<Picture>>,
+    /// So does this.
+    answer: Option<Arc<Answer>>,
     contrast: Arc<OnceLock<Contrast>>,
     costs: Arc<OnceLock<(Message, costs::Table)>>,
 }
@@ -162,6 +166,9 @@ impl ShownStep {
             picture: Placeholder::of(step)
                 .and_then(|own| own.picture(session))
                 .map(Arc::new),
+            answer: Check::in_caption(step.text.get(Locale::English))
+                .and_then(|check| check.answer(run.playback(), at_step.now()))
+                .map(Arc::new),
             contrast: Arc::default(),
             costs: Arc::default(),
         };
@@ -225,6 +232,20 @@ impl ShownStep {
         self.group.as_ref()
     }
 
+    /// What a command answers about a snapshot of the run, if the caption asks for that.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn answer(&self) -> Option<&Answer> {
+        self.answer.as_deref()
+    }
+
+    /// Whether neither code nor an answer takes the place of its figure.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_figure(&self) -> bool {
+        self.step.code.is_empty() && self.answer.is_none()
+    }
+
     /// The number of runs.
     #[must_use]
     pub const fn run_count(&self) -> usize {
@@ -233,10 +254,8 @@ impl ShownStep {
 
     /// Goes back to the step's start, from where [`Self::tick`] plays to its time.
     pub fn replay(&mut self, previous: Option<&Step>) {
-        let is_still = self.is_chart()
-            || self.has_costs()
-            || self.picture.is_some()
-            || !self.step.code.is_empty();
+        let is_still =
+            self.is_chart() || self.has_costs() || self.picture.is_some() || !self.has_figure();
         let Some(session) = self.runs.first_mut().map(|run| &mut run.session) else {
             return;
         };

@@ -271,8 +271,8 @@ help-learn-details =
     Exit codes: 0 success, 1 wrong answer, 2 bad input.
 
     Example:
-      kaas-orrery learn 1
-help-learn-lesson = number or name; omit it to list the lessons
+      kaas-orrery learn move-erases-offsets
+help-learn-lesson = a lesson's name; omit it to list the lessons
 help-learn-answer = the number of your answer
 
 help-runbook = look up an error message or a symptom
@@ -292,11 +292,12 @@ help-drill-details =
     Exit codes: 0 success, 1 wrong cause or ineffective fix, 2 bad input.
 
     Example:
-      kaas-orrery drill 1 --inspect all
+      kaas-orrery drill 1 --flavor kaas --inspect all
 help-drill-seed = the number of the drill (default: 1)
+help-drill-flavor = practise the five incidents of real kaas
 help-drill-inspect = show one source of evidence, or "all"
 help-drill-cause = name the cause
-help-drill-fix = apply a fix
+help-drill-fix = apply a fix; for kaas, actions in order, with commas
 
 help-claims = check documentation claims against the model
 help-claims-details =
@@ -750,9 +751,10 @@ explore-deeper = Violated after { $events } events, with one group on two broker
 
 ## learn
 
-learn-begin = Start with: kaas-orrery learn { $number }
-learn-answer = Answer with: kaas-orrery learn { $number } --answer N
-learn-next = Next lesson: kaas-orrery learn { $number }
+learn-begin = Start with: kaas-orrery learn { $name }
+learn-chapter = { $title } ({ $length })
+learn-answer = Answer with: kaas-orrery learn { $name } --answer N
+learn-next = Next lesson: kaas-orrery learn { $name }
 learn-correct = Correct. The simulation confirms it.
 learn-incorrect = Incorrect. The right answer is "{ $answer }"
 learn-remedy = What to do: { $remedy }
@@ -775,9 +777,12 @@ drill-title = Drill { $seed }
 drill-step-inspect = 1. Inspect: kaas-orrery drill { $seed } --inspect ID
 drill-step-cause = 2. Name the cause: kaas-orrery drill { $seed } --cause ID
 drill-step-fix = 3. Apply a fix: kaas-orrery drill { $seed } --fix ID
+drill-diagnosis = What kaas-orrery answers in this incident
+drill-repeated = Records processed twice: { $count }
+drill-step-order = 3. Put actions in order: kaas-orrery drill { $seed } --fix ID,ID,…
 drill-empty = Nothing was recorded during the incident.
 drill-correct = That is the cause.
-drill-incorrect = That is not the cause. Compare the logs with what it would look like:
+drill-incorrect = That is not the cause. Compare the evidence with what it would look like:
 drill-worked = The fix worked.
 drill-failed = The fix did not work.
 drill-advice = On a real cluster

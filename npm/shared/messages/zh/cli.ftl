@@ -277,8 +277,8 @@ help-learn-details =
     退出码：0 成功，1 回答错误，2 输入有误。
 
     示例：
-      kaas-orrery learn 1
-help-learn-lesson = 编号或名称；省略则列出所有课程
+      kaas-orrery learn move-erases-offsets
+help-learn-lesson = 课程名称；省略则列出所有课程
 help-learn-answer = 所选答案的编号
 
 help-runbook = 查找错误信息或症状
@@ -298,11 +298,12 @@ help-drill-details =
     退出码：0 成功，1 原因错误或修复无效，2 输入有误。
 
     示例：
-      kaas-orrery drill 1 --inspect all
+      kaas-orrery drill 1 --flavor kaas --inspect all
 help-drill-seed = 演练编号（默认为 1）
+help-drill-flavor = 演练真实 kaas 的五种故障
 help-drill-inspect = 显示一种证据，或用 "all" 显示全部
 help-drill-cause = 指出原因
-help-drill-fix = 应用一种修复
+help-drill-fix = 应用一项修复；kaas 演练中为按顺序排列、以逗号分隔的操作
 
 help-claims = 用模型检验文档中的论断
 help-claims-details =
@@ -732,9 +733,10 @@ explore-deeper = 在两个 broker、一个组时，经过 { $events } 个事件�
 
 ## learn
 
-learn-begin = 开始：kaas-orrery learn { $number } --lang zh
-learn-answer = 回答：kaas-orrery learn { $number } --lang zh --answer N
-learn-next = 下一课：kaas-orrery learn { $number } --lang zh
+learn-begin = 开始：kaas-orrery learn { $name } --lang zh
+learn-chapter = { $title }（{ $length }）
+learn-answer = 回答：kaas-orrery learn { $name } --lang zh --answer N
+learn-next = 下一课：kaas-orrery learn { $name } --lang zh
 learn-correct = 正确，与模拟结果一致。
 learn-incorrect = 回答错误。正确答案是“{ $answer }”
 learn-remedy = 处理方法：{ $remedy }
@@ -757,9 +759,12 @@ drill-title = 演练 { $seed }
 drill-step-inspect = 1. 查看症状：kaas-orrery drill { $seed } --lang zh --inspect ID
 drill-step-cause = 2. 指出原因：kaas-orrery drill { $seed } --lang zh --cause ID
 drill-step-fix = 3. 应用修复：kaas-orrery drill { $seed } --lang zh --fix ID
+drill-diagnosis = kaas-orrery 对此故障给出的结论
+drill-repeated = 被处理两次的记录：{ $count }
+drill-step-order = 3. 排列操作顺序：kaas-orrery drill { $seed } --fix ID,ID,…
 drill-empty = 故障期间没有任何记录。
 drill-correct = 原因正确。
-drill-incorrect = 原因不对。请将日志与该原因应有的表现比较：
+drill-incorrect = 这不是原因。请把证据与该原因的表现对照：
 drill-worked = 修复有效。
 drill-failed = 修复无效。
 drill-advice = 在真实集群上

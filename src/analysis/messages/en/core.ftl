@@ -534,7 +534,7 @@ finding-transaction-group-elsewhere = Offsets that transaction "{ $transaction }
    *[other] { $owner }
 }.
 finding-transaction-group-elsewhere-advice =
-    .warning = Without arguments, commitSync() commits everything that poll() returned, and a crash or an abort then loses the records outside the transaction.
+    .warning = Do not call commitSync() without arguments. It commits everything that poll() returned, and a crash or an abort then loses the records outside the transaction.
     .action = After each commitTransaction(), have the consumer call commitSync(offsets) with the offsets given to sendOffsetsToTransaction(), and make processing tolerate duplicates.
     .note = This is a kaas defect.
 finding-transaction-in-wrong-slot = Transactional id "{ $transaction }" is stored in slot { $slot }, but with { $slots } slots kaas looks for it in slot { $right }.

@@ -509,7 +509,7 @@ finding-transaction-group-elsewhere = 事务 "{ $transaction }" 为消费者组 
    *[other] { $owner }
 }。
 finding-transaction-group-elsewhere-advice =
-    .warning = 不带参数的 commitSync() 会提交 poll() 返回的全部记录，随后的崩溃或事务中止会丢失该事务之外的记录。
+    .warning = 不要调用不带参数的 commitSync()：它会提交 poll() 返回的全部记录，随后的崩溃或事务中止会丢失该事务之外的记录。
     .action = 请让消费者在每次 commitTransaction() 之后调用 commitSync(offsets)，传入交给 sendOffsetsToTransaction() 的那些 Offset，并使处理逻辑能容忍重复。
     .note = 这是 kaas 的缺陷。
 finding-transaction-in-wrong-slot = 事务 id "{ $transaction }" 保存在槽位 { $slot }，但在 { $slots } 个槽位下 kaas 会到槽位 { $right } 查找。

@@ -4,6 +4,8 @@ course-basics = Basics
 course-incidents = Common incidents
 course-kaas = Where kaas differs from Kafka
 course-history = History: problems of old releases
+course-on-call = On call for kaas
+course-length = { $count } lessons, about { $minutes } minutes
 runbook-both = Kafka and kaas
 runbook-kafka = Kafka only
 runbook-protocol = An error of the Kafka protocol
@@ -43,6 +45,7 @@ drill-alert-duplicates = Its owners report that some records were processed twic
 drill-alert-lag = Its lag rose without any change in traffic.
 drill-alert-commits = An alert says that its committed offsets stopped advancing.
 drill-alert-exit = An alert says that fewer consumers are running than were started.
+drill-unrecovered = This fix only prevents the next incident. It recovers none of the { $count } records that were skipped.
 drill-lab-offsets = The batch job `{ $group }` last read `{ $topic }` ten days ago. It runs again tonight with `auto.offset.reset=latest`. It may repeat records but must not skip any. Check the group with `kafka-consumer-groups`, and repair it.
 drill-lab-offsets-skip = These offsets can skip records, because you cannot tell where the job stopped. Try again.
 drill-lab-offsets-cause = `{ $group }` had no members for longer than `offsets.retention.minutes`, 7 days by default, so Kafka deleted it with its offsets. The job would have started at the end of the topic. Resetting it with `--to-earliest` skips nothing. To prevent this, raise the retention above the longest time between runs.
@@ -73,7 +76,53 @@ drill-log-removed = { $timer ->
 drill-log-state = The group is { $state } in generation { $generation }
 drill-log-unloaded = Unloaded the group
 drill-log-loaded = Loaded the group
-drill-log-offsets = Removed expired offsets
+drill-log-offsets = Generated { $count } tombstone records while cleaning up group metadata
+kaas-drill-alert-missing = A broker has just returned from a restart. The owners of the group report that some orders were never processed.
+kaas-drill-alert-stopped = Its consumers were stopped for maintenance, and its owners want them running again. Their dashboard no longer shows any offsets.
+kaas-drill-alert-versions = An alert says that `assignment.json` keeps getting new versions, although nothing is being deployed.
+kaas-drill-groups = Groups
+kaas-drill-snapshots = Earlier and now
+kaas-drill-broker-log = Broker logs
+kaas-drill-cause = { $cause ->
+    [broker-not-ready] The coordinator is frozen
+    [entry-names-dead-broker] The group is pinned to a dead broker
+    [kaas-no-current-controller] The controller keeps losing its Lease
+    [offset-lost] A move has erased offsets
+    [offsets-file-refused] The offsets file is damaged
+    [poll-timeout] A consumer takes too long between polls
+   *[transaction-group-elsewhere] A transaction's offsets are dropped
+}
+kaas-drill-sign = { $cause ->
+    [broker-not-ready] A frozen broker is listed as alive while its pod is not Ready, and all of its groups stop committing together.
+    [entry-names-dead-broker] Such a group is pinned, and assignment.json lists its coordinator as dead.
+    [kaas-no-current-controller] A controller that loses its Lease logs “abdicating”, and each successor raises the epoch.
+    [offset-lost] After a move that erases offsets, the file is valid but lacks a partition, and a consumer logs “Found no committed offset”.
+    [offsets-file-refused] A damaged offsets file is not valid JSON, and kaas logs nothing about it.
+    [poll-timeout] A consumer that polls too late logs “consumer poll timeout has expired”.
+   *[transaction-group-elsewhere] Only an application with transactions can lose their offsets. Its offsets file stands still, and it logs no trouble with its coordinator.
+}
+kaas-drill-action = { $action ->
+    [delete-pod] Delete the pod of the group's coordinator
+    [new-assignment] Cause a new assignment
+    [put-file-back] Put back the offsets file of the earlier snapshot
+    [repair-api] Repair the brokers' access to the Kubernetes API
+    [restore-offsets] Commit the offsets of the earlier snapshot
+    [start-consumers] Start all stopped consumers
+   *[stop-consumers] Stop the consumers of all groups
+}
+kaas-drill-already-stopped = Stopping the consumers did nothing, because they were not running.
+kaas-drill-already-running = Starting the consumers did nothing, because they were running.
+kaas-drill-not-empty = No offsets were committed, because the script waits until the group has no members.
+kaas-drill-no-coordinator = No offsets were committed, because the coordinator did not answer.
+kaas-drill-pod-pending = Deleting the pod did nothing, because the node of that broker is down.
+kaas-drill-not-modelled = The model has no Kubernetes API, so it cannot run that repair. It assumes that the controller keeps its Lease from then on.
+kaas-drill-solved = Solved: the group commits, and no record stays skipped.
+kaas-drill-unsolved = Not solved.
+kaas-drill-skipped = { $count } records were skipped.
+kaas-drill-still-stopped = The consumers are not running.
+kaas-drill-no-commits = The group still cannot commit.
+kaas-drill-still-electing = The controller still keeps changing.
+kaas-drill-invalid = The drill cannot be simulated: { $reason }
 
 built-in-title = { $name ->
     [design-stable-divisor] Why the hash divides by all brokers

@@ -130,7 +130,7 @@ fn check_all(judge: &mut Judge, name: &str, slides: &[ShownStep]) {
             let is_whole = text.chars().count() < TEXT_MAX;
             judge.check(NoCaptionIsCutAtTheLimitOfTheFormat, is_whole, text);
         }
-        if slide.step.code.is_empty() {
+        if slide.has_figure() {
             figure::check(judge, slide, index);
             title::check(judge, slide);
         }

@@ -1,31 +1,74 @@
-//! The course: where to start or continue, and each part with a figure and its lessons.
+//! The course: the path for on-call engineers, and then the other chapters, folded.
 
-use orrery::content::{self, BuiltIn, Lesson, Section};
+use orrery::content::{BuiltIn, Chapter, Lesson, Section};
 use yew::prelude::*;
 
 use super::picture::use_picture;
 use super::{Answers, opener, position, result};
 use crate::app::messages::{keys, locale, say, t, tell};
-use crate::app::route::Navigation;
+use crate::app::route::{Navigation, Options, View};
+use crate::widgets::fold::Fold;
 use crate::widgets::ui;
 
+/// The lesson whose figure stands for the path.
+const PICTURED: &str = "move-erases-offsets";
+
 pub fn course(answers: &Answers, on_navigate: &Callback<Navigation>) -> Html {
-    let lessons = Vec::from_iter(content::course().map(|(_, lesson)| lesson));
-    let results = Vec::from_iter(
-        lessons
-            .iter()
-            .filter_map(|lesson| answers.is_correct(lesson)),
-    );
-    let correct = results.iter().filter(|is_correct| **is_correct).count();
-    let next = lessons
-        .iter()
-        .find(|lesson| answers.is_correct(lesson).is_none());
-    let invitation = if results.is_empty() {
-        keys::LEARN_START
-    } else {
-        keys::LEARN_CONTINUE
+    let [path, others @ ..] = Chapter::all();
+    let next = lessons(&path).find(|lesson| answers.is_correct(lesson).is_none());
+    let invitation = match lessons(&path).any(|lesson| answers.is_correct(lesson).is_some()) {
+        true => keys::LEARN_CONTINUE,
+        false => keys::LEARN_START,
     };
-    let item = |(_, lesson): (usize, &'static Lesson)| {
+    let to_drills = on_navigate
+        .reform(|_| Navigation::Options(View::Learn, Options::default().with("tab", "drills")));
+    let basics = Section::Basics
+        .lessons()
+        .next()
+        .map(|(_, lesson)| opener(&lesson.name, on_navigate));
+    html! {
+        <>
+            <h2>{ tell(&path.title()) }</h2>
+            <p class="lead">{ summary(&path, answers) }{ " " }{ t(keys::LEARN_LEAD) }</p>
+            <p class="row">
+                if let Some(next) = next {
+                    <button type="button" class="btn primary" onclick={opener(&next.name, on_navigate)}>{ say(invitation).count("number", position(next)).text() }</button>
+                } else {
+                    <button type="button" class="btn primary" onclick={to_drills}>{ t(keys::LEARN_TO_DRILLS) }</button>
+                }
+                <button type="button" class="link" onclick={basics}>{ t(keys::LEARN_TO_BASICS) }</button>
+            </p>
+            { card(&path, BuiltIn::named(PICTURED), answers, on_navigate) }
+            for chapter in &others {
+                <Fold title={format!("{} · {}", tell(&chapter.title()), summary(chapter, answers))}>
+                    { card(chapter, chapter.section.and_then(Section::pictured_lesson).map(BuiltIn::Lesson), answers, on_navigate) }
+                </Fold>
+            }
+        </>
+    }
+}
+
+fn lessons(chapter: &Chapter) -> impl Iterator<Item = &'static Lesson> {
+    chapter.lessons.iter().map(|(_, lesson)| *lesson)
+}
+
+/// Its length, and the reader's progress.
+fn summary(chapter: &Chapter, answers: &Answers) -> String {
+    let correct = lessons(chapter).filter(|lesson| answers.is_correct(lesson) == Some(true));
+    say(keys::LEARN_PROGRESS)
+        .arg("length", tell(&chapter.length()))
+        .count("correct", correct.count())
+        .count("count", chapter.lessons.len())
+        .text()
+}
+
+fn card(
+    chapter: &Chapter,
+    pictured: Option<BuiltIn>,
+    answers: &Answers,
+    on_navigate: &Callback<Navigation>,
+) -> Html {
+    let item = |lesson: &'static Lesson| {
         html! {
             <li>
                 <div class="row">
@@ -38,22 +81,10 @@ pub fn course(answers: &Answers, on_navigate: &Callback<Navigation>) -> Html {
         }
     };
     html! {
-        <>
-            <p class="lead">{ t(keys::LEARN_LEAD) }{ " " }{ say(keys::LEARN_PROGRESS).count("correct", correct).count("count", lessons.len()).text() }</p>
-            if let Some(next) = next {
-                <p class="row">
-                    <button type="button" class="btn primary" onclick={opener(&next.name, on_navigate)}>{ say(invitation).count("number", position(next)).text() }</button>
-                    { next.title.get(locale()) }
-                </p>
-            }
-            for section in Section::ALL {
-                <h2>{ tell(&section.title()) }</h2>
-                <div class="card learn-part">
-                    if let Some(built_in) = section.pictured_lesson().and_then(|lesson| BuiltIn::named(&lesson.name)) { <Picture {built_in} /> }
-                    <ol class="learn-index">{ for section.lessons().map(item) }</ol>
-                </div>
-            }
-        </>
+        <div class="card learn-part">
+            <ol class="learn-index">{ for lessons(chapter).map(item) }</ol>
+            if let Some(built_in) = pictured { <Picture {built_in} /> }
+        </div>
     }
 }
 
@@ -68,7 +99,7 @@ fn Picture(PictureProps { built_in }: &PictureProps) -> Html {
     let (picture, is_pending) = use_picture(*built_in, |steps| {
         steps
             .iter()
-            .rposition(|shown| shown.run_count() == 1 && shown.step.code.is_empty())
+            .rposition(|shown| shown.run_count() == 1 && shown.has_figure())
     });
     html! { <div class="learn-picture" aria-busy={is_pending.to_string()}>{ picture }</div> }
 }

@@ -11,7 +11,7 @@ use crate::app::route::{Navigation, Options, Route, View};
 use crate::platform::dom;
 use crate::views::replay::ReplayButtons;
 use crate::widgets::same::Same;
-use crate::widgets::tabs::Tabs;
+use crate::widgets::tabs::{Segmented, Tabs};
 use crate::widgets::ui;
 
 #[derive(PartialEq, Properties)]
@@ -19,6 +19,30 @@ pub struct DrillProps {
     pub options: Options,
     pub on_navigate: Callback<Navigation>,
     pub on_open: Callback<Open>,
+}
+
+/// Whether the options select the drills on kaas. A link to one of the others has its seed or a choice, and no flavor.
+pub fn is_of_kaas(options: &Options) -> bool {
+    options.has("flavor")
+        || !["drill", "cause", "fix"]
+            .iter()
+            .any(|name| options.has(name))
+}
+
+/// Switches between the drills on kaas and the others.
+pub fn kinds(is_of_kaas: bool, on_navigate: &Callback<Navigation>) -> Html {
+    let on_select = on_navigate.reform(|index: usize| {
+        let options = Options::default().with("tab", "drills");
+        Navigation::Options(
+            View::Learn,
+            if index == 0 {
+                options
+            } else {
+                options.with("drill", 1)
+            },
+        )
+    });
+    html! { <Segmented label={t(keys::LEARN_DRILL_KINDS)} options={vec![t(keys::LEARN_DRILL_KAAS), t(keys::LEARN_DRILL_ANY)]} selected={usize::from(!is_of_kaas)} {on_select} /> }
 }
 
 #[component]
@@ -51,16 +75,18 @@ pub fn DrillPanel(props: &DrillProps) -> Html {
             .on_navigate
             .reform(move |_: MouseEvent| Navigation::Options(View::Learn, options.clone()))
     };
+    let chart = html! { <DrillChart key={seed} group={drill.group().to_owned()} scenario={drill.scenario().to_string()} {is_named} /> };
     html! {
         <>
             <div class="row">
+                { kinds(false, &props.on_navigate) }
                 <h2 class="grow">{ say(keys::LEARN_DRILL).arg("seed", seed).text() }</h2>
                 <button type="button" class="btn" disabled={seed <= 1} onclick={go_to(seed.wrapping_sub(1))}>{ t(keys::LEARN_DRILL_PREVIOUS) }</button>
                 <button type="button" class="btn" onclick={go_to(seed.wrapping_add(1))}>{ t(keys::LEARN_DRILL_NEXT) }</button>
             </div>
             <p class="callout warn" aria-live="polite">{ ui::prose(&drill.briefing()) }</p>
             <div class="drill">
-                <Evidence drill={drill.clone()} {seed} {is_named} />
+                <Evidence observations={drill.observations(locale())} {chart} />
                 <div class="card stack">
                     <h3>{ t(keys::LEARN_DRILL_CAUSE) }</h3>
                     if is_named { { fixes(props, drill) } } else { { causes(props, drill) } }
@@ -71,36 +97,49 @@ pub fn DrillPanel(props: &DrillProps) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-struct EvidenceProps {
-    drill: Same<Drill>,
-    seed: u32,
-    is_named: bool,
+pub struct EvidenceProps {
+    pub observations: Vec<Observation>,
+    /// It has the first tab.
+    #[prop_or_default]
+    pub chart: Option<Html>,
 }
 
 #[component]
-fn Evidence(props: &EvidenceProps) -> Html {
+pub fn Evidence(
+    EvidenceProps {
+        observations,
+        chart,
+    }: &EvidenceProps,
+) -> Html {
     let selected = use_state(|| 0_usize);
-    let observations = props.drill.observations(locale());
-    let titles = observations.iter().map(|each| each.title.clone());
-    let tabs = Vec::from_iter([t(keys::LEARN_DRILL_CHART)].into_iter().chain(titles));
+    let of_chart = chart
+        .iter()
+        .map(|chart| (t(keys::LEARN_DRILL_CHART), chart.clone()));
+    let tables = observations
+        .iter()
+        .map(|each| (each.title.clone(), table(each)));
+    let (tabs, panels): (Vec<_>, Vec<_>) = of_chart.chain(tables).unzip();
     let setter = selected.setter();
-    let Observation { columns, rows, .. } = &observations[selected.saturating_sub(1)];
     html! {
         <div class="card">
             <h3>{ t(keys::LEARN_DRILL_INSPECT) }</h3>
             <Tabs label={t(keys::LEARN_DRILL_INSPECT)} {tabs} selected={*selected} on_select={Callback::from(move |index| setter.set(index))}>
-                if *selected == 0 {
-                    <DrillChart key={props.seed} drill={props.drill.clone()} scenario={props.drill.scenario().to_string()} is_named={props.is_named} />
-                } else if rows.is_empty() {
-                    <p class="dim">{ t(keys::LEARN_DRILL_EMPTY) }</p>
-                } else {
-                    <table class="table">
-                        <thead><tr>for column in columns.iter() { <th scope="col">{ *column }</th> }</tr></thead>
-                        <tbody class="mono">for row in rows { <tr>for cell in row { <td>{ cell }</td> }</tr> }</tbody>
-                    </table>
-                }
+                { panels.into_iter().nth(*selected) }
             </Tabs>
         </div>
+    }
+}
+
+fn table(Observation { columns, rows, .. }: &Observation) -> Html {
+    html! {
+        if rows.is_empty() {
+            <p class="dim">{ t(keys::LEARN_DRILL_EMPTY) }</p>
+        } else {
+            <table class="table">
+                <thead><tr>for column in columns.iter() { <th scope="col">{ *column }</th> }</tr></thead>
+                <tbody class="mono">for row in rows { <tr>for cell in row { <td>{ cell }</td> }</tr> }</tbody>
+            </table>
+        }
     }
 }
 
@@ -159,10 +198,10 @@ fn outcome(props: &DrillProps, drill: &Same<Drill>) -> Option<Html> {
     };
     Some(html! {
         <>
-            <p class={classes!("callout", class)}>{ t(verdict) }</p>
+            <p class={classes!("callout", class)}>{ t(verdict) }{ " " }{ fixed.resolves().then(|| drill.unrecovered()).flatten().as_ref().map(tell) }</p>
             <FixTable drill={drill.clone()} scenario={fixed.scenario.to_string()} measures={fixed.measures.clone()} />
             { buttons.buttons(drill.scenario(), &fixed) }
-            <DrillChart drill={drill.clone()} scenario={fixed.scenario.to_string()} is_named=true />
+            <DrillChart group={drill.group().to_owned()} scenario={fixed.scenario.to_string()} is_named=true />
             if fixed.resolves() {
                 <p>{ ui::prose(&drill.cause().explanation()) }</p>
                 <ul class="bullets">for step in drill.advice() { <li>{ ui::prose(&step) }</li> }</ul>

@@ -20,7 +20,7 @@ use crate::widgets::size::use_frame;
 
 #[derive(PartialEq, Properties)]
 pub struct DrillChartProps {
-    pub drill: Same<Drill>,
+    pub group: AttrValue,
     /// The scenario file of the incident, with or without a fix.
     pub scenario: AttrValue,
     /// Whether the cause is known. Until then, no bracket names the timer that explains a gap.
@@ -30,7 +30,7 @@ pub struct DrillChartProps {
 #[component]
 pub fn DrillChart(
     DrillChartProps {
-        drill,
+        group,
         scenario,
         is_named,
     }: &DrillChartProps,
@@ -41,20 +41,16 @@ pub fn DrillChart(
         ..frame
     });
     let (history, _) = use_background(
-        (drill.clone(), scenario.clone()),
-        async |(drill, scenario): &(Same<Drill>, AttrValue), task| {
-            ownership(drill, scenario, task).await
+        (group.clone(), scenario.clone()),
+        async |(group, scenario): &(AttrValue, AttrValue), task| {
+            ownership(group, scenario, task).await
         },
     );
     let drawn = use_memo((history, frame, *is_named), |(history, frame, is_named)| {
         let history = Ownership::clone(history.as_ref()?.as_ref().ok()?);
         let has_rows = !history.rows.is_empty();
-        let track = Track::new(
-            drill.group().to_owned(),
-            Arc::new(history),
-            Workload::default(),
-        )
-        .for_drill(*is_named);
+        let track = Track::new(group.to_string(), Arc::new(history), Workload::default())
+            .for_drill(*is_named);
         Some(Same::new(
             chart::draw(frame.filter(|_| has_rows)?, &[track], Workload::default()).figure,
         ))
@@ -82,8 +78,8 @@ pub fn FixTable(
     let (histories, is_pending) = use_background(
         (drill.clone(), scenario.clone()),
         async |(drill, scenario): &(Same<Drill>, AttrValue), task| {
-            let original = ownership(drill, &drill.scenario().to_string(), task).await?;
-            let fixed = ownership(drill, scenario, task).await?;
+            let original = ownership(drill.group(), &drill.scenario().to_string(), task).await?;
+            let fixed = ownership(drill.group(), scenario, task).await?;
             Ok([original, fixed])
         },
     );
@@ -97,7 +93,7 @@ pub fn FixTable(
     ]))
 }
 
-async fn ownership(drill: &Drill, scenario: &str, task: &Task) -> TaskResult<Ownership> {
+async fn ownership(group: &str, scenario: &str, task: &Task) -> TaskResult<Ownership> {
     let document = open::computed(Document::of_text(scenario)?, task).await?;
-    Ok(Ownership::of(document.primary().playback(), drill.group()))
+    Ok(Ownership::of(document.primary().playback(), group))
 }

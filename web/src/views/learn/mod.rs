@@ -5,6 +5,7 @@ mod course;
 mod design;
 mod drill;
 mod drill_chart;
+mod kaas_drill;
 mod picture;
 mod runbook;
 
@@ -54,6 +55,9 @@ pub fn LearnView(props: &LearnProps) -> Html {
         Some("design") => design(on_navigate),
         Some("runbook") => {
             html! { <runbook::Runbook entry={options.get("entry").unwrap_or_default().to_owned()} client={options.get("client").unwrap_or_default().to_owned()} {on_navigate} /> }
+        }
+        Some(_) if drill::is_of_kaas(options) => {
+            html! { <kaas_drill::KaasDrillPanel options={options.clone()} {on_navigate} {on_open} /> }
         }
         Some(_) => {
             html! { <drill::DrillPanel options={options.clone()} {on_navigate} {on_open} /> }

@@ -1,9 +1,9 @@
-//! A step's figures, as large as the window allows, or its log lines and commands.
+//! A step's figures, as large as the window allows, or what takes their place.
 
 use orrery::base::names::visible;
 use orrery::figure::{Area, Frame};
 use orrery::scenario::walkthrough::Step;
-use orrery::walkthrough::{CodeKind, Drawn, ShownStep, code_blocks};
+use orrery::walkthrough::{CodeKind, Drawn, ShownStep, code_blocks, marked_parts};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -11,6 +11,7 @@ use crate::app::document::DocumentAction;
 use crate::app::messages::{keys, locale, t, tell};
 use crate::platform::browser;
 use crate::views::cluster::Ticker;
+use crate::widgets::answer::{self, Additions};
 use crate::widgets::figure::{Placed, content};
 use crate::widgets::same::Same;
 use crate::widgets::size::use_frame;
@@ -42,7 +43,7 @@ pub fn StepFigure(props: &StepFigureProps) -> Html {
     let layout = use_memo(
         (shown.clone(), frame, runs.clone()),
         |(shown, frame, runs)| {
-            let fitted = shown.fitted(frame.filter(|_| shown.step.code.is_empty())?, runs);
+            let fitted = shown.fitted(frame.filter(|_| shown.has_figure())?, runs);
             Some((fitted.zoom, fitted.frame, Same::new(fitted.drawn)))
         },
     );
@@ -62,26 +63,27 @@ pub fn StepFigure(props: &StepFigureProps) -> Html {
                     selected={chosen.min(shown.run_count() - 2)} on_select={move |run| setter.set((index, run))} />
             }
             <div ref={room} class="present-room" tabindex="0" role="group" aria-label={t(keys::STORY_FIGURE)} aria-busy={playing.is_some().to_string()}>
-                if shown.step.code.is_empty() { { figures } } else { <Code step={shown.step.clone()} /> }
+                if shown.has_figure() { { figures } } else { { in_place_of_figure(shown) } }
             </div>
         </div>
     }
 }
 
-#[derive(PartialEq, Properties)]
-pub struct CodeProps {
-    pub step: Step,
-}
-
-/// A step's logs, commands and output.
-#[component]
-pub fn Code(CodeProps { step }: &CodeProps) -> Html {
+/// A step's answer, or else its logs, commands and output.
+pub fn in_place_of_figure(shown: &ShownStep) -> Html {
+    if let Some(own) = shown.answer() {
+        return html! { <div class="card present-answer">{ answer::answer(&own.essentials(), "h2", Additions::default()) }</div> };
+    }
+    let part = |(text, is_marked): (&str, bool)| {
+        let text = text.to_owned();
+        html! { if is_marked { <mark>{ text }</mark> } else { { text } } }
+    };
     html! {
         <dl class="card present-code">
-            for block in code_blocks(step) {
+            for block in code_blocks(&shown.step) {
                 <dt>{ tell(&block.kind.label()) }</dt>
                 <dd class={class_of(block.kind)} tabindex={(block.kind == CodeKind::Output).then_some("0")}>
-                    for line in &block.lines { <pre>{ visible(line).into_owned() }</pre> }
+                    for line in &block.lines { <pre>{ for marked_parts(&visible(line)).map(part) }</pre> }
                 </dd>
             }
         </dl>

@@ -7,7 +7,7 @@ use orrery::walkthrough::export::SIZE;
 use yew::prelude::*;
 
 use super::caption;
-use super::figure::{Code, Figures};
+use super::figure::{Figures, in_place_of_figure};
 use super::runs::Compared;
 use crate::app::document::Document;
 use crate::app::messages::locale;
@@ -55,7 +55,7 @@ pub fn Printout(PrintoutProps { document, compared }: &PrintoutProps) -> Html {
                 <>
                     <div class="present-caption">{ caption(&shown) }</div>
                     for answer in &shown.step.answers { <p>{ "□ " }{ shown.say(&answer.text, locale()) }</p> }
-                    if shown.step.code.is_empty() { <Figures drawn={Same::new(drawn)} {zoom} /> } else { <Code step={shown.step.clone()} /> }
+                    if shown.has_figure() { <Figures drawn={Same::new(drawn)} {zoom} /> } else { { in_place_of_figure(&shown) } }
                 </>
             }
         }
