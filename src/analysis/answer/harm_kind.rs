@@ -189,6 +189,8 @@ harms! {
                            only_in: Some(System::Kaas), steps: &[Say(WORSE_DO_PRODUCERS)] }
     ProducerIdsReset     { urgency: ActSoon, restart: Allows, outage: No,       stage: Files, loss: Past,
                            only_in: Some(System::Kaas), steps: &[StopExposed, Run(WORSE_DO_NEXT_BLOCK, Action::NextBlock), Run(STEP_RESTART_BROKER, Action::Restart), START_CONSUMERS] }
+    DangerousSetting     { urgency: ActNow,  restart: Allows, outage: No,       stage: Brokers, loss: No,
+                           only_in: Some(System::Kafka), steps: &[Unless(WORSE_UNLESS_SETTING), Say(WORSE_DO_SET_BACK)] }
     Interrupted          { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: Past,
                            only_in: Some(System::Kafka), steps: &[Run(WORSE_DO_AVOID_OUTAGE, Action::Topics("--under-replicated-partitions"))] }
     ReplicasReduced      { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: No,

@@ -9,6 +9,7 @@ use orrery_model::base::names::{first_few, shown};
 
 use super::harms;
 use crate::answer::{Amount, Answer, Metric, Remedy, Tone, then};
+use crate::difference::changes::differences::{Rank, Routine};
 use crate::difference::meaning::worse::Regressions;
 use crate::difference::meaning::worse::problem::{Fault, Problem, Status};
 use crate::ignore::{Ignore, Subject, by_partition};
@@ -41,10 +42,19 @@ pub fn answer(worse: &Regressions, ignore: &Ignore, describe: impl FnOnce() -> A
         }
     } else {
         let ignored = u32::from(ignore.has_exempted());
+        let changes = worse.with(Status::Changed);
+        let (routine, to_review): (Vec<_>, Vec<_>) =
+            changes.partition(|one| routine_of(one).is_some());
+        let which = match (&worse.uncleared, routine.is_empty()) {
+            (Some(_), _) => "uncleared",
+            (None, false) => "routine",
+            (None, true) => "nothing",
+        };
         answer.conclusion = Message::new(keys::WORSE_PASSED)
+            .with("which", which)
             .with("ignored", ignored)
             .with("synced", u32::from(worse.is_in_sync))
-            .with("count", u32_of(worse.with(Status::Changed).count()));
+            .with("count", u32_of(to_review.len()));
         let follower = |id: &u32| Message::new(keys::WORSE_FOLLOWER).with("broker", id.to_string());
         let read = worse.coverage.read.iter().cloned();
         answer.reason = read
@@ -58,18 +68,40 @@ pub fn answer(worse: &Regressions, ignore: &Ignore, describe: impl FnOnce() -> A
     answer
 }
 
-/// Describes the first few of these changes, and names the kinds of the others.
+/// Describes the first few of these changes, names the kinds of the others, and counts routine.
 pub fn changes<'w>(
     worse: &Regressions,
-    mut changes: impl Iterator<Item = &'w Problem>,
+    changes: impl Iterator<Item = &'w Problem>,
 ) -> Vec<Message> {
+    let (routine, to_review): (Vec<_>, Vec<_>) = changes.partition(|one| routine_of(one).is_some());
+    let mut changes = to_review.into_iter();
     let described = |problem: &Problem| {
         Message::new(keys::WORSE_CHANGED)
             .with("rest", vec![worse.redacted(problem.fault.message())])
     };
     let mut all = Vec::from_iter(changes.by_ref().take(CHANGES_SHOWN).map(described));
     all.extend(by_code(keys::WORSE_MORE_CHANGES, changes));
+    let kinds = grouped(
+        routine
+            .into_iter()
+            .filter_map(|one| Some((routine_of(one)?, ()))),
+    );
+    let counts = Vec::from_iter(kinds.into_iter().map(|(kind, each)| {
+        Message::new(keys::WORSE_ROUTINE_KIND)
+            .with("which", <&str>::from(kind))
+            .with("count", u32_of(each.len()))
+    }));
+    all.extend(
+        (!counts.is_empty()).then(|| Message::new(keys::WORSE_ROUTINE).with("rest", counts)),
+    );
     all
+}
+
+fn routine_of(problem: &Problem) -> Option<Routine> {
+    match problem.fault.rank() {
+        Rank::Routine(kind) => Some(kind),
+        Rank::Danger | Rank::Unknown => None,
+    }
 }
 
 /// The answer whose conclusion is a problem that has got worse. `harms.rs` adds the steps.
@@ -168,6 +200,7 @@ fn of_problem(worse: &Regressions, problem: &Problem) -> Answer {
         Fault::OffsetsTopicGrown { .. } => named(keys::WORSE_GROWN),
         Fault::VotersRemoved { .. } => named(keys::WORSE_VOTERS),
         Fault::Gap(_) => named(keys::WORSE_NO_EVIDENCE),
+        Fault::Differs(_) => named(keys::WORSE_SETTING),
         Fault::ProducerIds { .. } => named(keys::WORSE_PRODUCER_IDS),
         Fault::StreamsStopped(_) => named(keys::WORSE_STREAMS_STOPPED),
         Fault::Topics { .. } => named(keys::WORSE_TOPICS),

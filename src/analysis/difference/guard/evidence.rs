@@ -148,10 +148,10 @@ impl Evidence {
         let regressions = self.record_losses(Some(earlier), [before, copy])?;
         let interruptions = &mut self.history.interruptions;
         for problem in &regressions.problems {
-            if let Fault::Differs(difference) = &problem.fault
-                && difference.is_setting()
+            if let Fault::Differs(cause) = &problem.fault
+                && cause.first.is_setting()
             {
-                interruptions.settings.insert(difference.clone());
+                interruptions.settings.extend(cause.differences().cloned());
             }
         }
         let absent = regressions

@@ -76,6 +76,7 @@ harm-label = { $variant ->
     [volume-went-back] Volume went back
     [offsets-topic-grown] Offsets topic grown
     [unlisted-leader] Leader not listed
+    [dangerous-setting] Dangerous setting
     [voters-removed] Fewer voters
     [voters-left] Removed nodes still voters
     [producer-ids-reset] Producer ids went back
@@ -148,6 +149,7 @@ harm-repair = { $variant ->
     [volume-went-back] Check the volume
     [offsets-topic-grown] Save the offsets before any restart
     [unlisted-leader] Give the partitions a leader
+    [dangerous-setting] Set the value back
     [voters-removed] Add the voters again
     [voters-left] Remove the voters
     [producer-ids-reset] Raise the next producer id

@@ -103,6 +103,7 @@ producer-ids-reset = The next block of producer ids of a broker is lower than in
 interrupted = During a guarded step, partitions were offline or refused writes, or the controllers had no quorum. It has ended, but producers may have failed meanwhile.
 replicas-reduced = A partition has fewer replicas than in the first snapshot, so fewer brokers can fail before it goes offline.
 voters-removed = The quorum of controllers has fewer voters than in the first snapshot, so it may tolerate fewer failures.
+dangerous-setting = A setting has changed so that Kafka deletes or refuses records, or can lose acknowledged ones. If all topics show the change, it is a default of the broker that answered, and a rollout spreads it to the next broker.
 voters-left = A plan removes nodes that are voters of the quorum. They still count towards its majority after they have stopped.
 offsets-at-risk = A plan moves groups of kaas. A commit that reaches the new coordinator before any member has joined erases the offsets of the other partitions, so the consumers must be stopped for the move.
 replicas-left = A plan removes brokers that still have replicas. Their partitions then stay under-replicated.

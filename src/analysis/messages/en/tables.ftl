@@ -701,7 +701,11 @@ ignore-accept = If you know the cause of a problem, add it to the ignore list{ $
 ## What a step has made worse
 
 worse-passed = { $count ->
-    [0] nothing got worse
+    [0] { $which ->
+        [uncleared] no harm was seen, but a loss of offsets cannot be ruled out
+        [routine] only routine changes
+       *[nothing] nothing got worse
+    }
     [one] 1 change to review
    *[other] { $count } changes to review
 }{ $ignored ->
@@ -847,6 +851,29 @@ worse-writes = Writes to { $items } fell to under a fifth of their pace before t
 worse-jumped = { $items } may have skipped records: the backlog shrank over ten times as fast as it was read before the step.
 worse-changed = Changed: { $rest }
 worse-more-changes = Also changed: { $items }.
+worse-routine = Routine: { $rest }.
+worse-routine-kind = { $which ->
+    [topic-added] { $count } new { $count ->
+        [one] topic
+       *[other] topics
+    }
+    [group-added] { $count } new { $count ->
+        [one] group
+       *[other] groups
+    }
+    [group-removed] { $count } deleted { $count ->
+        [one] group
+       *[other] groups
+    } without offsets
+    [members-changed] { $count } { $count ->
+        [one] group
+       *[other] groups
+    } whose members came or went
+   *[transaction-added] { $count } new transactional { $count ->
+        [one] id
+       *[other] ids
+    }
+}
 worse-slower = In { $items }, "{ $group }" consumed { $consumed } records while { $produced } arrived, which is under two thirds of its pace before the step. The lag went from { $before } to { $after }.
 worse-uncommitted = "{ $group }" has committed no offset in { $items }, where { $after } records have arrived since the first snapshot.
 worse-replicas = Broker { $broker } is not in sync for { $items }.
@@ -909,8 +936,13 @@ worse-do-commit-grown =
     .action = Commit the saved offsets again, and check that this prints a row for each.
     .note = The file must be on the host where the tool runs.
 worse-voters = the quorum has fewer voters than before
+worse-setting = a default of the brokers has changed, and puts records at risk
 worse-voters-reason = The voters went from { $before } to { $after }.
 worse-unless-voters = Skip this if the voters were removed on purpose.
+worse-unless-setting = Skip this if the setting was changed on purpose.
+worse-do-set-back =
+    .action = Set the value back where it was changed: in the configuration of the brokers that have it, or in the cluster's dynamic defaults.
+    .note = A value from a broker's configuration file applies after its restart. Records that were deleted do not come back.
 worse-no-evidence = the cluster may have been down during the step
 worse-gap = { $which ->
     [log] The metadata log stood still for at least { $time } before { $stamp }, as it does while the controllers have no quorum.
@@ -943,6 +975,7 @@ differs-owner = { $which ->
     [quorum] the quorum
    *[statefulset] the StatefulSet
 }
+differs-topics = { $count } topics ({ $items })
 differs-new = The second snapshot has a new { $owner }.
 differs-gone = The second snapshot no longer has { $owner }.
 differs-value = For { $owner }, { $field } went from { $before } to { $after }.
@@ -951,6 +984,12 @@ differs-described = Only the { $first ->
    *[other] first
 } snapshot describes { $owner }.
 differs-undone = It has changed again since.
+differs-danger = { $which ->
+    [replicas] A lower value can lose acknowledged records, and a higher one can refuse writes.
+    [election] A replica that is out of sync can then become the leader, and lose acknowledged records.
+    [refusal] Records beyond that limit are refused.
+   *[deletion] Records can then be deleted before they are read.
+}
 differs-unset = (none)
 differs-figure = { $number }
 differs-text = { $items }

@@ -76,6 +76,7 @@ harm-label = { $variant ->
     [volume-went-back] 卷已回退
     [offsets-topic-grown] Offset 主题已扩容
     [unlisted-leader] Leader 未列出
+    [dangerous-setting] 危险的设置
     [voters-removed] 投票者减少
     [voters-left] 遗留的投票者
     [producer-ids-reset] 生产者 ID 回退
@@ -148,6 +149,7 @@ harm-repair = { $variant ->
     [volume-went-back] 检查卷
     [offsets-topic-grown] 在任何重启之前保存 Offset
     [unlisted-leader] 为分区指定 Leader
+    [dangerous-setting] 改回原来的值
     [voters-removed] 重新添加投票者
     [voters-left] 移除投票者
     [producer-ids-reset] 调高下一个生产者 ID

@@ -102,6 +102,7 @@ producer-ids-reset = 某个 broker 的下一个生产者 ID 区块低于第一�
 interrupted = 在 guard 执行步骤期间，有分区离线或拒绝写入，或控制器失去了仲裁。该状况已结束，但生产者在此期间可能已经失败。
 replicas-reduced = 某个分区的副本比第一份快照中少，因此它能承受的 broker 故障更少。
 voters-removed = 控制器仲裁的投票者比第一份快照中少，因此能容忍的故障可能更少。
+dangerous-setting = 某项设置的变化会让 Kafka 删除或拒绝消息，或者可能丢失已确认的消息。如果所有主题都有这项变化，它就是应答的那个 broker 的默认值，滚动发布会把它带到下一个 broker。
 voters-left = 计划要移除的节点是仲裁的投票者。它们停止之后仍计入多数所需的总数。
 offsets-at-risk = 计划会迁移 kaas 的消费者组。若提交在任何成员加入之前到达新协调器，就会抹掉其他分区的 Offset，因此迁移期间必须停止消费者。
 replicas-left = 计划要移除的 broker 上仍有副本。这些分区之后会一直处于副本不足的状态。

@@ -553,7 +553,11 @@ worse-passed = { $ignored ->
     [0] {""}
    *[other] 除已忽略的内容外，
 }{ $count ->
-    [0] 没有任何情况变差
+    [0] { $which ->
+        [uncleared] 未发现损害，但无法排除 Offset 丢失
+        [routine] 只有日常变化
+       *[nothing] 没有任何情况变差
+    }
    *[other] 有 { $count } 项变化需要查看
 }{ $synced ->
     [0] {""}
@@ -681,6 +685,14 @@ worse-writes = { $items } 的写入速度降到了此步骤之前的五分之一
 worse-jumped = { $items } 可能跳过了记录：积压的减少速度超过此步骤之前读取速度的十倍。
 worse-changed = 变化：{ $rest }
 worse-more-changes = 其他变化：{ $items }。
+worse-routine = 日常变化：{ $rest }。
+worse-routine-kind = { $which ->
+    [topic-added] 新增 { $count } 个主题
+    [group-added] 新增 { $count } 个组
+    [group-removed] 删除了 { $count } 个没有 Offset 的组
+    [members-changed] { $count } 个组有成员加入或离开
+   *[transaction-added] 新增 { $count } 个事务 ID
+}
 worse-slower = 在 { $items } 中，"{ $group }" 消费了 { $consumed } 条记录，同期到达 { $produced } 条，速度不到该步骤之前的三分之二。积压从 { $before } 变为 { $after }。
 worse-uncommitted = "{ $group }" 在 { $items } 中没有提交过 Offset，而第一份快照之后已有 { $after } 条记录到达。
 worse-replicas = Broker { $broker } 不在 { $items } 的 ISR 中。
@@ -740,8 +752,13 @@ worse-do-commit-grown =
     .action = 重新提交保存的 Offset，并确认每个 Offset 都输出了一行。
     .note = 该文件必须位于运行工具的主机上。
 worse-voters = 仲裁的投票者比之前少
+worse-setting = broker 的一项默认设置已改变，消息面临风险
 worse-voters-reason = 投票者从 { $before } 变为 { $after }。
 worse-unless-voters = 如果是有意移除这些投票者，请跳过。
+worse-unless-setting = 如果是有意修改此设置，请跳过。
+worse-do-set-back =
+    .action = 在修改它的地方改回原值：有此设置的 broker 的配置，或集群的动态默认值。
+    .note = broker 配置文件中的值在其重启后才生效。已删除的消息不会恢复。
 worse-no-evidence = 集群在该步骤期间可能中断过
 worse-gap = { $which ->
     [log] 在 { $stamp } 之前，元数据日志至少有 { $time }没有增长，控制器失去仲裁时就会如此。
@@ -771,6 +788,7 @@ differs-owner = { $which ->
     [quorum] 仲裁
    *[statefulset] StatefulSet
 }
+differs-topics = { $count } 个主题（{ $items }）
 differs-new = 第二份快照新增了{ $owner }。
 differs-gone = 第二份快照中不再有{ $owner }。
 differs-value = { $owner }：{ $field } 从 { $before } 变为 { $after }。
@@ -779,6 +797,12 @@ differs-described = 只有{ $first ->
    *[other] 第一
 }份快照描述了{ $owner }。
 differs-undone = 此后它又变了。
+differs-danger = { $which ->
+    [replicas] 调低可能丢失已确认的消息，调高可能拒绝写入。
+    [election] 未同步的副本因此可能成为 leader，并丢失已确认的消息。
+    [refusal] 超出该限制的消息会被拒绝。
+   *[deletion] 消息因此可能在被读取之前就被删除。
+}
 differs-unset = (无)
 differs-figure = { $number }
 differs-text = { $items }

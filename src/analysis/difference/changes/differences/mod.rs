@@ -13,6 +13,7 @@
 //! Each comparison in [`tables`] and [`volumes`] takes its struct apart, so that a new field must be classified.
 //! A field that is skipped there is in this list, or has a rule in `meaning/worse` that names it.
 
+mod settings;
 pub mod tables;
 pub mod volumes;
 
@@ -23,9 +24,13 @@ use std::sync::Arc;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::WallTime;
 
-use crate::answer::then;
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::grouped;
+
+use crate::answer::{HarmKind, then};
 use crate::ignore::{Field, Subject};
 use crate::keys;
+use crate::wording::listed;
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Difference {
@@ -49,10 +54,12 @@ enum Owner {
     StatefulSet,
 }
 
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum Change {
     New,
     Gone,
+    /// A group has another number of members, or has started or stopped.
+    Members(Box<Self>),
     /// The other copy lacks the topic, and may only not have described it.
     DescribedOnce {
         is_in_first: bool,
@@ -62,6 +69,26 @@ enum Change {
         field: String,
         values: [Option<String>; 2],
     },
+}
+
+/// How much a change matters, most first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Rank {
+    Danger,
+    Unknown,
+    Routine(Routine),
+}
+
+/// What other teams do while a step runs. Each name is a code for `--ignore`.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub enum Routine {
+    TopicAdded,
+    GroupAdded,
+    /// It had no offsets.
+    GroupRemoved,
+    MembersChanged,
+    TransactionAdded,
 }
 
 /// Collects the differences of one owner.
@@ -110,11 +137,14 @@ impl Comparison<'_> {
     }
 
     fn add_values(&mut self, field: &str, values: [Option<impl Display>; 2]) {
-        let values = values.map(|value| Some(value?.to_string()));
-        self.add(Change::Value {
-            field: field.to_owned(),
-            values,
-        });
+        self.add(Change::of_values(field, values));
+    }
+
+    /// Like [`Self::keeps_if_shown`], for a value that follows from the members of a group.
+    fn keeps_members<T: PartialEq + Display>(&mut self, field: &str, values: [Option<T>; 2]) {
+        if matches!(&values, [Some(old), Some(new)] if old != new) {
+            self.add(Change::Members(Box::new(Change::of_values(field, values))));
+        }
     }
 
     /// A restart keeps this value, and neither sets nor removes it.
@@ -163,10 +193,15 @@ impl Comparison<'_> {
 /// Adds those of the `earlier` differences that the last copy no longer has.
 pub fn with_undone(mut last: Vec<Difference>, earlier: &BTreeSet<Difference>) -> Vec<Difference> {
     let lasting = BTreeSet::from_iter(last.iter().filter(|one| one.is_setting()).cloned());
-    last.extend(earlier.difference(&lasting).map(|one| Difference {
-        is_undone: true,
-        ..one.clone()
-    }));
+    last.extend(
+        earlier
+            .difference(&lasting)
+            .filter(|one| !one.is_undone)
+            .map(|one| Difference {
+                is_undone: true,
+                ..one.clone()
+            }),
+    );
     last
 }
 
@@ -177,12 +212,12 @@ fn joined(items: impl IntoIterator<Item = impl ToString>, separator: &str) -> Op
 }
 
 impl Difference {
-    /// Its names, without a code.
     pub fn subject(&self) -> Subject {
-        let name = self.owner.name();
+        let (name, [kind, code]) = (self.owner.name(), self.codes());
         name.map_or_else(Subject::default, |(field, name)| {
             Subject::of(field, name.clone())
         })
+        .of_kind(kind, code)
     }
 
     /// Whether it can do harm while it lasts, as a shorter retention does.
@@ -193,23 +228,122 @@ impl Difference {
         )
     }
 
-    pub fn message(&self) -> Message {
-        let change = self.change_message();
-        match self.is_undone {
-            true => then(change, keys::DIFFERS_UNDONE.into()),
-            false => change,
+    pub fn rank(&self) -> Rank {
+        Rank::Routine(match (&self.owner, &self.change) {
+            (Owner::Topic(_), Change::Value { field, values })
+                if settings::is_dangerous(field, values) =>
+            {
+                return Rank::Danger;
+            }
+            (Owner::Topic(_), Change::New) => Routine::TopicAdded,
+            (Owner::Group(_), Change::New) => Routine::GroupAdded,
+            (Owner::Group(_), Change::Gone) => Routine::GroupRemoved,
+            (Owner::Transaction(_), Change::New) => Routine::TransactionAdded,
+            (_, Change::Members(_)) => Routine::MembersChanged,
+            _ => return Rank::Unknown,
+        })
+    }
+
+    /// Its kind, and the code that stored ignore lists have for that. No such code covers a danger.
+    pub fn codes(&self) -> [&'static str; 2] {
+        const UNEXPLAINED: &str = "unexplained-difference";
+        match self.rank() {
+            Rank::Danger => [HarmKind::DangerousSetting.code(); 2],
+            Rank::Unknown => [UNEXPLAINED; 2],
+            Rank::Routine(kind) => [kind.into(), UNEXPLAINED],
         }
     }
 
-    fn change_message(&self) -> Message {
-        let about = |key| Message::new(key).with("owner", vec![self.owner.message()]);
-        match &self.change {
-            Change::New => about(keys::DIFFERS_NEW),
-            Change::Gone => about(keys::DIFFERS_GONE),
-            Change::DescribedOnce { is_in_first } => {
+    /// The name and the former value of a topic's setting.
+    pub fn former_setting(&self) -> Option<(&str, Option<&str>)> {
+        match (&self.owner, &self.change) {
+            (
+                Owner::Topic(_),
+                Change::Value {
+                    field,
+                    values: [old, _],
+                },
+            ) => Some((field, old.as_deref())),
+            _ => None,
+        }
+    }
+}
+
+/// The differences that have one cause: the same change of a setting in several topics, or else a single one.
+pub struct Cause {
+    pub first: Difference,
+    others: Vec<Difference>,
+}
+
+impl Cause {
+    /// Keeps the order of the differences.
+    pub fn all(differences: Vec<Difference>) -> impl Iterator<Item = Self> {
+        let keyed = differences.into_iter().enumerate().map(|(index, one)| {
+            let setting = one
+                .is_setting()
+                .then(|| (one.change.clone(), one.is_undone));
+            (setting.ok_or(index), one)
+        });
+        grouped(keyed).into_iter().filter_map(|(_, same)| {
+            let mut same = same.into_iter();
+            Some(Self {
+                first: same.next()?,
+                others: same.collect(),
+            })
+        })
+    }
+
+    pub fn differences(&self) -> impl Iterator<Item = &Difference> + Clone {
+        [&self.first].into_iter().chain(&self.others)
+    }
+
+    pub fn message(&self) -> Message {
+        let Difference {
+            owner,
+            change,
+            is_undone,
+        } = &self.first;
+        let names = self
+            .differences()
+            .filter_map(|one| Some(one.owner.name()?.1));
+        // The user knows their own topics best.
+        let (internal, own): (Vec<_>, Vec<_>) = names.partition(|name| name.starts_with("__"));
+        let owner = match self.others.len() {
+            0 => owner.message(),
+            others => Message::new(keys::DIFFERS_TOPICS)
+                .with("count", u32_of(others + 1))
+                .with("items", listed(own.into_iter().chain(internal))),
+        };
+        let effect = (self.first.rank() == Rank::Danger)
+            .then(|| self.first.former_setting())
+            .flatten();
+        let effect = effect.map(|(field, _)| settings::danger(field));
+        let undone = is_undone.then(|| keys::DIFFERS_UNDONE.into());
+        effect
+            .into_iter()
+            .chain(undone)
+            .fold(change.message(owner), then)
+    }
+}
+
+impl Change {
+    fn of_values(field: &str, values: [Option<impl Display>; 2]) -> Self {
+        Self::Value {
+            field: field.to_owned(),
+            values: values.map(|value| Some(value?.to_string())),
+        }
+    }
+
+    fn message(&self, owner: Message) -> Message {
+        let about = |key| Message::new(key).with("owner", vec![owner.clone()]);
+        match self {
+            Self::New => about(keys::DIFFERS_NEW),
+            Self::Gone => about(keys::DIFFERS_GONE),
+            Self::Members(change) => change.message(owner),
+            Self::DescribedOnce { is_in_first } => {
                 about(keys::DIFFERS_DESCRIBED).with("first", u32::from(*is_in_first))
             }
-            Change::Value { field, values } => {
+            Self::Value { field, values } => {
                 let [before, after] = values.each_ref().map(|value| vec![shown(value.as_deref())]);
                 about(keys::DIFFERS_VALUE)
                     .with("field", &**field)

@@ -194,9 +194,9 @@ fn of_group(
         "ASSIGNMENT-STRATEGY",
         [old.assignor.as_ref(), assignor.as_ref()],
     );
-    group.keeps_if_shown("#MEMBERS", [old.reported_members, *reported_members]);
+    group.keeps_members("#MEMBERS", [old.reported_members, *reported_members]);
     if old.is_stopped() != new.is_stopped() && old.reported_members == *reported_members {
-        group.keeps_if_shown("STATE", groups.map(|group| group.state.as_ref()));
+        group.keeps_members("STATE", groups.map(|group| group.state.as_ref()));
     }
     let topics = groups.map(|group| {
         let places = group

@@ -26,7 +26,7 @@
 //! | `consumption-stopped`, `progress-unknown`, `lag-grew`, `behind` | A group does not keep up with a topic | `consumption.rs` |
 //! | `broker-stopped-committing`, `commits-stopped`, `times-unknown` | A live kaas broker or its groups store no commits | `silence.rs` |
 //! | `voters-removed` | The quorum has fewer voters | `layout.rs` |
-//! | `unexplained-difference` | A value differs, and no restart explains that | `changes/differences` |
+//! | `dangerous-setting`, `unexplained-difference`, those of routine | A value differs, and no restart explains that | `differing.rs` |
 //! | `partitions-added`, `partitions-unread` | A group has offsets in further partitions of a topic, or lacks new ones | `added.rs` |
 //! | `backlog-vanished`, `writes-stopped` | Reads are far faster than before the step, or writes far slower | `traffic.rs` |
 //! | `idle-group-moved` | A kaas group has a new coordinator and no new commit | `volumes.rs` |
@@ -39,6 +39,7 @@ mod added;
 pub mod baseline;
 mod brokers;
 mod consumption;
+mod differing;
 mod findings;
 mod interruptions;
 mod layout;
@@ -128,8 +129,10 @@ impl Regressions {
                 self.problems.push(problem);
             }
         }
-        self.problems
-            .sort_by_key(|problem| (problem.status, !problem.fault.loses_records()));
+        self.problems.sort_by_key(|Problem { status, fault, .. }| {
+            let rank = (*status == Status::Changed).then(|| fault.rank());
+            (*status, !fault.loses_records(), rank)
+        });
         let Coverage { read, assumed, .. } = &mut self.coverage;
         read.push(Message::new(keys::COVERAGE_OFFSETS).with("count", offsets.compared));
         assumed.push(keys::GATE_OFFSETS_REPLACED.into());

@@ -11,7 +11,7 @@ use serde::Serialize;
 
 use super::consumption::{Case, Lagging};
 use crate::answer::{Assigned, HarmKind, Step, System, Throttle};
-use crate::difference::changes::differences::Difference;
+use crate::difference::changes::differences::{Cause, Difference, Rank};
 use crate::difference::changes::gaps::Gap;
 use crate::difference::changes::offsets::{NOT_COMPARED, OffsetChange};
 use crate::ignore::{Field, ROLLOUT_UNFINISHED, Subject};
@@ -83,7 +83,7 @@ pub enum Fault {
         after: BTreeSet<u32>,
     },
     Gap(Gap),
-    Differs(Difference),
+    Differs(Cause),
     /// Kubernetes has yet to finish a change of the `StatefulSet`.
     Rollout(Rollout),
     /// A Kafka broker is out of sync, or leads none of its `preferred` offsets partitions.
@@ -165,12 +165,6 @@ pub enum LogDamage {
     Offline,
 }
 
-impl From<Difference> for Problem {
-    fn from(difference: Difference) -> Self {
-        Self::new(Status::Changed, Fault::Differs(difference))
-    }
-}
-
 impl Problem {
     pub fn new(status: Status, fault: Fault) -> Self {
         Self {
@@ -232,6 +226,7 @@ impl Fault {
             Self::VotersRemoved { .. } => HarmKind::VotersRemoved,
             Self::Interrupted { .. } | Self::QuorumInterrupted { .. } => HarmKind::Interrupted,
             Self::Replicas { .. } => HarmKind::Replicas,
+            Self::Differs(_) if self.rank() == Rank::Danger => HarmKind::DangerousSetting,
             Self::ProducerIds { .. } => HarmKind::ProducerIdsReset,
             Self::SilentBroker { is_ready: true, .. } => HarmKind::NoCommits,
             Self::SilentBroker { .. } => HarmKind::Frozen,
@@ -244,6 +239,14 @@ impl Fault {
             | Self::NotCompared(_)
             | Self::BrokersUnknown => return None,
         })
+    }
+
+    /// Its place among the changes to review.
+    pub fn rank(&self) -> Rank {
+        match self {
+            Self::Differs(cause) => cause.first.rank(),
+            _ => Rank::Unknown,
+        }
     }
 
     /// Whether a broker, a controller or a replica is missing, as during any restart.
@@ -273,6 +276,7 @@ impl Fault {
     pub fn name(&self) -> &'static str {
         match self {
             Self::Finding(finding) => finding.kind.name(),
+            Self::Differs(cause) => cause.first.codes()[0],
             Self::SilentBroker { is_ready: true, .. } => catalog::GROUPS_STOPPED_COMMITTING.name(),
             _ => self.code(),
         }
@@ -304,7 +308,7 @@ impl Fault {
             Self::Interrupted { .. } => catalog::PARTITION_OFFLINE.code(),
             Self::QuorumInterrupted { .. } => catalog::QUORUM_LOST.name(),
             Self::Gap(_) => "no-evidence",
-            Self::Differs(_) => "unexplained-difference",
+            Self::Differs(cause) => cause.first.codes()[1],
             Self::TimesUnknown => "times-unknown",
             Self::NotCompared(_) => NOT_COMPARED,
             Self::BrokersUnknown => "brokers-unknown",
@@ -359,7 +363,11 @@ impl Fault {
             Self::KafkaBroker { id, .. } => named(Field::Broker, &id.to_string()),
             Self::TransactionLost { id, .. } => named(Field::Transaction, id),
             Self::UnlistedLeader { broker, .. } => named(Field::Broker, broker),
-            Self::Differs(difference) => difference.subject().with(Field::Code, self.code()),
+            // One entry accepts a broker's setting in all topics.
+            Self::Differs(cause) if cause.differences().count() > TOPICS_NAMED_MAX => {
+                Subject::of(Field::Code, self.code())
+            }
+            Self::Differs(cause) => return cause.differences().map(Difference::subject).collect(),
             Self::Log { topic, .. } | Self::FewerReplicas { topic, .. } => {
                 named(Field::Topic, topic)
             }

@@ -106,7 +106,7 @@ impl Fault {
             Self::OffsetsTopicGrown { .. } => self.named(keys::WORSE_GROWN_REASON),
             Self::VotersRemoved { .. } => self.named(keys::WORSE_VOTERS_REASON),
             Self::Gap(_) => self.named(keys::WORSE_GAP),
-            Self::Differs(difference) => difference.message(),
+            Self::Differs(cause) => cause.message(),
             Self::TimesUnknown => keys::VERDICT_NO_FILE_TIMES.into(),
             Self::NotCompared(_) => self.named(keys::WORSE_NOT_COMPARED),
             Self::BrokersUnknown => keys::WORSE_NEEDS_TOPIC.into(),

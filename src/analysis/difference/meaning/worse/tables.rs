@@ -8,8 +8,8 @@ use orrery_model::base::messages::Message;
 
 use super::problem::{Fault, Problem, Status};
 use super::{
-    Consumption, Regressions, added, brokers, findings, interruptions, layout, logs, replicas,
-    traffic,
+    Consumption, Regressions, added, brokers, differing, findings, interruptions, layout, logs,
+    replicas, traffic,
 };
 use crate::answer::sentence;
 use crate::difference::changes::differences;
@@ -90,11 +90,11 @@ impl Regressions {
             .chain(findings::of_controllers(facts, ignore))
             .chain(replicas)
             .chain(layout::removed_voters(facts.extras))
-            .chain(
-                differences::with_undone(differences, &facts.interruptions.settings)
-                    .into_iter()
-                    .map(Problem::from),
-            )
+            .chain(differing::problems(
+                differences::with_undone(differences, &facts.interruptions.settings),
+                |cause| differing::is_of_broker(cause, facts),
+                ignore,
+            ))
             .chain(added::unread_in_tables(facts.judged))
             .chain(added::in_tables(facts.judged))
             .chain(traffic::problems(facts))

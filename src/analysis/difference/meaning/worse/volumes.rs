@@ -8,7 +8,7 @@ use orrery_model::base::time::WallTime;
 
 use super::problem::{Fault, Problem, Status};
 use super::silence::{has_advanced, silent_brokers};
-use super::{Regressions, added, brokers, findings, interruptions, layout, logs};
+use super::{Regressions, added, brokers, differing, findings, interruptions, layout, logs};
 use crate::answer::{System, sentence};
 use crate::difference::changes::differences;
 use crate::difference::changes::offsets::OffsetDiff;
@@ -162,11 +162,11 @@ impl Regressions {
             .chain(findings::around(findings, silent))
             .chain(transactions)
             .chain(interruptions::down_together(&history.interruptions))
-            .chain(
-                differences::volumes::between(inputs.pair, inputs.extras)
-                    .into_iter()
-                    .map(Problem::from),
-            )
+            .chain(differing::problems(
+                differences::volumes::between(inputs.pair, inputs.extras),
+                |_| false,
+                ignore,
+            ))
             .chain(added::in_volumes(inputs.pair, ignore))
             .chain(idle_moves(inputs.pair, diff, ignore))
             .chain(unknown.map(|id| Problem::new(Status::Unknown, Fault::NotCompared(id.clone()))));
