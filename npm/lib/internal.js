@@ -30,10 +30,11 @@ export function course() {
 
 /**
  * @param {string} lessonName
- * @returns {import("./types.js").Answer[]} What the commands answer about its snapshots.
+ * @param {"en" | "zh"} language
+ * @returns {[string, import("./types.js").Answer][]} What the commands answer about its snapshots, each with its title.
  */
-export function lessonDiagnoses(lessonName) {
-  return core().lessonDiagnoses(lessonName);
+export function lessonDiagnoses(lessonName, language) {
+  return core().lessonDiagnoses(lessonName, language === "zh");
 }
 
 /**

@@ -1,7 +1,7 @@
 //! Claims, lessons and the runbook.
 
 use orrery::base::messages::Locale;
-use orrery::content::{self, Chapter, Check, Evidence, Lesson};
+use orrery::content::{self, Chapter, Check, Evidence};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
@@ -53,11 +53,20 @@ pub fn course() -> Result<JsValue, JsValue> {
 
 /// Returns what the commands answer about the snapshots of a lesson.
 #[wasm_bindgen(js_name = lessonDiagnoses)]
-pub fn lesson_diagnoses(name: &str) -> Result<JsValue, JsValue> {
+pub fn lesson_diagnoses(name: &str, is_chinese: bool) -> Result<JsValue, JsValue> {
+    let locale = if is_chinese {
+        Locale::Chinese
+    } else {
+        Locale::English
+    };
     let answers = content::lesson(name)
-        .map(Lesson::diagnoses)
+        .map(|lesson| lesson.diagnoses(locale))
         .unwrap_or_default();
-    to_js(&Vec::from_iter(answers.into_iter().map(AnswerJson::from)))
+    to_js(&Vec::from_iter(
+        answers
+            .into_iter()
+            .map(|(title, answer)| (title, AnswerJson::from(answer))),
+    ))
 }
 
 /// Returns the entries of the runbook that match a query.

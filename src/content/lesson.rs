@@ -141,10 +141,10 @@ impl Lesson {
         Ok(scenario)
     }
 
-    /// What the commands answer about its snapshots.
+    /// What the commands answer about its snapshots, each with the title of its slide.
     #[doc(hidden)]
     #[must_use]
-    pub fn diagnoses(&self) -> Vec<orrery_analysis::answer::Answer> {
+    pub fn diagnoses(&self, locale: Locale) -> Vec<(String, orrery_analysis::answer::Answer)> {
         let played = self.walkthrough().ok().and_then(|scenario| {
             let end = scenario.steps.last()?.at;
             Playback::new(scenario, end).ok()
@@ -155,7 +155,13 @@ impl Lesson {
                 .walkthrough()
                 .into_iter()
                 .filter_map(|step| {
-                    Check::in_caption(step.text.get(Locale::English))?.answer(playback, step.at?)
+                    let answer =
+                        Check::in_caption(step.text.get(locale))?.answer(playback, step.at?)?;
+                    let title = step
+                        .title
+                        .get(locale)
+                        .replace("{group}", step.group.as_deref().unwrap_or_default());
+                    Some((title, answer))
                 })
         });
         answers.collect()

@@ -1,7 +1,7 @@
 import { Command } from "commander";
 import { correctAnswer, course, lessonDiagnoses, lessons } from "../../lib/internal.js";
 import { language as currentLanguage, sentence } from "../../lib/messages.js";
-import { title } from "../document.ts";
+import { heading, title } from "../document.ts";
 import { ExitCode, print, printResult } from "../output.ts";
 import { invalidValue, type Language, parseInteger, UsageError } from "../usage.ts";
 import { answerBlocks, asSection } from "../views/answer.ts";
@@ -78,7 +78,7 @@ async function checkAnswer(
 ): Promise<void> {
   const correct = correctAnswer(name);
   const answer = answers[correct].text[language];
-  const diagnoses = lessonDiagnoses(name);
+  const diagnoses = lessonDiagnoses(name, language);
   printParagraphs(
     sentence(chosen === correct ? "learn-correct" : "learn-incorrect", { answer }, language),
     cause[language],
@@ -89,7 +89,7 @@ async function checkAnswer(
     print("\n");
     await printResult({ format: "text" }, diagnoses, () => [
       title(sentence("drill-diagnosis")),
-      ...diagnoses.flatMap((one) => asSection(answerBlocks(one, false))),
+      ...diagnoses.flatMap(([caption, one]) => [heading(caption), ...asSection(answerBlocks(one, false))]),
     ]);
   }
   if (chosen !== correct) process.exitCode = ExitCode.checkFailed;

@@ -1,5 +1,6 @@
 import { Command } from "commander";
 
+import { lessons } from "../../lib/internal.js";
 import { language, sentence } from "../../lib/messages.js";
 import type { RunbookEntry } from "../../types.d.ts";
 import { apart, type Block, commands, heading, items, line, omitted, title } from "../document.ts";
@@ -51,7 +52,8 @@ function* matches(entries: RunbookEntry[]): Generator<Block> {
     if (entry.remedies.length === 0) continue;
     yield* list("runbook-remedies", entry.remedies);
     yield* list("learn-checks", entry.checks);
-    if (entry.lesson !== null) yield* apart([line(sentence("runbook-lesson", { number: entry.lesson }), "dim")]);
+    if (entry.lesson === null) continue;
+    yield* apart([line(sentence("runbook-lesson", { name: lessons()[entry.lesson - 1].name }), "dim")]);
   }
 }
 

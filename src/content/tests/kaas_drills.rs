@@ -224,3 +224,23 @@ fn no_evidence_has_the_words_of_a_cause_and_every_broker_line_is_one_of_kaas() {
     }
     golden("snapshots/kaas-drills.txt", &all);
 }
+
+#[test]
+fn an_action_that_recovers_nothing_or_takes_a_risk_says_so() {
+    for (cause, actions, remark) in [
+        (
+            KaasCause::OffsetLost,
+            &[StopConsumers, PutFileBack, StartConsumers][..],
+            "recovers nothing",
+        ),
+        (KaasCause::BrokerNotReady, &[NewAssignment], "does not help"),
+        (
+            KaasCause::EntryNamesDeadBroker,
+            &[NewAssignment],
+            "can erase offsets",
+        ),
+    ] {
+        let remarks = drill(cause).attempt(actions).unwrap().remarks;
+        assert!(remarks[0].text().contains(remark), "{cause:?}");
+    }
+}

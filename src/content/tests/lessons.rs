@@ -145,9 +145,9 @@ fn the_path_takes_twenty_minutes_and_each_lesson_has_the_answer_of_the_product()
     assert_eq!(path.length().text(), "6 lessons, about 20 minutes");
     let kinds = path.lessons.iter().map(|(_, lesson)| {
         let harms = lesson
-            .diagnoses()
+            .diagnoses(Locale::English)
             .into_iter()
-            .map(|answer| answer.harms.first().map_or("none", |harm| harm.kinds[0]));
+            .map(|(_, answer)| answer.harms.first().map_or("none", |harm| harm.kinds[0]));
         Vec::from_iter(harms).join(" ")
     });
     assert_eq!(

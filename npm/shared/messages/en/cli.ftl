@@ -769,7 +769,7 @@ runbook-open = Read one by its id, or all with --all
 runbook-none = No entry matches. Try other words, or pass the whole log to: kaas-orrery diagnose FILE
 runbook-remedies = What to do:
 runbook-guess = Only a guess: even the closest entry has just a part of your question
-runbook-lesson = Lesson: kaas-orrery learn { $number }
+runbook-lesson = Lesson: kaas-orrery learn { $name }
 
 ## drill
 

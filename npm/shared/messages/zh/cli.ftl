@@ -751,7 +751,7 @@ runbook-open = 按 ID 查看其中一条，或用 --all 查看全部
 runbook-none = 没有匹配的条目。请换一种说法，或把整个日志交给：kaas-orrery diagnose FILE
 runbook-remedies = 处理方法：
 runbook-guess = 仅为猜测：最接近的条目也只涉及问题的一部分
-runbook-lesson = 课程：kaas-orrery learn { $number } --lang zh
+runbook-lesson = 课程：kaas-orrery learn { $name } --lang zh
 
 ## drill
 
@@ -761,7 +761,7 @@ drill-step-cause = 2. 指出原因：kaas-orrery drill { $seed } --lang zh --cau
 drill-step-fix = 3. 应用修复：kaas-orrery drill { $seed } --lang zh --fix ID
 drill-diagnosis = kaas-orrery 对此故障给出的结论
 drill-repeated = 被处理两次的记录：{ $count }
-drill-step-order = 3. 排列操作顺序：kaas-orrery drill { $seed } --fix ID,ID,…
+drill-step-order = 3. 排列操作顺序：kaas-orrery drill { $seed } --lang zh --fix ID,ID,…
 drill-empty = 故障期间没有任何记录。
 drill-correct = 原因正确。
 drill-incorrect = 这不是原因。请把证据与该原因的表现对照：

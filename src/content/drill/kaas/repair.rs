@@ -54,7 +54,7 @@ impl DrillAction {
 pub(super) struct Attempt {
     pub playback: Playback,
     pub scenario: Value,
-    /// On actions that did nothing, or that the model cannot run.
+    /// On actions that did nothing or took a risk, or that the model cannot run.
     pub remarks: Vec<Message>,
 }
 
@@ -67,7 +67,12 @@ pub(super) fn run(incident: &Incident, actions: &[DrillAction]) -> Result<Attemp
         let playback = incident::play(&steps, at)?;
         if let Some(action) = action {
             match steps_of(action, &playback, at) {
-                Some(Ok(own)) => steps.extend(own),
+                Some(Ok(own)) => {
+                    steps.extend(own);
+                    remarks.extend(
+                        caution(action, incident.cause, are_running(&playback)).map(Message::new),
+                    );
+                }
                 Some(Err(key)) => remarks.push(Message::new(key)),
                 None => {}
             }
@@ -94,6 +99,22 @@ pub(super) fn run(incident: &Incident, actions: &[DrillAction]) -> Result<Attemp
         playback: incident::play(&steps, end)?,
         scenario: incident::file(&steps, end),
         remarks,
+    })
+}
+
+/// What the counts of records do not show about an action that has run.
+fn caution(action: DrillAction, cause: KaasCause, are_running: bool) -> Option<Key> {
+    Some(match action {
+        DrillAction::PutFileBack if cause != KaasCause::OffsetsFileRefused => {
+            keys::KAAS_DRILL_CACHED
+        }
+        DrillAction::NewAssignment if cause != KaasCause::EntryNamesDeadBroker => {
+            keys::KAAS_DRILL_SAME_COORDINATOR
+        }
+        DrillAction::NewAssignment | DrillAction::DeletePod if are_running => {
+            keys::KAAS_DRILL_RISKY_MOVE
+        }
+        _ => return None,
     })
 }
 
