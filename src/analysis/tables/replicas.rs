@@ -7,9 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_input::copy::Extras;
-use orrery_input::tables::{
-    Offset, OffsetsPartition, OffsetsTopic, ReplicaRoles, TableError, Tables,
-};
+use orrery_input::tables::{Offset, OffsetsPartition, OffsetsTopic, ReplicaRoles, Tables};
 use orrery_model::base::cast::u32_of;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
@@ -29,8 +27,7 @@ pub struct Replicas {
     pub dedicated_controllers: BTreeSet<u32>,
     /// Whether this is every partition of the cluster, each with its `min.insync.replicas`.
     pub is_complete: bool,
-    /// Where the description of another topic is cut off.
-    pub gap: Option<TableError>,
+
     throttles: Vec<Throttle>,
 }
 
@@ -142,7 +139,7 @@ impl Replicas {
             brokers,
             running,
             is_complete,
-            gap: extras.topics.values().find_map(OffsetsTopic::gap),
+
             throttles,
         }
     }

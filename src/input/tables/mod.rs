@@ -186,10 +186,8 @@ impl Tables {
             .take()
             .filter(|_| extras.quorum.is_none());
         (tables.unread).extend(status.map(|at| at.error(keys::TABLES_QUORUM_STATUS.into())));
+        (tables.unread).extend(extras.topics.values().filter_map(OffsetsTopic::gap));
         if extras.has_all_topics {
-            tables
-                .unread
-                .extend(extras.topics.values().filter_map(OffsetsTopic::gap));
             // A topic with an end offset exists.
             let rows = tables.groups.values().flat_map(|group| &group.offsets);
             let mut read = rows.filter_map(|row| row.end.and(row.partition.as_ref()));

@@ -18,15 +18,7 @@ use crate::verdict::Unchecked;
 
 impl KafkaPlanner<'_> {
     pub(super) fn facts(&self, prediction: &Prediction, options: &PlanOptions) -> Facts {
-        let cut = self
-            .replicas
-            .gap
-            .clone()
-            .filter(|_| self.tables.unread.is_empty());
-        let unread = unread_parts(self.tables)
-            .into_iter()
-            .chain(cut.map(Unchecked::UnreadLine));
-        let unread = Vec::from_iter(unread.map(Warning::Tables));
+        let unread = Vec::from_iter(unread_parts(self.tables).into_iter().map(Warning::Tables));
         let mut gaps = Vec::from_iter(self.replaced_topic());
         gaps.extend_from_slice(&unread);
         let objections = self.objections(prediction, !gaps.is_empty());
