@@ -191,6 +191,10 @@ harms! {
                            only_in: Some(System::Kaas), steps: &[StopExposed, Run(WORSE_DO_NEXT_BLOCK, Action::NextBlock), Run(STEP_RESTART_BROKER, Action::Restart), START_CONSUMERS] }
     DangerousSetting     { urgency: ActNow,  restart: Allows, outage: No,       stage: Brokers, loss: No,
                            only_in: Some(System::Kafka), steps: &[Unless(WORSE_UNLESS_SETTING), Say(WORSE_DO_SET_BACK)] }
+    RestartedAgain       { urgency: ActNow,  restart: Allows, outage: No,       stage: Brokers, loss: Past,
+                           only_in: None, steps: &[Say(WORSE_DO_FIND_CRASH)] }
+    DownTogether         { urgency: Check,   restart: Allows, outage: No,       stage: Rest, loss: Past,
+                           only_in: None, steps: &[Say(WORSE_DO_ONE_AT_A_TIME)] }
     Interrupted          { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: Past,
                            only_in: Some(System::Kafka), steps: &[Run(WORSE_DO_AVOID_OUTAGE, Action::Topics("--under-replicated-partitions"))] }
     ReplicasReduced      { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: No,

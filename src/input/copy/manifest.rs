@@ -43,6 +43,14 @@ pub struct Pod {
     pub instance: String,
 }
 
+impl Pod {
+    /// Its uid and the restart count of its container, once that has started.
+    pub(super) fn restarts(&self) -> Option<(&str, u32)> {
+        let (uid, count) = self.instance.rsplit_once('/')?;
+        Some((uid, count.parse().ok()?))
+    }
+}
+
 /// The cluster from which a copy was taken. A command must quote these values.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(

@@ -138,6 +138,25 @@ impl Extras {
             .collect()
     }
 
+    /// How often each kaas broker has at least restarted before a later copy, as far as both show their pods.
+    #[must_use]
+    pub fn restarts_by(&self, later: &Self) -> BTreeMap<String, u32> {
+        let pods = self.pods.iter().zip(&later.pods);
+        let pairs = pods.flat_map(|(old, new)| new.iter().map(|(id, pod)| (id, old.get(id), pod)));
+        let counts = pairs.filter_map(|(id, old, new)| {
+            let (uid, count) = new.restarts()?;
+            Some((
+                id.clone(),
+                match old.map(Pod::restarts) {
+                    Some(Some((same, former))) if same == uid => count.saturating_sub(former),
+                    Some(Some(_)) => count.saturating_add(1),
+                    _ => count,
+                },
+            ))
+        });
+        counts.collect()
+    }
+
     /// Whether the `StatefulSet` should no longer have this kaas broker.
     #[must_use]
     pub fn is_leaving(&self, broker: &str) -> bool {

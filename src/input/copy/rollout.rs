@@ -35,22 +35,23 @@ impl Rollout {
     }
 
     /// Whether a rolling update has pods left, as opposed to a scaling or the return of a deleted pod.
-    ///
-    /// A rollback reuses the older revision, so that both are equal. It shows in pods that are Ready and not updated.
     #[must_use]
     pub fn is_rolling(&self) -> bool {
-        let has_old_pods = self.current_revision != self.update_revision
-            || self.ready_replicas > self.updated_replicas;
-        has_old_pods && self.has_pods_to_update()
+        self.has_old_pods() && self.has_pods_to_update()
     }
 
     /// The number of pods that a finished rollout leaves at an old revision, because of its strategy.
     #[must_use]
     pub fn held_pods(&self) -> u32 {
-        match self.is_finished() && self.current_revision != self.update_revision {
+        match self.is_finished() && self.has_old_pods() {
             true => self.replicas.saturating_sub(self.updated_replicas),
             false => 0,
         }
+    }
+
+    /// A rollback reuses the older revision, so that both are equal. It shows in pods that are Ready and not updated.
+    fn has_old_pods(&self) -> bool {
+        self.current_revision != self.update_revision || self.ready_replicas > self.updated_replicas
     }
 
     fn has_pods_to_update(&self) -> bool {

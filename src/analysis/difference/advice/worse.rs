@@ -200,6 +200,8 @@ fn of_problem(worse: &Regressions, problem: &Problem) -> Answer {
         Fault::OffsetsTopicGrown { .. } => named(keys::WORSE_GROWN),
         Fault::VotersRemoved { .. } => named(keys::WORSE_VOTERS),
         Fault::Gap(_) => named(keys::WORSE_NO_EVIDENCE),
+        Fault::RestartedAgain { .. } => named(keys::WORSE_RESTARTED),
+        Fault::DownTogether(_) => named(keys::WORSE_TOO_MANY),
         Fault::Differs(_) => named(keys::WORSE_SETTING),
         Fault::ProducerIds { .. } => named(keys::WORSE_PRODUCER_IDS),
         Fault::StreamsStopped(_) => named(keys::WORSE_STREAMS_STOPPED),

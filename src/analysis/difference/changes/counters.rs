@@ -9,6 +9,9 @@ use orrery_input::volume::{Content, Volume};
 
 type Partition = (Arc<str>, u32);
 
+/// When its epochs are used up, a transactional id gets a new producer id and starts again at 0.
+const EPOCH_NEAR_END: i16 = i16::MAX - 1_000;
+
 #[derive(Default)]
 pub struct Counters {
     ends: BTreeMap<Partition, u64>,
@@ -21,7 +24,7 @@ pub struct Counters {
     pub reset_blocks: BTreeMap<String, [i64; 2]>,
     /// The last producer id and epoch of each transactional id.
     transactions: BTreeMap<String, (i64, i16)>,
-    /// The transactional ids whose epoch went back although they kept their producer id, with both values.
+    /// The transactional ids whose epoch went back, with both values.
     pub fallen_epochs: BTreeMap<String, [i16; 2]>,
     /// The transactional ids whose state a later copy has lacked. kaas itself never removes one.
     pub lost_transactions: BTreeSet<String>,
@@ -79,7 +82,7 @@ impl Counters {
         for (id, (producer, epoch)) in ids {
             if let Some((last_producer, last)) =
                 self.transactions.insert(id.clone(), (producer, epoch))
-                && last_producer == producer
+                && (last_producer == producer || last < EPOCH_NEAR_END)
                 && epoch < last
             {
                 self.fallen_epochs.entry(id).or_insert([last, epoch]);

@@ -17,6 +17,10 @@ pub struct Interruptions {
     pub expected: Option<NonZeroUsize>,
     /// The settings that any copy of a guarded step has shown with another value.
     pub settings: BTreeSet<Difference>,
+    /// How often the copies have shown each Kafka broker leave the in-sync replicas.
+    pub stops: BTreeMap<String, u32>,
+    /// The Kafka brokers that were out of sync in the last whole copy.
+    unsynced: BTreeSet<String>,
     /// The largest set of brokers that were down at the same time.
     down_together: BTreeSet<String>,
 }
@@ -67,6 +71,13 @@ impl Interruptions {
                 self.add_outage(before, state);
             }
         }
+    }
+
+    pub fn add_unsynced(&mut self, brokers: BTreeSet<String>) {
+        for id in brokers.difference(&self.unsynced) {
+            *self.stops.entry(id.clone()).or_default() += 1;
+        }
+        self.unsynced = brokers;
     }
 
     pub fn add_down(&mut self, brokers: BTreeSet<String>) {

@@ -171,7 +171,11 @@ impl Evidence {
             });
         let absent = Vec::from_iter(absent);
         let down = absent.iter().filter(|(_, is_down)| *is_down);
-        interruptions.add_down(down.map(|(id, _)| id.clone()).collect());
+        let down = BTreeSet::from_iter(down.map(|(id, _)| id.clone()));
+        if copy.tables().is_some() && copy.is_whole() {
+            interruptions.add_unsynced(down.clone());
+        }
+        interruptions.add_down(down);
         let restarted = &mut interruptions.restarted;
         restarted.extend(absent.into_iter().map(|(id, _)| id));
         restarted.extend(regressions.followers.iter().map(u32::to_string));

@@ -77,6 +77,8 @@ harm-label = { $variant ->
     [offsets-topic-grown] Offsets topic grown
     [unlisted-leader] Leader not listed
     [dangerous-setting] Dangerous setting
+    [restarted-again] Went down again
+    [down-together] Down together
     [voters-removed] Fewer voters
     [voters-left] Removed nodes still voters
     [producer-ids-reset] Producer ids went back
@@ -150,6 +152,8 @@ harm-repair = { $variant ->
     [offsets-topic-grown] Save the offsets before any restart
     [unlisted-leader] Give the partitions a leader
     [dangerous-setting] Set the value back
+    [restarted-again] Find why the broker stops
+    [down-together] Stop fewer brokers at once
     [voters-removed] Add the voters again
     [voters-left] Remove the voters
     [producer-ids-reset] Raise the next producer id

@@ -788,6 +788,7 @@ worse-stopped = group "{ $group }" no longer keeps up with topic { $topic }
 worse-several = { $count } { $code ->
     [consumption-stopped] groups no longer keep up
     [broker-stopped-committing] brokers may be frozen
+    [restarted-again] brokers keep going down
     [producer-ids-reset] brokers may assign producer ids twice
     [log-truncated] topics have lost records
     [partition-offline] topics have offline partitions
@@ -937,12 +938,24 @@ worse-do-commit-grown =
     .note = The file must be on the host where the tool runs.
 worse-voters = the quorum has fewer voters than before
 worse-setting = a default of the brokers has changed, and puts records at risk
+worse-restarted = broker { $broker } keeps going down
+worse-restarted-reason = { $which ->
+    [kaas] The process of { $broker } has restarted { $count } times since the first snapshot.
+   *[kafka] Broker { $broker } has left the in-sync replicas { $count } times since the step began.
+}
+worse-too-many = more brokers were down than the step explains
 worse-voters-reason = The voters went from { $before } to { $after }.
 worse-unless-voters = Skip this if the voters were removed on purpose.
 worse-unless-setting = Skip this if the setting was changed on purpose.
 worse-do-set-back =
     .action = Set the value back where it was changed: in the configuration of the brokers that have it, or in the cluster's dynamic defaults.
     .note = A value from a broker's configuration file applies after its restart. Records that were deleted do not come back.
+worse-do-find-crash =
+    .action = Find the cause in the log that the broker wrote before it last stopped.
+    .note = In Kubernetes, kubectl logs --previous prints that log.
+worse-do-one-at-a-time =
+    .action = Find out what stopped the other brokers.
+    .note = If your command restarts several on purpose, give guard their number with --expect-restart.
 worse-no-evidence = the cluster may have been down during the step
 worse-gap = { $which ->
     [log] The metadata log stood still for at least { $time } before { $stamp }, as it does while the controllers have no quorum.
@@ -952,7 +965,7 @@ worse-gap = { $which ->
 }
 worse-do-start-others = If no check has failed, start the consumers again, except those of the groups whose offsets are yet to be restored.
 worse-do-check-gap = Check in the nodes' logs which of them were down together, and in the producers' logs whether writes failed.
-worse-down-together = Brokers { $items } were down at the same time, which is more than the step explains.
+worse-down-together = Brokers { $items } were down at the same time.
 worse-unread-partitions = The new partitions of a topic have no offset and no owner in { $items }. With auto.offset.reset=latest, their first records will be skipped.
 worse-not-cleared = Not cleared of offset loss: { $items } changed coordinator while { $count ->
     [one] its

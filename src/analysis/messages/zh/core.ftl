@@ -77,6 +77,8 @@ harm-label = { $variant ->
     [offsets-topic-grown] Offset 主题已扩容
     [unlisted-leader] Leader 未列出
     [dangerous-setting] 危险的设置
+    [restarted-again] 再次停止
+    [down-together] 同时停止
     [voters-removed] 投票者减少
     [voters-left] 遗留的投票者
     [producer-ids-reset] 生产者 ID 回退
@@ -150,6 +152,8 @@ harm-repair = { $variant ->
     [offsets-topic-grown] 在任何重启之前保存 Offset
     [unlisted-leader] 为分区指定 Leader
     [dangerous-setting] 改回原来的值
+    [restarted-again] 查明 broker 停止的原因
+    [down-together] 减少同时停止的 broker
     [voters-removed] 重新添加投票者
     [voters-left] 移除投票者
     [producer-ids-reset] 调高下一个生产者 ID

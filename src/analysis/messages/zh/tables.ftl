@@ -625,6 +625,7 @@ worse-stopped = 组 "{ $group }" 不再跟得上主题 { $topic }
 worse-several = { $count } { $code ->
     [consumption-stopped] 个消费者组不再跟得上
     [broker-stopped-committing] 个 broker 可能已卡死
+    [restarted-again] 个 broker 反复停止
     [producer-ids-reset] 个 broker 可能重复分配生产者 ID
     [log-truncated] 个主题丢失了记录
     [partition-offline] 个主题有分区离线
@@ -753,12 +754,24 @@ worse-do-commit-grown =
     .note = 该文件必须位于运行工具的主机上。
 worse-voters = 仲裁的投票者比之前少
 worse-setting = broker 的一项默认设置已改变，消息面临风险
+worse-restarted = broker { $broker } 反复停止
+worse-restarted-reason = { $which ->
+    [kaas] 自第一份快照以来，{ $broker } 的进程已重启 { $count } 次。
+   *[kafka] 自此步骤开始以来，broker { $broker } 已 { $count } 次退出同步副本集合。
+}
+worse-too-many = 停止的 broker 多于该步骤所能解释的数量
 worse-voters-reason = 投票者从 { $before } 变为 { $after }。
 worse-unless-voters = 如果是有意移除这些投票者，请跳过。
 worse-unless-setting = 如果是有意修改此设置，请跳过。
 worse-do-set-back =
     .action = 在修改它的地方改回原值：有此设置的 broker 的配置，或集群的动态默认值。
     .note = broker 配置文件中的值在其重启后才生效。已删除的消息不会恢复。
+worse-do-find-crash =
+    .action = 在该 broker 上次停止之前写的日志中查找原因。
+    .note = 在 Kubernetes 中，kubectl logs --previous 会输出这份日志。
+worse-do-one-at-a-time =
+    .action = 查明是什么停止了其他 broker。
+    .note = 如果你的命令有意重启多个 broker，请用 --expect-restart 把数量告诉 guard。
 worse-no-evidence = 集群在该步骤期间可能中断过
 worse-gap = { $which ->
     [log] 在 { $stamp } 之前，元数据日志至少有 { $time }没有增长，控制器失去仲裁时就会如此。
@@ -768,7 +781,7 @@ worse-gap = { $which ->
 }
 worse-do-start-others = 如果没有检查失败，请重新启动消费者，但 Offset 尚待恢复的组除外。
 worse-do-check-gap = 在各节点的日志中查看哪些节点曾同时停止，并在生产者的日志中查看写入是否失败。
-worse-down-together = 这些 broker 曾同时停止，数量超出了该步骤所能解释的范围：{ $items }。
+worse-down-together = 这些 broker 曾同时停止：{ $items }。
 worse-unread-partitions = 主题的新分区在 { $items } 中既没有 Offset，也没有分配给成员。若 auto.offset.reset=latest，这些分区最初的消息会被跳过。
 worse-not-cleared = 未能排除 Offset 丢失：{ $items }（{ $count } 个组）在消费者运行时更换了协调器{ $dated ->
     [0] {""}

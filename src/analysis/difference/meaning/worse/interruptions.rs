@@ -5,13 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use orrery_input::copy::Tool;
 
 use super::problem::{Fault, Problem, Status};
+use crate::answer::System;
 use crate::difference::changes::gaps::Sign;
 use crate::difference::changes::interruptions::{Interruption, Interruptions};
 use crate::difference::meaning::TableFacts;
-use crate::keys;
 use crate::tables::controllers::{Controllers, is_quorum_lost};
 use crate::tables::replicas::{Replicas, State};
-use crate::wording::listed;
 
 /// `restarted` has the brokers with a sign of a restart in the last copy.
 pub fn problems(
@@ -55,6 +54,7 @@ pub fn problems(
     };
     partitions
         .chain(quorum)
+        .chain(restarted_again(interruptions.stops.clone(), System::Kafka))
         .chain(down_together(&interruptions))
         .collect()
 }
@@ -83,8 +83,19 @@ fn gap(facts: TableFacts<'_>, first: &Replicas, interruptions: &Interruptions) -
 }
 
 pub fn down_together(interruptions: &Interruptions) -> Option<Problem> {
-    let brokers = interruptions.unexplained_brokers().map(listed);
-    Problem::change("down-together", keys::WORSE_DOWN_TOGETHER, brokers)
+    let brokers = interruptions.unexplained_brokers()?.clone();
+    Some(Problem::new(Status::Worse, Fault::DownTogether(brokers)))
+}
+
+/// `stops` says how often each broker has gone down.
+pub fn restarted_again(
+    stops: BTreeMap<String, u32>,
+    system: System,
+) -> impl Iterator<Item = Problem> {
+    let repeated = stops.into_iter().filter(|(_, count)| *count > 1);
+    repeated.map(move |(id, count)| {
+        Problem::new(Status::Worse, Fault::RestartedAgain { id, count, system })
+    })
 }
 
 const fn status_of(interruption: Interruption) -> Status {

@@ -13,7 +13,7 @@
 //! | `partition-offline`, `below-min-isr` | A partition is described without a leader, or refuses writes | `findings.rs` |
 //! | `offsets-topic-grown` | `__consumer_offsets` has more partitions | `layout.rs` |
 //! | `partition-offline`, `below-min-isr`, `quorum-lost` | An outage during the step has ended | `interruptions.rs` |
-//! | `no-evidence`, `down-together` | Kafka's tools hung, or more brokers were down than the step explains | `interruptions.rs` |
+//! | `no-evidence`, `restarted-again`, `down-together` | Kafka's tools hung, or brokers were down more than the step explains | `interruptions.rs` |
 //! | `volume-went-back` | The volume is older, although the copy is later | `volumes.rs` |
 //! | `broker-not-back` | A broker is not alive, not in sync or not leading | `brokers.rs` |
 //! | `brokers-removed` | A scale-down has removed kaas brokers | `brokers.rs` |

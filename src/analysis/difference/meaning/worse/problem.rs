@@ -103,6 +103,13 @@ pub enum Fault {
         state: State,
         partitions: BTreeSet<(Arc<str>, u32)>,
     },
+    /// A broker has gone down `count` times, and a step explains one.
+    RestartedAgain {
+        id: String,
+        count: u32,
+        system: System,
+    },
+    DownTogether(BTreeSet<String>),
     /// The controllers had no quorum during a guarded step, or may have had none.
     QuorumInterrupted {
         is_certain: bool,
@@ -226,6 +233,8 @@ impl Fault {
             Self::VotersRemoved { .. } => HarmKind::VotersRemoved,
             Self::Interrupted { .. } | Self::QuorumInterrupted { .. } => HarmKind::Interrupted,
             Self::Replicas { .. } => HarmKind::Replicas,
+            Self::RestartedAgain { .. } => HarmKind::RestartedAgain,
+            Self::DownTogether(_) => HarmKind::DownTogether,
             Self::Differs(_) if self.rank() == Rank::Danger => HarmKind::DangerousSetting,
             Self::ProducerIds { .. } => HarmKind::ProducerIdsReset,
             Self::SilentBroker { is_ready: true, .. } => HarmKind::NoCommits,
@@ -324,6 +333,8 @@ impl Fault {
             | Self::UnlistedLeader { .. }
             | Self::VolumeWentBack
             | Self::OffsetsTopicGrown { .. }
+            | Self::RestartedAgain { .. }
+            | Self::DownTogether(_)
             | Self::VotersRemoved { .. } => self.harm().map_or("", HarmKind::code),
         }
     }
@@ -347,7 +358,9 @@ impl Fault {
             Self::SilentBroker { id, .. } => {
                 Subject::of(Field::Broker, &**id).of_kind(self.name(), self.code())
             }
-            Self::KaasBroker { id, .. } | Self::ProducerIds { id, .. } => named(Field::Broker, id),
+            Self::KaasBroker { id, .. }
+            | Self::ProducerIds { id, .. }
+            | Self::RestartedAgain { id, .. } => named(Field::Broker, id),
             Self::Replicas {
                 broker, partitions, ..
             } => {
@@ -383,6 +396,7 @@ impl Fault {
             | Self::OffsetsTopicGrown { .. }
             | Self::VotersRemoved { .. }
             | Self::Gap(_)
+            | Self::DownTogether(_)
             | Self::Change { .. } => Subject::of(Field::Code, self.code()),
         }]
     }
@@ -392,6 +406,7 @@ impl Fault {
         Some(match self {
             Self::KaasBroker { id, .. }
             | Self::SilentBroker { id, .. }
+            | Self::RestartedAgain { id, .. }
             | Self::ProducerIds { id, .. } => id.clone(),
             Self::KafkaBroker { id, .. } | Self::Replicas { broker: id, .. } => id.to_string(),
             Self::Lagging(lagging) => quoted(&lagging.group),

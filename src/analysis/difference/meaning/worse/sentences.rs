@@ -106,6 +106,8 @@ impl Fault {
             Self::OffsetsTopicGrown { .. } => self.named(keys::WORSE_GROWN_REASON),
             Self::VotersRemoved { .. } => self.named(keys::WORSE_VOTERS_REASON),
             Self::Gap(_) => self.named(keys::WORSE_GAP),
+            Self::RestartedAgain { .. } => self.named(keys::WORSE_RESTARTED_REASON),
+            Self::DownTogether(_) => self.named(keys::WORSE_DOWN_TOGETHER),
             Self::Differs(cause) => cause.message(),
             Self::TimesUnknown => keys::VERDICT_NO_FILE_TIMES.into(),
             Self::NotCompared(_) => self.named(keys::WORSE_NOT_COMPARED),
@@ -134,6 +136,11 @@ impl Fault {
                 message.with("group", &**group).with("topic", &**topic)
             }
             Self::SilentBroker { id, .. } => message.with("broker", id.as_str()),
+            Self::RestartedAgain { id, count, system } => message
+                .with("broker", id.as_str())
+                .with("count", *count)
+                .with("which", variant(*system)),
+            Self::DownTogether(ids) => message.with("items", listed(ids)),
             Self::Replicas { broker, .. } => message
                 .with("broker", broker.to_string())
                 .with("state", "lagging"),
@@ -146,14 +153,7 @@ impl Fault {
                 is_wiped,
                 system,
             } => message
-                .with(
-                    "which",
-                    if *system == System::Kaas {
-                        "kaas"
-                    } else {
-                        "kafka"
-                    },
-                )
+                .with("which", variant(*system))
                 .with("count", u32_of(names.len()))
                 .with("items", listed(names))
                 .with("wiped", u32::from(*is_wiped)),
@@ -221,5 +221,12 @@ impl Fault {
             | Self::TimesUnknown
             | Self::BrokersUnknown => message,
         }
+    }
+}
+
+const fn variant(system: System) -> &'static str {
+    match system {
+        System::Kaas => "kaas",
+        System::Kafka => "kafka",
     }
 }

@@ -161,6 +161,10 @@ impl Regressions {
             .chain(producer_ids)
             .chain(findings::around(findings, silent))
             .chain(transactions)
+            .chain(interruptions::restarted_again(
+                old_extras.restarts_by(new_extras),
+                System::Kaas,
+            ))
             .chain(interruptions::down_together(&history.interruptions))
             .chain(differing::problems(
                 differences::volumes::between(inputs.pair, inputs.extras),
