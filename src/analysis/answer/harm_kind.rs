@@ -195,6 +195,8 @@ harms! {
                            only_in: None, steps: &[Say(WORSE_DO_FIND_CRASH)] }
     DownTogether         { urgency: Check,   restart: Allows, outage: No,       stage: Rest, loss: Past,
                            only_in: None, steps: &[Say(WORSE_DO_ONE_AT_A_TIME)] }
+    PartitionStopped     { urgency: ActNow,  restart: Allows, outage: No,       stage: Brokers, loss: No,
+                           only_in: None, steps: &[Unless(WORSE_UNLESS_QUIET), Say(WORSE_DO_CHECK_WRITES)] }
     Interrupted          { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: Past,
                            only_in: Some(System::Kafka), steps: &[Run(WORSE_DO_AVOID_OUTAGE, Action::Topics("--under-replicated-partitions"))] }
     ReplicasReduced      { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: No,

@@ -64,6 +64,7 @@ pub enum Remedy<'a> {
     CheckPods,
     CheckBroker(&'a str),
     CheckBrokers(&'a [String]),
+    CheckListener(u32),
     CheckInactiveBroker,
     CheckAllBrokers,
     /// The list is empty if the brokers are not known.
@@ -191,6 +192,9 @@ impl Remedy<'_> {
                 Step::new(Message::new(keys::WORSE_DO_CHECK).with("broker", *id))
                     .running(Command::DescribePod(Some((*id).to_owned())))
             }
+            Self::CheckListener(id) => Step::new(
+                Message::new(keys::WORSE_DO_CHECK_LISTENER).with("broker", id.to_string()),
+            ),
             Self::CheckBrokers(ids) => {
                 Step::new(Message::new(keys::GATE_FROZEN_BROKERS).with("items", ids.join(", ")))
             }

@@ -13,6 +13,7 @@ use crate::answer::{
 use crate::difference::Restore;
 use crate::difference::changes::offsets::{OffsetChange, OffsetDiff};
 use crate::difference::meaning::worse::Regressions;
+use crate::difference::meaning::worse::halted::Halted;
 use crate::difference::meaning::worse::problem::{Fault, LogDamage, Problem, Status};
 use crate::difference::restore::Obstacle;
 use crate::ignore::{Field, Subject};
@@ -289,6 +290,9 @@ pub(super) fn steps(problem: &Problem) -> Vec<Step> {
         } => return known.steps(shared::RESEND_RECORDS),
         Fault::QuorumInterrupted { .. } => return catalog::CONTROLLER_BEHIND.step_templates(),
         Fault::Gap(_) => return only(Remedy::CheckGap),
+        Fault::Halted(Halted {
+            broker: Some(id), ..
+        }) => return only(Remedy::CheckListener(*id)),
         Fault::Offsets { .. } => return Vec::new(),
         Fault::Lagging(lag) if problem.status != Status::Worse => {
             return match (problem.fault.needs_interval(), lag.asks_for_times) {

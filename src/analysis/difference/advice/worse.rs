@@ -200,6 +200,8 @@ fn of_problem(worse: &Regressions, problem: &Problem) -> Answer {
         Fault::OffsetsTopicGrown { .. } => named(keys::WORSE_GROWN),
         Fault::VotersRemoved { .. } => named(keys::WORSE_VOTERS),
         Fault::Gap(_) => named(keys::WORSE_NO_EVIDENCE),
+        Fault::Standstill(_) => named(keys::WORSE_STANDSTILL),
+        Fault::Halted(_) => Some(keys::WORSE_HALTED.into()),
         Fault::RestartedAgain { .. } => named(keys::WORSE_RESTARTED),
         Fault::DownTogether(_) => named(keys::WORSE_TOO_MANY),
         Fault::Differs(_) => named(keys::WORSE_SETTING),

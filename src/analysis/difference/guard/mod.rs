@@ -172,6 +172,9 @@ impl Guard {
                 let mut blocking = self.evidence.record_losses(None, [&earlier, &copy])?;
                 blocking.problems.retain(|problem| problem.blocks_restart());
                 let ignore = &self.evidence.ignore;
+                blocking
+                    .problems
+                    .extend(groups::outage(&earlier, &copy, ignore));
                 preparation.record(&copy, &blocking, ignore);
                 let awaited = preparation.awaited(&copy, blocking, has_timed_out, ignore);
                 let start = Start {

@@ -135,7 +135,7 @@ impl Preparation {
 ///
 /// | Problem | It waits |
 /// |---|---|
-/// | A voter with a new disk | Not at all |
+/// | A voter with a new disk, or a group with members that has committed nothing for 75 s | Not at all |
 /// | A damaged file | For one commit, which can rewrite it |
 /// | A kaas broker that is not back | Until it has been down for 75 s. A pod starts within seconds |
 /// | Any other outage, such as a replica that catches up | Until the timeout |
@@ -148,6 +148,7 @@ fn patience(copy: &ClusterCopy, blocking: &Regressions) -> Vec<(Subject, u64)> {
             Fault::Finding(finding) if finding.needs_repair() => {
                 copy.volume().map_or(0, |_| COMMIT_MS)
             }
+            Fault::Halted(_) => 0,
             Fault::KaasBroker {
                 id,
                 health,

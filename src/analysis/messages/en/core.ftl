@@ -79,6 +79,7 @@ harm-label = { $variant ->
     [dangerous-setting] Dangerous setting
     [restarted-again] Went down again
     [down-together] Down together
+    [partition-stopped] Partition stands still
     [voters-removed] Fewer voters
     [voters-left] Removed nodes still voters
     [producer-ids-reset] Producer ids went back
@@ -154,6 +155,7 @@ harm-repair = { $variant ->
     [dangerous-setting] Set the value back
     [restarted-again] Find why the broker stops
     [down-together] Stop fewer brokers at once
+    [partition-stopped] Check the writes
     [voters-removed] Add the voters again
     [voters-left] Remove the voters
     [producer-ids-reset] Raise the next producer id

@@ -938,6 +938,15 @@ worse-do-commit-grown =
     .note = The file must be on the host where the tool runs.
 worse-voters = the quorum has fewer voters than before
 worse-setting = a default of the brokers has changed, and puts records at risk
+worse-standstill = { $count ->
+    [one] a partition stands
+   *[other] { $count } partitions stand
+} still ({ $items })
+worse-standstill-reason = The offsets of { $items } have all but stopped since the first snapshot, while other partitions of the same topic kept advancing.
+worse-halted = running consumers have stopped committing in some partitions
+worse-halted-reason = { $rest } committed nothing in { $items } for { $time }, although records wait there.
+worse-halted-leader = Broker { $broker } leads these partitions, and no group advances in any partition that it leads.
+worse-moved-without-restart = { $rest } moved to { $items }, although no pod has restarted.
 worse-restarted = broker { $broker } keeps going down
 worse-restarted-reason = { $which ->
     [kaas] The process of { $broker } has restarted { $count } times since the first snapshot.
@@ -947,9 +956,12 @@ worse-too-many = more brokers were down than the step explains
 worse-voters-reason = The voters went from { $before } to { $after }.
 worse-unless-voters = Skip this if the voters were removed on purpose.
 worse-unless-setting = Skip this if the setting was changed on purpose.
+worse-unless-quiet = Skip this if the producers have no records for these partitions.
 worse-do-set-back =
     .action = Set the value back where it was changed: in the configuration of the brokers that have it, or in the cluster's dynamic defaults.
     .note = A value from a broker's configuration file applies after its restart. Records that were deleted do not come back.
+worse-do-check-writes = Look for failed writes to these partitions in the logs of their producers and their leader.
+worse-do-check-listener = Check that the consumers can reach broker { $broker } at the address in its advertised.listeners.
 worse-do-find-crash =
     .action = Find the cause in the log that the broker wrote before it last stopped.
     .note = In Kubernetes, kubectl logs --previous prints that log.
@@ -966,7 +978,7 @@ worse-gap = { $which ->
 worse-do-start-others = If no check has failed, start the consumers again, except those of the groups whose offsets are yet to be restored.
 worse-do-check-gap = Check in the nodes' logs which of them were down together, and in the producers' logs whether writes failed.
 worse-down-together = Brokers { $items } were down at the same time.
-worse-unread-partitions = The new partitions of a topic have no offset and no owner in { $items }. With auto.offset.reset=latest, their first records will be skipped.
+worse-unread-partitions = The new partitions of a topic have no committed offset in { $items }. With auto.offset.reset=latest, their first records will be skipped.
 worse-not-cleared = Not cleared of offset loss: { $items } changed coordinator while { $count ->
     [one] its
    *[other] their

@@ -79,6 +79,7 @@ harm-label = { $variant ->
     [dangerous-setting] 危险的设置
     [restarted-again] 再次停止
     [down-together] 同时停止
+    [partition-stopped] 分区停滞
     [voters-removed] 投票者减少
     [voters-left] 遗留的投票者
     [producer-ids-reset] 生产者 ID 回退
@@ -154,6 +155,7 @@ harm-repair = { $variant ->
     [dangerous-setting] 改回原来的值
     [restarted-again] 查明 broker 停止的原因
     [down-together] 减少同时停止的 broker
+    [partition-stopped] 检查写入
     [voters-removed] 重新添加投票者
     [voters-left] 移除投票者
     [producer-ids-reset] 调高下一个生产者 ID

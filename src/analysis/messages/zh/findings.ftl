@@ -102,6 +102,7 @@ producer-ids-reset = 某个 broker 的下一个生产者 ID 区块低于第一�
 interrupted = 在 guard 执行步骤期间，有分区离线或拒绝写入，或控制器失去了仲裁。该状况已结束，但生产者在此期间可能已经失败。
 replicas-reduced = 某个分区的副本比第一份快照中少，因此它能承受的 broker 故障更少。
 voters-removed = 控制器仲裁的投票者比第一份快照中少，因此能容忍的故障可能更少。
+partition-stopped = 某个分区此前在前进，现在对所有读取者都停滞不前，而同一主题的其他分区仍在前进。它的 leader 可能拒绝写入或客户端无法连接，也可能只是它的 key 暂时没有消息。
 down-together = 在 guard 监视的步骤中，同时停止的 broker 多于该步骤预期重启的数量。
 restarted-again = 某个 broker 在两份快照之间停止了不止一次。它可能在反复崩溃，因此即使它现在在运行，集群也承受不了再停下一个 broker。
 dangerous-setting = 某项设置的变化会让 Kafka 删除或拒绝消息，或者可能丢失已确认的消息。如果所有主题都有这项变化，它就是应答的那个 broker 的默认值，滚动发布会把它带到下一个 broker。

@@ -754,6 +754,12 @@ worse-do-commit-grown =
     .note = 该文件必须位于运行工具的主机上。
 worse-voters = 仲裁的投票者比之前少
 worse-setting = broker 的一项默认设置已改变，消息面临风险
+worse-standstill = { $count } 个分区停滞不前（{ $items }）
+worse-standstill-reason = 自第一份快照以来，{ $items } 的 Offset 几乎停止前进，而同一主题的其他分区仍在前进。
+worse-halted = 正在运行的消费者已停止在部分分区提交
+worse-halted-reason = { $rest } 已有 { $time } 未在 { $items } 中提交，而其中有消息在等待。
+worse-halted-leader = 这些分区的 leader 都是 broker { $broker }，而且没有任何组在它担任 leader 的分区中前进。
+worse-moved-without-restart = 没有 Pod 重启，但 { $rest } 迁到了 { $items }。
 worse-restarted = broker { $broker } 反复停止
 worse-restarted-reason = { $which ->
     [kaas] 自第一份快照以来，{ $broker } 的进程已重启 { $count } 次。
@@ -763,9 +769,12 @@ worse-too-many = 停止的 broker 多于该步骤所能解释的数量
 worse-voters-reason = 投票者从 { $before } 变为 { $after }。
 worse-unless-voters = 如果是有意移除这些投票者，请跳过。
 worse-unless-setting = 如果是有意修改此设置，请跳过。
+worse-unless-quiet = 如果生产者没有要写入这些分区的消息，请跳过。
 worse-do-set-back =
     .action = 在修改它的地方改回原值：有此设置的 broker 的配置，或集群的动态默认值。
     .note = broker 配置文件中的值在其重启后才生效。已删除的消息不会恢复。
+worse-do-check-writes = 在生产者和分区 leader 的日志中查找对这些分区的失败写入。
+worse-do-check-listener = 检查消费者能否通过 broker { $broker } 的 advertised.listeners 中的地址连接它。
 worse-do-find-crash =
     .action = 在该 broker 上次停止之前写的日志中查找原因。
     .note = 在 Kubernetes 中，kubectl logs --previous 会输出这份日志。
@@ -782,7 +791,7 @@ worse-gap = { $which ->
 worse-do-start-others = 如果没有检查失败，请重新启动消费者，但 Offset 尚待恢复的组除外。
 worse-do-check-gap = 在各节点的日志中查看哪些节点曾同时停止，并在生产者的日志中查看写入是否失败。
 worse-down-together = 这些 broker 曾同时停止：{ $items }。
-worse-unread-partitions = 主题的新分区在 { $items } 中既没有 Offset，也没有分配给成员。若 auto.offset.reset=latest，这些分区最初的消息会被跳过。
+worse-unread-partitions = 主题的新分区在 { $items } 中没有已提交的 Offset。若 auto.offset.reset=latest，这些分区最初的消息会被跳过。
 worse-not-cleared = 未能排除 Offset 丢失：{ $items }（{ $count } 个组）在消费者运行时更换了协调器{ $dated ->
     [0] {""}
    *[other] ，而前后两份快照相隔 { $time }

@@ -108,7 +108,13 @@ fn a_failure_names_the_brokers_that_were_down_together_and_the_groups_that_are_n
             .map(|limit| limit.text() + "\n"),
     );
     assert_eq!(outcome.exit_code, 1);
-    assert!(limits.contains("down at the same time"), "{limits}");
+    assert!(
+        outcome
+            .answer
+            .harms
+            .iter()
+            .any(|harm| harm.kinds == ["down-together"])
+    );
     assert!(
         limits
             .lines()

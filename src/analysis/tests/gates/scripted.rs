@@ -149,8 +149,11 @@ fn the_records_of_an_aborted_transaction_are_named() {
 }
 
 #[test]
-fn a_stuck_group_is_never_blamed_on_the_step() {
-    for (timeout, exit_code, said) in [(30, 2, "was not run"), (80, 0, "behind (app-0)")] {
+fn a_stuck_group_with_members_keeps_the_step_from_running() {
+    for (timeout, exit_code, said) in [
+        (30, 2, "was not run"),
+        (600, 1, "\"app-0\" committed nothing in t0-0 for 80 s"),
+    ] {
         check(timeout, exit_code, said, |at| {
             at.set(0, Some(0), Some(at.now * 100))
         });
@@ -384,4 +387,29 @@ fn a_metadata_log_that_stood_still_between_two_copies_is_no_pass() {
                 .quorum;
         });
     }
+}
+
+#[test]
+fn a_broker_that_leaves_the_in_sync_replicas_twice_fails_the_step() {
+    for (again, exit_code, said) in [
+        (false, 0, "nothing got worse"),
+        (true, 1, "broker 2 keeps going down"),
+    ] {
+        check(600, exit_code, said, |at| {
+            if at
+                .after
+                .is_some_and(|time| time < 10 || again && (25..45).contains(&time))
+            {
+                for row in &mut at.tables.offsets_topic.as_mut().unwrap().partitions {
+                    row.isr.retain(|id| *id != 2);
+                    row.leader = row.isr.first().copied();
+                }
+            }
+        });
+    }
+}
+
+#[test]
+fn an_aborted_transaction_of_a_group_with_members_does_not_hold_the_step() {
+    check(600, 0, "Passed", |at| at.set(0, Some(9), Some(13)));
 }

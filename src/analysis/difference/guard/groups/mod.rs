@@ -15,8 +15,10 @@ use super::Start;
 use super::copy::ClusterCopy;
 use crate::difference::changes::progress::GroupPair;
 use crate::difference::meaning::worse::baseline::Baseline;
-use crate::difference::meaning::worse::problem::{CONSUMPTION_STOPPED, PROGRESS_UNKNOWN};
+use crate::difference::meaning::worse::halted;
+use crate::difference::meaning::worse::problem::{CONSUMPTION_STOPPED, PROGRESS_UNKNOWN, Problem};
 use crate::ignore::{Field, Ignore, Subject};
+use crate::tables::replicas::Replicas;
 
 /// What the copies since one of them have shown of the groups.
 pub(super) struct GroupWatch {
@@ -96,6 +98,12 @@ impl GroupWatch {
             .map(|pair| pair.id.to_owned())
             .collect()
     }
+}
+
+/// The outage that a Kafka group with members shows, if it has committed nothing in a partition between these copies.
+pub(super) fn outage(first: &ClusterCopy, copy: &ClusterCopy, ignore: &Ignore) -> Option<Problem> {
+    let replicas = Replicas::of(copy.tables()?, &copy.extras);
+    halted::in_tables(&Vec::from_iter(pairs(first, copy, ignore)), &replicas)
 }
 
 /// Each Kafka group that has offsets in both copies, without the topics whose progress the user ignores.

@@ -6,6 +6,7 @@ use orrery_input::tables::Tables;
 use orrery_input::volume::Volume;
 
 use super::problem::Problem;
+use super::silence::has_advanced;
 use crate::difference::meaning::listed_groups;
 use crate::ignore::Ignore;
 use crate::keys;
@@ -44,10 +45,49 @@ pub fn unread_in_tables([before, after]: [&Tables; 2]) -> Option<Problem> {
             !own.is_empty() && added.clone().any(|index| !own.contains(&index))
         })
     });
+    unread(groups.map(|(id, _)| id))
+}
+
+/// The groups that advance in a topic which has grown, and have no offset in one of its new partitions.
+pub fn unread_in_volumes(
+    volumes @ [before, after]: [&Volume; 2],
+    ignore: &Ignore,
+) -> Option<Problem> {
+    let [old, new] = volumes.map(|volume| {
+        let rows = volume
+            .accepted()
+            .into_iter()
+            .flat_map(|assignment| &assignment.partitions);
+        BTreeSet::from_iter(rows.map(|row| (row.topic.as_str(), row.partition)))
+    });
+    let added = Vec::from_iter(
+        new.difference(&old)
+            .filter(|(topic, _)| old.contains(&(topic, 0))),
+    );
+    let files = after.groups.iter().filter(|_| !added.is_empty());
+    unread(files.filter_map(|file| {
+        let own = BTreeSet::from_iter(
+            file.content
+                .loaded()?
+                .offsets
+                .iter()
+                .filter_map(|entry| entry.place()),
+        );
+        let topics = BTreeSet::from_iter(own.iter().map(|(topic, _)| topic));
+        (has_advanced(before.file_of(&file.group_id)?, file)
+            && added
+                .iter()
+                .any(|place| topics.contains(&place.0) && !own.contains(place))
+            && !ignore.covers_group(&file.group_id))
+        .then_some(&file.group_id)
+    }))
+}
+
+fn unread<'a>(ids: impl Iterator<Item = &'a String>) -> Option<Problem> {
     Problem::change(
         "partitions-unread",
         keys::WORSE_UNREAD_PARTITIONS,
-        listed_groups(groups.map(|(id, _)| id)),
+        listed_groups(ids),
     )
 }
 

@@ -25,10 +25,13 @@
 //! | That of a finding | `analyze` finds an error | `findings.rs` |
 //! | `consumption-stopped`, `progress-unknown`, `lag-grew`, `behind` | A group does not keep up with a topic | `consumption.rs` |
 //! | `broker-stopped-committing`, `commits-stopped`, `times-unknown` | A live kaas broker or its groups store no commits | `silence.rs` |
+//! | `partition-stopped` | A partition stands still for all its readers | `standstill.rs` |
+//! | `consumption-stopped` | A running kaas group has stopped in a partition | `halted.rs` |
 //! | `voters-removed` | The quorum has fewer voters | `layout.rs` |
 //! | `dangerous-setting`, `unexplained-difference`, those of routine | A value differs, and no restart explains that | `differing.rs` |
 //! | `partitions-added`, `partitions-unread` | A group has offsets in further partitions of a topic, or lacks new ones | `added.rs` |
 //! | `backlog-vanished`, `writes-stopped` | Reads are far faster than before the step, or writes far slower | `traffic.rs` |
+//! | `moved-without-restart` | kaas groups have moved, and no pod has restarted | `volumes.rs` |
 //! | `idle-group-moved` | A kaas group has a new coordinator and no new commit | `volumes.rs` |
 //! | That of a finding | `analyze` finds a warning | `findings.rs` |
 //! | `replicas-reduced` | Partitions of Kafka have fewer replicas | `replicas.rs` |
@@ -41,6 +44,7 @@ mod brokers;
 mod consumption;
 mod differing;
 mod findings;
+pub mod halted;
 mod interruptions;
 mod layout;
 mod logs;
@@ -49,6 +53,7 @@ mod replicas;
 mod rollout;
 mod sentences;
 mod silence;
+mod standstill;
 mod tables;
 mod traffic;
 mod volumes;

@@ -10,6 +10,7 @@ use orrery_model::kaas::assignment::Health;
 use serde::Serialize;
 
 use super::consumption::{Case, Lagging};
+use super::halted::Halted;
 use crate::answer::{Assigned, HarmKind, Step, System, Throttle};
 use crate::difference::changes::differences::{Cause, Difference, Rank};
 use crate::difference::changes::gaps::Gap;
@@ -110,6 +111,9 @@ pub enum Fault {
         system: System,
     },
     DownTogether(BTreeSet<String>),
+    /// These partitions stand still for all their readers.
+    Standstill(BTreeSet<(Arc<str>, u32)>),
+    Halted(Halted),
     /// The controllers had no quorum during a guarded step, or may have had none.
     QuorumInterrupted {
         is_certain: bool,
@@ -205,7 +209,7 @@ impl Problem {
     pub fn blocks_restart(&self) -> bool {
         match &self.fault {
             Fault::TimesUnknown | Fault::NotCompared(_) | Fault::BrokersUnknown => true,
-            Fault::Rollout(_) => true,
+            Fault::Rollout(_) | Fault::Halted(_) => true,
             fault => fault.harm().is_some_and(HarmKind::holds_restart),
         }
     }
@@ -239,7 +243,8 @@ impl Fault {
             Self::ProducerIds { .. } => HarmKind::ProducerIdsReset,
             Self::SilentBroker { is_ready: true, .. } => HarmKind::NoCommits,
             Self::SilentBroker { .. } => HarmKind::Frozen,
-            Self::Lagging(_) | Self::StreamsStopped(_) => HarmKind::Stalled,
+            Self::Lagging(_) | Self::StreamsStopped(_) | Self::Halted(_) => HarmKind::Stalled,
+            Self::Standstill(_) => HarmKind::PartitionStopped,
             Self::Change { .. }
             | Self::Differs(_)
             | Self::Gap(_)
@@ -254,6 +259,7 @@ impl Fault {
     pub fn rank(&self) -> Rank {
         match self {
             Self::Differs(cause) => cause.first.rank(),
+            Self::Standstill(_) => Rank::Danger,
             _ => Rank::Unknown,
         }
     }
@@ -335,6 +341,8 @@ impl Fault {
             | Self::OffsetsTopicGrown { .. }
             | Self::RestartedAgain { .. }
             | Self::DownTogether(_)
+            | Self::Standstill(_)
+            | Self::Halted(_)
             | Self::VotersRemoved { .. } => self.harm().map_or("", HarmKind::code),
         }
     }
@@ -346,7 +354,8 @@ impl Fault {
             Self::Topics { names, .. } => {
                 return names.iter().map(|name| named(Field::Topic, name)).collect();
             }
-            Self::Interrupted { partitions, .. } => {
+            Self::Halted(halted) => return halted.subjects(),
+            Self::Interrupted { partitions, .. } | Self::Standstill(partitions) => {
                 let subject = |(topic, index): &(Arc<str>, u32)| {
                     named(Field::Topic, topic)
                         .in_partition(*index)

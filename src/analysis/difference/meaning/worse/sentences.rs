@@ -1,5 +1,7 @@
 //! The sentence of each fault.
 
+use std::collections::BTreeSet;
+
 use orrery_input::copy::Tool;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::duration;
@@ -7,10 +9,12 @@ use orrery_model::base::messages::{Key, Message};
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 use super::consumption::{Case, Lagging};
+use super::halted::Halted;
 use super::problem::Fault;
-use crate::answer::{System, sentence};
+use crate::answer::{System, sentence, then};
 use crate::difference::changes::gaps::{Gap, Sign};
 use crate::difference::changes::progress::COMMIT_MS_MAX;
+use crate::difference::meaning::listed_groups;
 use crate::keys;
 use crate::wording::{listed, listed_partitions, utc_time};
 
@@ -106,6 +110,15 @@ impl Fault {
             Self::OffsetsTopicGrown { .. } => self.named(keys::WORSE_GROWN_REASON),
             Self::VotersRemoved { .. } => self.named(keys::WORSE_VOTERS_REASON),
             Self::Gap(_) => self.named(keys::WORSE_GAP),
+            Self::Standstill(_) => self.named(keys::WORSE_STANDSTILL_REASON),
+            Self::Halted(halted) => {
+                let leader = halted.broker.map(|id| {
+                    Message::new(keys::WORSE_HALTED_LEADER).with("broker", id.to_string())
+                });
+                leader
+                    .into_iter()
+                    .fold(self.named(keys::WORSE_HALTED_REASON), then)
+            }
             Self::RestartedAgain { .. } => self.named(keys::WORSE_RESTARTED_REASON),
             Self::DownTogether(_) => self.named(keys::WORSE_DOWN_TOGETHER),
             Self::Differs(cause) => cause.message(),
@@ -141,6 +154,23 @@ impl Fault {
                 .with("count", *count)
                 .with("which", variant(*system)),
             Self::DownTogether(ids) => message.with("items", listed(ids)),
+            Self::Standstill(partitions) => message.with("count", u32_of(partitions.len())).with(
+                "items",
+                listed_partitions(partitions.iter().map(|(topic, index)| (&**topic, *index))),
+            ),
+            Self::Halted(Halted { places, ms, .. }) => {
+                let partitions =
+                    BTreeSet::from_iter(places.iter().map(|(_, topic, index)| (&**topic, *index)));
+                message
+                    .with(
+                        "rest",
+                        vec![groups_phrase(BTreeSet::from_iter(
+                            places.iter().map(|(group, ..)| group),
+                        ))],
+                    )
+                    .with("items", listed_partitions(partitions))
+                    .with("time", vec![duration::approximate(ms - ms % 1_000)])
+            }
             Self::Replicas { broker, .. } => message
                 .with("broker", broker.to_string())
                 .with("state", "lagging"),
@@ -229,4 +259,9 @@ const fn variant(system: System) -> &'static str {
         System::Kaas => "kaas",
         System::Kafka => "kafka",
     }
+}
+
+/// The groups, for a sentence whose `items` are other names.
+pub(super) fn groups_phrase(ids: impl IntoIterator<Item = impl AsRef<str>>) -> Message {
+    Message::new(keys::DIFFERS_TEXT).with("items", listed_groups(ids).unwrap_or_default())
 }

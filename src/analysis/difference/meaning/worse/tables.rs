@@ -7,9 +7,10 @@ use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 
 use super::problem::{Fault, Problem, Status};
+use super::standstill::Positions;
 use super::{
     Consumption, Regressions, added, brokers, differing, findings, interruptions, layout, logs,
-    replicas, traffic,
+    replicas, standstill, traffic,
 };
 use crate::answer::sentence;
 use crate::difference::changes::differences;
@@ -97,6 +98,14 @@ impl Regressions {
             ))
             .chain(added::unread_in_tables(facts.judged))
             .chain(added::in_tables(facts.judged))
+            .chain(facts.earlier.into_iter().flat_map(|earlier| {
+                let [before, after] = facts.judged;
+                standstill::problems(
+                    [earlier, before, after]
+                        .map(Positions::of_tables)
+                        .each_ref(),
+                )
+            }))
             .chain(traffic::problems(facts))
             .chain(logs::problems(facts, last))
             .chain(findings::around(findings, progress))

@@ -1,5 +1,8 @@
 //! What a step has made worse in kaas.
 
+use std::collections::BTreeSet;
+
+use orrery_input::copy::Extras;
 use orrery_input::volume::{Content, Volume};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::duration;
@@ -7,8 +10,13 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::time::WallTime;
 
 use super::problem::{Fault, Problem, Status};
+use super::sentences::groups_phrase;
 use super::silence::{has_advanced, silent_brokers};
-use super::{Regressions, added, brokers, differing, findings, interruptions, layout, logs};
+use super::standstill::Positions;
+use super::{
+    Regressions, added, brokers, differing, findings, halted, interruptions, layout, logs,
+    standstill,
+};
 use crate::answer::{System, sentence};
 use crate::difference::changes::differences;
 use crate::difference::changes::offsets::OffsetDiff;
@@ -21,6 +29,7 @@ use crate::keys;
 use crate::verdict::WaitingUpgrade;
 use crate::volume::report::{LazyReport, Options};
 use crate::volume::{Clock, FindingKind};
+use crate::wording::listed;
 
 impl Regressions {
     /// `offsets` is `None` if the volumes are in the wrong order. `now` is the time of the second.
@@ -154,12 +163,23 @@ impl Regressions {
             )
         });
         worse.uncleared = uncleared(history, ignore);
+        let [first, last] = [(before, old_extras), (after, new_extras)]
+            .map(|(volume, extras)| Positions::of_volume(volume, extras));
+        let earlier = inputs
+            .earlier
+            .map(|(volume, extras)| Positions::of_volume(volume, extras));
         let problems = has_gone_back(before, after)
             .then(|| Problem::new(Status::Worse, Fault::VolumeWentBack))
             .into_iter()
             .chain(absent)
             .chain(producer_ids)
             .chain(findings::around(findings, silent))
+            .chain(
+                earlier
+                    .iter()
+                    .flat_map(|earlier| standstill::problems([earlier, &first, &last])),
+            )
+            .chain(halted::in_volumes(inputs.pair, [&first, &last], ignore))
             .chain(transactions)
             .chain(interruptions::restarted_again(
                 old_extras.restarts_by(new_extras),
@@ -171,7 +191,9 @@ impl Regressions {
                 |_| false,
                 ignore,
             ))
+            .chain(added::unread_in_volumes(inputs.pair, ignore))
             .chain(added::in_volumes(inputs.pair, ignore))
+            .chain(moves_without_restart(inputs.extras, diff, ignore))
             .chain(idle_moves(inputs.pair, diff, ignore))
             .chain(unknown.map(|id| Problem::new(Status::Unknown, Fault::NotCompared(id.clone()))));
         worse.add_problems(offsets, problems, ignore);
@@ -219,4 +241,39 @@ fn idle_moves(volumes: [&Volume; 2], diff: &LazyDiff, ignore: &Ignore) -> Option
         keys::WORSE_IDLE_MOVES,
         listed_groups(idle),
     )
+}
+
+/// A broker that fails or returns explains moves, even if its pod stays.
+fn moves_without_restart(
+    [old, new]: [&Extras; 2],
+    diff: &LazyDiff,
+    ignore: &Ignore,
+) -> Option<Problem> {
+    let [Some(former), Some(view)] = &diff.views else {
+        return None;
+    };
+    let [old_health, new_health] = [former, view].map(|view| {
+        Vec::from_iter(
+            view.assignment()
+                .brokers
+                .iter()
+                .map(|row| (&row.id, row.health)),
+        )
+    });
+    let (_, mut moved) = diff.without_created_and_deleted();
+    moved.retain(|id| !ignore.covers_group(id));
+    if moved.is_empty() || old.pods.is_none() || old.pods != new.pods || old_health != new_health {
+        return None;
+    }
+    let brokers = BTreeSet::from_iter(moved.iter().filter_map(|id| view.coordinator(id)));
+    let message = Message::new(keys::WORSE_MOVED_WITHOUT_RESTART)
+        .with("rest", vec![groups_phrase(moved)])
+        .naming("items", listed(brokers))?;
+    Some(Problem::new(
+        Status::Changed,
+        Fault::Change {
+            code: "moved-without-restart",
+            message,
+        },
+    ))
 }

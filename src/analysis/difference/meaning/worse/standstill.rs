@@ -1,0 +1,164 @@
+//! Finds the partitions that used to advance, and now stand still for all their readers while others of their topic advance.
+//!
+//! A partition stands still if it advances by at most a fifth of what its earlier share of the topic predicts. That fails the gate if
+//! it predicts 50 records, and the partition used to keep step with another that still advances. Otherwise the traffic may
+//! only have shifted, as it does when a producer fills one batch after another, so the partition is only named.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use orrery_input::copy::Extras;
+use orrery_input::tables::Tables;
+use orrery_input::volume::Volume;
+
+use super::problem::{Fault, Problem, Status};
+
+const DROP: u64 = 5;
+const NAMED_MIN: u64 = 10;
+const FAILED_MIN: u64 = 50;
+/// Two partitions keep step if their advances differ by at most a tenth.
+const STEP: u64 = 10;
+
+/// How far a copy shows each partition: its end in Kafka, and the highest committed offset in kaas.
+pub struct Positions<'c> {
+    topics: BTreeMap<&'c str, BTreeMap<u32, u64>>,
+    time_ms: Option<i64>,
+}
+
+/// The records of a partition before the step, and since.
+#[derive(Clone, Copy)]
+struct Advance {
+    former: u64,
+    now: u64,
+}
+
+impl<'c> Positions<'c> {
+    pub fn of_tables(tables: &'c Tables) -> Self {
+        let rows = tables.groups.values().flat_map(|group| &group.offsets);
+        let ends = rows.filter_map(|row| {
+            let (topic, index) = row.partition.as_ref()?;
+            Some((&**topic, *index, row.end?))
+        });
+        Self::new(
+            ends,
+            tables
+                .groups
+                .values()
+                .filter_map(|group| group.time_ms)
+                .max(),
+        )
+    }
+
+    pub fn of_volume(volume: &'c Volume, extras: &Extras) -> Self {
+        let files = volume
+            .groups
+            .iter()
+            .filter_map(|file| file.content.loaded());
+        Self::new(
+            files.flat_map(super::halted::committed),
+            extras.time.map(|time| time.unix_ms()),
+        )
+    }
+
+    fn new(positions: impl Iterator<Item = (&'c str, u32, u64)>, time_ms: Option<i64>) -> Self {
+        let mut topics = BTreeMap::<_, BTreeMap<_, u64>>::new();
+        for (topic, index, position) in positions {
+            let highest = topics.entry(topic).or_default().entry(index).or_default();
+            *highest = position.max(*highest);
+        }
+        Self { topics, time_ms }
+    }
+
+    pub fn get(&self, topic: &str, index: u32) -> Option<u64> {
+        self.topics.get(topic)?.get(&index).copied()
+    }
+
+    pub fn ms_since(&self, older: &Self) -> Option<u64> {
+        self.time_ms?.checked_sub(older.time_ms?)?.try_into().ok()
+    }
+}
+
+pub fn problems([earlier, before, after]: [&Positions<'_>; 3]) -> Vec<Problem> {
+    let times_ms = before.ms_since(earlier).zip(after.ms_since(before));
+    let mut found = BTreeMap::<_, BTreeSet<_>>::new();
+    for (topic, partitions) in &after.topics {
+        let advances = BTreeMap::from_iter(partitions.iter().filter_map(|(index, last)| {
+            let first = before.get(topic, *index)?;
+            let (former, now) = (
+                first.checked_sub(earlier.get(topic, *index)?)?,
+                last.checked_sub(first)?,
+            );
+            (former > 0).then_some((*index, Advance { former, now }))
+        }));
+        for (index, own) in &advances {
+            if let Some(status) = own.status(advances.values(), times_ms) {
+                found
+                    .entry(status)
+                    .or_default()
+                    .insert(((*topic).into(), *index));
+            }
+        }
+    }
+    Vec::from_iter(
+        found
+            .into_iter()
+            .map(|(status, partitions)| Problem::new(status, Fault::Standstill(partitions))),
+    )
+}
+
+impl Advance {
+    /// `all` are the partitions of the topic. A burst in another one predicts no more than the own earlier pace.
+    fn status<'a>(
+        self,
+        all: impl Iterator<Item = &'a Self> + Clone,
+        times_ms: Option<(u64, u64)>,
+    ) -> Option<Status> {
+        let at_pace = times_ms
+            .and_then(|(former_ms, ms)| self.former.saturating_mul(ms).checked_div(former_ms));
+        if at_pace.is_some_and(|count| count / DROP < self.now) {
+            return None;
+        }
+        let is_still_beside = |other: &Self, minimum: u64| {
+            let expected = (self.former.saturating_mul(other.now) / other.former)
+                .min(at_pace.unwrap_or(u64::MAX));
+            expected >= minimum && self.now <= expected / DROP
+        };
+        let mut peers = all
+            .clone()
+            .filter(|other| other.former.abs_diff(self.former) <= self.former / STEP);
+        if at_pace.is_some() && peers.any(|peer| is_still_beside(peer, FAILED_MIN)) {
+            return Some(Status::Worse);
+        }
+        all.into_iter()
+            .any(|other| is_still_beside(other, NAMED_MIN))
+            .then_some(Status::Changed)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The status of partition 0, for the advances of each partition in two intervals of a minute.
+    fn status(advances: &[(u64, u64)]) -> Option<Status> {
+        let all = Vec::from_iter(
+            advances
+                .iter()
+                .map(|&(former, now)| Advance { former, now }),
+        );
+        all[0].status(all.iter(), Some((60_000, 60_000)))
+    }
+
+    #[test]
+    fn only_a_steady_partition_that_stops_beside_another_fails() {
+        assert_eq!(status(&[(100, 5), (102, 99)]), Some(Status::Worse));
+        assert_eq!(status(&[(100, 0), (40, 160)]), Some(Status::Changed));
+        assert_eq!(status(&[(15, 0), (15, 17)]), Some(Status::Changed));
+        for harmless in [
+            [(100, 0), (100, 0)],
+            [(100, 100), (100, 9_000)],
+            [(3, 0), (3, 4)],
+        ] {
+            assert_eq!(status(&harmless), None, "{harmless:?}");
+        }
+    }
+}
