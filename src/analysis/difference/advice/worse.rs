@@ -86,14 +86,17 @@ pub fn changes<'w>(
             .into_iter()
             .filter_map(|one| Some((routine_of(one)?, ()))),
     );
-    let counts = Vec::from_iter(kinds.into_iter().map(|(kind, each)| {
+    let counts = kinds.into_iter().map(|(kind, each)| {
         Message::new(keys::WORSE_ROUTINE_KIND)
             .with("which", <&str>::from(kind))
             .with("count", u32_of(each.len()))
-    }));
-    all.extend(
-        (!counts.is_empty()).then(|| Message::new(keys::WORSE_ROUTINE).with("rest", counts)),
-    );
+    });
+    let counts = counts.reduce(|first, rest| {
+        Message::new(keys::WORSE_ROUTINE_PAIR)
+            .with("first", vec![first])
+            .with("rest", vec![rest])
+    });
+    all.extend(counts.map(|counts| Message::new(keys::WORSE_ROUTINE).with("rest", vec![counts])));
     all
 }
 

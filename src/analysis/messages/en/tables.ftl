@@ -853,6 +853,7 @@ worse-jumped = { $items } may have skipped records: the backlog shrank over ten 
 worse-changed = Changed: { $rest }
 worse-more-changes = Also changed: { $items }.
 worse-routine = Routine: { $rest }.
+worse-routine-pair = { $first }, { $rest }
 worse-routine-kind = { $which ->
     [topic-added] { $count } new { $count ->
         [one] topic

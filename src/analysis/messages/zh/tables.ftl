@@ -687,6 +687,7 @@ worse-jumped = { $items } 可能跳过了记录：积压的减少速度超过此
 worse-changed = 变化：{ $rest }
 worse-more-changes = 其他变化：{ $items }。
 worse-routine = 日常变化：{ $rest }。
+worse-routine-pair = { $first }，{ $rest }
 worse-routine-kind = { $which ->
     [topic-added] 新增 { $count } 个主题
     [group-added] 新增 { $count } 个组
@@ -757,7 +758,7 @@ worse-setting = broker 的一项默认设置已改变，消息面临风险
 worse-standstill = { $count } 个分区停滞不前（{ $items }）
 worse-standstill-reason = 自第一份快照以来，{ $items } 的 Offset 几乎停止前进，而同一主题的其他分区仍在前进。
 worse-halted = 正在运行的消费者已停止在部分分区提交
-worse-halted-reason = { $rest } 已有 { $time } 未在 { $items } 中提交，而其中有消息在等待。
+worse-halted-reason = { $items } 中有消息在等待，但 { $rest } 未在其中提交，已持续 { $time }。
 worse-halted-leader = 这些分区的 leader 都是 broker { $broker }，而且没有任何组在它担任 leader 的分区中前进。
 worse-moved-without-restart = 没有 Pod 重启，但 { $rest } 迁到了 { $items }。
 worse-restarted = broker { $broker } 反复停止

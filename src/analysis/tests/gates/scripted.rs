@@ -413,3 +413,24 @@ fn a_broker_that_leaves_the_in_sync_replicas_twice_fails_the_step() {
 fn an_aborted_transaction_of_a_group_with_members_does_not_hold_the_step() {
     check(600, 0, "Passed", |at| at.set(0, Some(9), Some(13)));
 }
+
+#[test]
+fn a_lower_retention_fails_only_as_a_default_of_the_brokers() {
+    for (changed, exit_code, said) in [
+        (2, 0, "For 2 topics (t0, t1), retention.ms"),
+        (4, 1, "a default of the brokers"),
+    ] {
+        check(600, exit_code, said, |at| {
+            let text = String::from_iter(["t0", "t1", "t2", "__consumer_offsets"].iter().enumerate().map(|(index, name)| {
+ let setting = match (index < changed, at.after) {
+                    (true, Some(_)) => "retention.ms=1",
+                    (true, None) => "retention.ms=9000",
+                    (false, _) => "segment.bytes=9000",
+                };
+                format!("Topic: {name} PartitionCount: 1 ReplicationFactor: 3 Configs: {setting}\nTopic: {name} Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3\n")
+            }));
+            let (tables, extras) = Tables::read_copy(&[File::new("topic.txt", text)]).unwrap();
+            (at.tables.offsets_topic, at.extras.topics) = (tables.offsets_topic, extras.topics);
+        });
+    }
+}

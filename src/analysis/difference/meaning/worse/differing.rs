@@ -37,10 +37,10 @@ pub fn is_of_broker(cause: &Cause, facts: TableFacts<'_>) -> bool {
     let changed = cause.differences().count();
     changed > 1
         && cause.first.former_setting().is_some_and(|(field, value)| {
-            let settings = topics.filter_map(|topic| topic.settings());
-            settings
-                .filter(|settings| settings.get(field).map(String::as_str) == value)
-                .count()
-                == changed
+            let former =
+                Vec::from_iter(topics.filter_map(|topic| Some(topic.settings()?.remove(field))));
+            // Every topic shows a default of the broker, unless that is Kafka's own.
+            (value.is_none() || former.iter().all(Option::is_some))
+                && former.iter().filter(|own| own.as_deref() == value).count() == changed
         })
 }
