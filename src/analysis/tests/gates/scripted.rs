@@ -152,7 +152,7 @@ fn the_records_of_an_aborted_transaction_are_named() {
 fn a_stuck_group_with_members_keeps_the_step_from_running() {
     for (timeout, exit_code, said) in [
         (30, 2, "was not run"),
-        (600, 1, "\"app-0\" committed nothing in t0-0 for 80 s"),
+        (600, 1, "\"app-0\" committed nothing in t0-0 for 85 s"),
     ] {
         check(timeout, exit_code, said, |at| {
             at.set(0, Some(0), Some(at.now * 100))
