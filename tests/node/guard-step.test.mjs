@@ -162,9 +162,15 @@ test("it says before the step that the copies depend on one broker", () => {
   assert.doesNotMatch(said(...two), /bootstrap address/);
 });
 
-test("a step that does not exist ends it with 2, and it says where the whole copies are", () => {
-  const { status, stdout, stderr, cwd } = guard(["--", "no-such-step"]);
-  assert.match(stderr, /no-such-step cannot be started/);
+test("a step that does not exist is refused before the first snapshot", () => {
+  const { status, stderr } = guard(["--", "no-such-step"]);
+  assert.equal(status, 2);
+  assert.match(stderr, /^[^\n]*no-such-step cannot be started: it was not found on PATH\n$/);
+});
+
+test("a step that cannot be started ends it with 2, and it says where the whole copies are", () => {
+  const { status, stdout, stderr, cwd } = guard(["--", "./"]);
+  assert.match(stderr, /cannot be started: EACCES/);
   assert.deepEqual([status, stdout], [2, ""]);
   const [, directory] = /did not run. The snapshots are in (\S+)/.exec(stderr);
   assert.match(readdirSync(join(cwd, directory)).join(" "), /^(\d+-before\.tar\.gz ?){2,}$/);

@@ -1,9 +1,11 @@
 // The user's command under `guard`.
 import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
+import { existsSync } from "node:fs";
 import { setTimeout } from "node:timers/promises";
 import spawn from "cross-spawn";
 import { quote } from "shlex";
+import which from "which";
 
 import { sentence } from "../../lib/messages.js";
 import { log } from "../output.ts";
@@ -20,6 +22,13 @@ export class Step {
   succeeded?: boolean;
   readonly #child: ChildProcess;
   readonly #ended = new AbortController();
+
+  /** Refuses a program that does not exist, so that the user learns that before any wait. */
+  static check([name]: string[]): void {
+    if (which.sync(name, { nothrow: true })) return;
+    // The start explains why a file that exists cannot run.
+    if (!existsSync(name)) throw new ProgramError("copy-cannot-start", { name, reason: "ENOENT" });
+  }
 
   static async start([name, ...args]: string[], signal: AbortSignal): Promise<Step> {
     // A signal that arrived while the core was busy is delivered only now.

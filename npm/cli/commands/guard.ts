@@ -68,6 +68,7 @@ async function guardStep(command: string[], options: Options): Promise<void> {
   const guard = new Guard(await readIgnored(options), timeoutMs, expectedRestarts(options));
   const directory = join(options.output ?? ".", timedName("guard"));
   await untilInterrupted(directory, async (signal) => {
+    Step.check(command);
     const read = clusterReader(options, { timeoutMs: Math.min(timeoutMs, parseTimeout(CALL_TIMEOUT)), signal }, "gate");
     const run: Run = { guard, read, directory, signal, copies: [], phase: "before" };
     await mkdir(directory, { recursive: true });
