@@ -1235,7 +1235,7 @@ plan-do-resolve-hold =
     .note = Then plan again from a new snapshot.
 # shared
 only-early-commit-tried = For lost offsets, only a commit before the first join was tried here. Verify and the command explore try the other orders of events.
-plan-recovery-omits = Times omit pod start-up and DNS. In tests, groups recovered in up to 25 s.
+plan-recovery-omits = Times omit pod start-up and DNS, with which a group can need up to 25 s.
 plan-answer-no-go = No-go: { $rest }
 plan-answer-unknown = Cannot tell whether the restart is safe: { $rest }
 plan-answer-moves = { $touched } of { $groups ->
@@ -1314,7 +1314,7 @@ plan-do-find-broker =
 plan-do-check-brokers = Check that every broker responds, or take a new snapshot with tar on a broker.
 plan-do-stop-consumers =
     .action = Stop the consumers of { $whose }.
-    .note = They stay stopped until the last step. In tests, restarting or adding one broker under guard took about 2 minutes.
+    .note = They stay stopped until the last step. Allow about 2 minutes for each broker.
 plan-do-stop-all =
     .action = Stop the consumers of all groups.
     .note = A commit that reaches the restarted broker before any member has joined erases the group's other offsets.
