@@ -2,7 +2,7 @@
 
 use super::command::{AND, Name};
 use super::shell::{Shell, Variable, word};
-use super::{Command, System};
+use super::{Command, HarmKind, System};
 
 /// With more batches, a shell function stands for the repeated part of their lines.
 const LINES_MAX: usize = 6;
@@ -36,7 +36,10 @@ pub enum BrokerAction {
     /// Resumes a paused rollout, by setting the `partition` of the `StatefulSet` to this ordinal.
     ResumeRollout(u32),
     /// Runs the user's command for any other change.
-    Change,
+    Change {
+        /// The most brokers that it stops together.
+        together: usize,
+    },
 }
 
 /// Whether Kafka's preferred leaders are elected after each batch.
@@ -67,24 +70,29 @@ impl Guarded {
             .filter(|entry| !shell.target.ignore.contains(entry));
         let accepts = String::from_iter(accepts.map(|entry| format!(" --ignore {}", word(entry))));
         let (options, ignore) = (self.system.options(shell), shell.ignore());
-        let expecting = |restarts: usize, program: &str| {
+        // `restarts` of the `nodes` that go down together leave a sign.
+        let line = |restarts: usize, nodes: usize, program: &str| {
+            let together = match nodes > restarts.max(1) {
+                true => format!(" --ignore code={}", HarmKind::DownTogether.code()),
+                false => String::new(),
+            };
             let expected = match restarts {
                 0 => String::new(),
                 1 => " --expect-restart".to_owned(),
                 count => format!(" --expect-restart {count}"),
             };
-            format!("kaas-orrery guard {options}{ignore}{accepts}{expected} -- {program}")
+            format!("kaas-orrery guard {options}{ignore}{accepts}{together}{expected} -- {program}")
         };
+        let expecting = |restarts, program: &str| line(restarts, restarts, program);
         let guard = |program: String| expecting(0, &program);
         // Consecutive batches that expect as many restarts have the same line.
         let restart = |program: String, batches: &[Vec<Name>], election, unseen: &[String]| {
             let is_seen = |id: &&Name| id.as_ref().is_none_or(|id| !unseen.contains(id));
             let restarts = |batch: &Vec<Name>| batch.iter().filter(is_seen).count();
-            let runs = batches.chunk_by(|one, next| restarts(one) == restarts(next));
-            let lines = runs.map(|run| {
-                let guard = expecting(run.first().map_or(0, restarts), &program);
-                self.in_batches(shell, &guard, run, election)
-            });
+            let line = |batch: &Vec<Name>| line(restarts(batch), batch.len(), &program);
+            let runs = batches.chunk_by(|one, next| line(one) == line(next));
+            let lines = runs
+                .filter_map(|run| Some(self.in_batches(shell, &line(run.first()?), run, election)));
             Vec::from_iter(lines).join(AND)
         };
         match &self.action {
@@ -124,7 +132,11 @@ impl Guarded {
             BrokerAction::ResumeRollout(ordinal) => {
                 guard(Command::HoldPodsBelow(*ordinal).written(shell))
             }
-            BrokerAction::Change => guard(format!("sh -c {}", shell.variable(Variable::Change))),
+            BrokerAction::Change { together } => line(
+                0,
+                *together,
+                &format!("sh -c {}", shell.variable(Variable::Change)),
+            ),
         }
     }
 

@@ -158,10 +158,12 @@ impl Evidence {
             .open()
             .filter_map(|problem| match &problem.fault {
                 Fault::KaasBroker { id, is_leaving, .. } => {
-                    // The assignment lists a broker as dead for some seconds after its pod is Ready.
+                    // A scaling takes no broker down. The assignment lists a broker as dead for some seconds after its pod is Ready.
                     Some((
                         id.clone(),
-                        !is_leaving && copy.extras.is_ready(id) != Some(true),
+                        !is_leaving
+                            && !before.extras.is_leaving(id)
+                            && copy.extras.is_ready(id) != Some(true),
                     ))
                 }
                 Fault::KafkaBroker {

@@ -44,9 +44,12 @@ impl<'a> Remedy<'a> {
                 },
             );
         }
+        let steps = plan.steps.iter().zip(&facts.step_kinds);
+        let stops = steps.filter(|(_, kind)| !matches!(kind, StepKind::Add | StepKind::Remove));
+        let together = stops.map(|(step, _)| step.brokers.len()).max().unwrap_or(1);
         Self::MakeChanges {
             count: plan.steps.len(),
-            command: BrokerAction::Change.guarded(facts.system, accepts),
+            command: BrokerAction::Change { together }.guarded(facts.system, accepts),
         }
     }
 

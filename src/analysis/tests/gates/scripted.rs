@@ -31,6 +31,18 @@ impl Moment {
         (row.committed, row.end) = (committed, end);
         row.lag = committed.zip(end).map(|(committed, end)| end - committed);
     }
+
+    fn set_retention<const N: usize>(&mut self, topics: [(&str, u64); N]) {
+        let describe = |(name, ms)| {
+            format!(
+                "Topic: {name} PartitionCount: 1 ReplicationFactor: 3 Configs: retention.ms={ms}\nTopic: {name} Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3\n"
+            )
+        };
+        let (tables, extras) =
+            Tables::read_copy(&[File::new("topic.txt", topics.map(describe).concat())]).unwrap();
+        self.tables.offsets_topic = tables.offsets_topic.or(self.tables.offsets_topic.take());
+        self.extras.topics = extras.topics;
+    }
 }
 
 #[track_caller]
@@ -342,13 +354,7 @@ fn a_setting_that_is_changed_back_during_the_step_is_named() {
         "For topic t0, retention.ms went from 9000 to 1. Records can then be deleted before they are read. It has changed again since.",
         |moment| {
             let ms = if moment.after == Some(20) { 1 } else { 9_000 };
-            let text = format!(
-                "Topic: t0 PartitionCount: 1 ReplicationFactor: 3 Configs: retention.ms={ms}\nTopic: t0 Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3\n"
-            );
-            moment.extras.topics = Tables::read_copy(&[File::new("topic.txt", text)])
-                .unwrap()
-                .1
-                .topics;
+            moment.set_retention([("t0", ms)]);
         },
     );
 }
@@ -411,26 +417,43 @@ fn a_broker_that_leaves_the_in_sync_replicas_twice_fails_the_step() {
 
 #[test]
 fn an_aborted_transaction_of_a_group_with_members_does_not_hold_the_step() {
-    check(600, 0, "Passed", |at| at.set(0, Some(9), Some(13)));
+    for end in [13, 500] {
+        check(600, 0, "Passed", |at| at.set(0, Some(9), Some(end)));
+    }
 }
 
 #[test]
 fn a_lower_retention_fails_only_as_a_default_of_the_brokers() {
+    const TOPICS: [&str; 6] = ["t0", "t1", "t2", "t3", "t4", "__consumer_offsets"];
     for (changed, exit_code, said) in [
-        (2, 0, "For 2 topics (t0, t1), retention.ms"),
-        (4, 1, "a default of the brokers"),
+        (&TOPICS[..2], 0, "For 2 topics (t0, t1), retention.ms"),
+        (&TOPICS[..4], 1, "a default of the brokers"),
+        (&TOPICS[4..], 1, "a default of the brokers"),
     ] {
         check(600, exit_code, said, |at| {
-            let text = String::from_iter(["t0", "t1", "t2", "__consumer_offsets"].iter().enumerate().map(|(index, name)| {
- let setting = match (index < changed, at.after) {
-                    (true, Some(_)) => "retention.ms=1",
-                    (true, None) => "retention.ms=9000",
-                    (false, _) => "segment.bytes=9000",
-                };
-                format!("Topic: {name} PartitionCount: 1 ReplicationFactor: 3 Configs: {setting}\nTopic: {name} Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3\n")
+            let is_after = at.after.is_some();
+            at.set_retention(TOPICS.map(|name| {
+                (
+                    name,
+                    if is_after && changed.contains(&name) {
+                        1
+                    } else {
+                        9_000
+                    },
+                )
             }));
-            let (tables, extras) = Tables::read_copy(&[File::new("topic.txt", text)]).unwrap();
-            (at.tables.offsets_topic, at.extras.topics) = (tables.offsets_topic, extras.topics);
         });
     }
+}
+
+#[test]
+fn a_member_that_works_off_a_backlog_in_turns_is_no_outage() {
+    check(600, 0, "Passed", |at| {
+        let (now, mut waiting) = (at.now, at.group(0).offsets[0].clone());
+        at.set(0, Some(now * 1_000), Some(900_000 + now));
+        waiting.partition = Some(("t0".into(), 1));
+        (waiting.committed, waiting.end, waiting.lag) =
+            (Some(0), Some(900_000 + now), Some(900_000 + now));
+        at.group(0).offsets.push(waiting);
+    });
 }

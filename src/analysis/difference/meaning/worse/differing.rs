@@ -1,9 +1,11 @@
 //! Judges the differences that a restart does not explain.
 
+use orrery_input::copy::Extras;
+use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
+
 use super::problem::{Fault, Problem, Status};
 use crate::difference::changes::differences::{Cause, Difference, Rank};
-use crate::difference::meaning::TableFacts;
-use crate::ignore::Ignore;
+use crate::ignore::{Field, Ignore};
 
 /// One problem for each cause. A dangerous setting fails the gate if `is_of_broker`, because the next step would spread it.
 pub fn problems(
@@ -26,21 +28,14 @@ pub fn problems(
     problems
 }
 
-/// Whether several topics have changed, and none has kept the former value. Kafka describes a topic with the defaults of the broker that answers.
-pub fn is_of_broker(cause: &Cause, facts: TableFacts<'_>) -> bool {
-    let ([before, _], [old, new]) = (facts.whole, facts.extras);
+/// Kafka describes a topic with the defaults of the broker that answers. So a default has changed if most topics show that, or if
+/// `__consumer_offsets` shows it with another topic, because an application's team does not configure that one.
+pub fn is_of_broker(cause: &Cause, [old, new]: [&Extras; 2]) -> bool {
     let topics = old
         .topics
-        .iter()
-        .filter(|(name, _)| new.topics.contains_key(*name));
-    let topics = topics.map(|(_, topic)| topic).chain(&before.offsets_topic);
+        .keys()
+        .filter(|name| new.topics.contains_key(*name));
     let changed = cause.differences().count();
-    changed > 1
-        && cause.first.former_setting().is_some_and(|(field, value)| {
-            let former =
-                Vec::from_iter(topics.filter_map(|topic| Some(topic.settings()?.remove(field))));
-            // Every topic shows a default of the broker, unless that is Kafka's own.
-            (value.is_none() || former.iter().all(Option::is_some))
-                && former.iter().filter(|own| own.as_deref() == value).count() == changed
-        })
+    let is_of_offsets = |one: &Difference| one.subject().get(Field::Topic) == Some(OFFSETS_TOPIC);
+    changed > 1 && (2 * changed > topics.count() + 1 || cause.differences().any(is_of_offsets))
 }

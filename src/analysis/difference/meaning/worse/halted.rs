@@ -44,7 +44,7 @@ fn subject(group: &str, topic: &str) -> Subject {
     Subject::of_group(group, CONSUMPTION_STOPPED).with(Field::Topic, topic)
 }
 
-/// An aborted transaction can leave a few records for good, so a small lag counts only if the leader explains it.
+/// An aborted transaction can leave records for good, so a lag that does not grow counts only if the leader explains it.
 pub fn in_tables<'c>(pairs: &[GroupPair<'c>], replicas: &Replicas) -> Option<Problem> {
     let leaders = BTreeMap::from_iter(
         replicas
@@ -56,17 +56,28 @@ pub fn in_tables<'c>(pairs: &[GroupPair<'c>], replicas: &Replicas) -> Option<Pro
     let pairs = pairs
         .iter()
         .filter(|pair| pair.interval_ms.is_some_and(|ms| ms >= COMMIT_MS_MAX));
-    let changes = pairs
-        .clone()
-        .flat_map(|pair| pair.changes.iter().map(|change| (pair.id, change)));
+    let ms = pairs.clone().filter_map(|pair| pair.interval_ms).min()?;
+    let changes = pairs.flat_map(|pair| pair.changes.iter().map(|change| (pair.id, change)));
     let serving = BTreeSet::from_iter(
         changes
             .clone()
             .filter(|(_, change)| change.consumed > 0)
             .filter_map(|(_, change)| leader(change)),
     );
-    let mut waiting = Vec::from_iter(changes.filter(|(_, change)| {
-        change.new.member.is_some() && change.consumed == 0 && change.before > MARKER_LAG + 1
+    // A consumer takes partitions with a backlog in turns.
+    let busy = BTreeSet::from_iter(
+        changes
+            .clone()
+            .filter(|(_, change)| {
+                change.consumed > 0 && change.after >= LAG_MIN && change.flow().is_old(Some(ms))
+            })
+            .map(|(id, change)| (id, &change.new.member)),
+    );
+    let mut waiting = Vec::from_iter(changes.filter(|(id, change)| {
+        change.new.member.is_some()
+            && change.consumed == 0
+            && change.before > MARKER_LAG + 1
+            && !busy.contains(&(id, &change.new.member))
     }));
     let mut by_leader = BTreeMap::<_, BTreeSet<_>>::new();
     for (_, change) in &waiting {
@@ -82,12 +93,12 @@ pub fn in_tables<'c>(pairs: &[GroupPair<'c>], replicas: &Replicas) -> Option<Pro
         .find_map(|(id, _)| id.filter(is_silent));
     waiting.retain(|(_, change)| match broker {
         Some(_) => leader(change) == broker,
-        None => change.after >= WAITING_MIN,
+        None => change.after >= WAITING_MIN && change.produced > 0,
     });
     let places = waiting
         .iter()
         .map(|(id, change)| ((*id).into(), change.topic.clone(), change.partition));
-    let ms = pairs.filter_map(|pair| pair.interval_ms).min()?;
+
     Halted {
         places: places.collect(),
         broker,

@@ -1,7 +1,7 @@
 //! Finds the partitions that used to advance, and now stand still for all their readers while others of their topic advance.
 //!
 //! A partition stands still if it advances by at most a fifth of what its earlier share of the topic predicts. That fails the gate if
-//! it predicts 50 records, and the partition used to keep step with another that still advances. Otherwise the traffic may
+//! it predicts 50 records, and the partition used to keep step with most of its topic. Otherwise the traffic may
 //! only have shifted, as it does when a producer fills one batch after another, so the partition is only named.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -87,10 +87,11 @@ pub fn problems([earlier, before, after]: [&Positions<'_>; 3]) -> Vec<Problem> {
                 first.checked_sub(earlier.get(topic, *index)?)?,
                 last.checked_sub(first)?,
             );
-            (former > 0).then_some((*index, Advance { former, now }))
+            Some((*index, Advance { former, now }))
         }));
+        let topic_advances = Advances::of(advances.values().copied());
         for (index, own) in &advances {
-            if let Some(status) = own.status(advances.values(), times_ms) {
+            if let Some(status) = topic_advances.status(*own, times_ms) {
                 found
                     .entry(status)
                     .or_default()
@@ -105,30 +106,49 @@ pub fn problems([earlier, before, after]: [&Positions<'_>; 3]) -> Vec<Problem> {
     )
 }
 
-impl Advance {
-    /// `all` are the partitions of the topic. A burst in another one predicts no more than the own earlier pace.
-    fn status<'a>(
-        self,
-        all: impl Iterator<Item = &'a Self> + Clone,
-        times_ms: Option<(u64, u64)>,
-    ) -> Option<Status> {
+/// The partitions of one topic.
+struct Advances {
+    /// What each advanced before the step, in ascending order.
+    former: Vec<u64>,
+    /// Those that have advanced both before the step and since.
+    moving: Vec<Advance>,
+}
+
+impl Advances {
+    fn of(all: impl Iterator<Item = Advance> + Clone) -> Self {
+        let mut former = Vec::from_iter(all.clone().map(|one| one.former));
+        former.sort_unstable();
+        let moving = all.filter(|one| one.former > 0 && one.now > 0).collect();
+        Self { former, moving }
+    }
+
+    /// A burst in another partition predicts no more than the own earlier pace.
+    fn status(&self, own: Advance, times_ms: Option<(u64, u64)>) -> Option<Status> {
         let at_pace = times_ms
-            .and_then(|(former_ms, ms)| self.former.saturating_mul(ms).checked_div(former_ms));
-        if at_pace.is_some_and(|count| count / DROP < self.now) {
+            .and_then(|(former_ms, ms)| own.former.saturating_mul(ms).checked_div(former_ms));
+        if own.former == 0
+            || at_pace.is_some_and(|count| count < NAMED_MIN || count / DROP < own.now)
+        {
             return None;
         }
-        let is_still_beside = |other: &Self, minimum: u64| {
-            let expected = (self.former.saturating_mul(other.now) / other.former)
+        let is_still_beside = |other: &Advance, minimum: u64| {
+            let expected = (own.former.saturating_mul(other.now) / other.former)
                 .min(at_pace.unwrap_or(u64::MAX));
-            expected >= minimum && self.now <= expected / DROP
+            expected >= minimum && own.now <= expected / DROP
         };
-        let mut peers = all
-            .clone()
-            .filter(|other| other.former.abs_diff(self.former) <= self.former / STEP);
-        if at_pace.is_some() && peers.any(|peer| is_still_beside(peer, FAILED_MIN)) {
+        let in_step = own.former - own.former / STEP..=own.former.saturating_add(own.former / STEP);
+        let peers = self.former.partition_point(|count| count <= in_step.end())
+            - self.former.partition_point(|count| count < in_step.start());
+        let is_steady = at_pace.is_some() && 2 * peers > self.former.len();
+        let mut others = self.moving.iter();
+        if is_steady
+            && others
+                .clone()
+                .any(|other| in_step.contains(&other.former) && is_still_beside(other, FAILED_MIN))
+        {
             return Some(Status::Worse);
         }
-        all.into_iter()
+        others
             .any(|other| is_still_beside(other, NAMED_MIN))
             .then_some(Status::Changed)
     }
@@ -145,7 +165,7 @@ mod tests {
                 .iter()
                 .map(|&(former, now)| Advance { former, now }),
         );
-        all[0].status(all.iter(), Some((60_000, 60_000)))
+        Advances::of(all.iter().copied()).status(all[0], Some((60_000, 60_000)))
     }
 
     #[test]
@@ -153,6 +173,11 @@ mod tests {
         assert_eq!(status(&[(100, 5), (102, 99)]), Some(Status::Worse));
         assert_eq!(status(&[(100, 0), (40, 160)]), Some(Status::Changed));
         assert_eq!(status(&[(15, 0), (15, 17)]), Some(Status::Changed));
+        // Two batches of one size have happened to go to these two partitions.
+        assert_eq!(
+            status(&[(100, 0), (100, 100), (0, 100), (0, 0)]),
+            Some(Status::Changed)
+        );
         for harmless in [
             [(100, 0), (100, 0)],
             [(100, 100), (100, 9_000)],

@@ -93,7 +93,7 @@ impl Regressions {
             .chain(layout::removed_voters(facts.extras))
             .chain(differing::problems(
                 differences::with_undone(differences, &facts.interruptions.settings),
-                |cause| differing::is_of_broker(cause, facts),
+                |cause| differing::is_of_broker(cause, facts.extras),
                 ignore,
             ))
             .chain(added::unread_in_tables(facts.judged))
