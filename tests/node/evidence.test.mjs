@@ -45,7 +45,7 @@ test("--redact hides a setting that can hold a name, and keeps a number", () => 
   const edit = (text) => text.replace(/(Topic: orders\t.*Configs: )/, "$1retention.ms=5,acme.owner=billing-team,");
   const after = edited("evidence/cells/kafka-after.tar.gz", ["topic.txt", edit]);
   const { stdout } = gate("cells/kafka-before.tar.gz", after, "--redact");
-  assert.match(stdout, /acme\.owner went from \(none\) to value-1\.[\s\S]*retention\.ms went from \(none\) to 5\./);
+  assert.match(stdout, /retention\.ms went from \(none\) to 5\.[\s\S]*acme\.owner went from \(none\) to value-1\./);
 });
 
 test("a partition whose leader is not listed fails", () => {

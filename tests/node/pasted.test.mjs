@@ -6,8 +6,8 @@ import { test } from "node:test";
 import { cli, json, tests } from "./support/project.mjs";
 
 const cwd = join(tests, "cases/pasted");
-/** These cannot have their twin's result. They must not pass. */
-const REFUSED = ["configs-cut", "active-is-properties"];
+/** These are cut off, or cannot have their twin's result. They must not pass. */
+const REFUSED = ["configs-cut", "active-is-properties", "kcat-metadata"];
 
 function outcome(args) {
   const { status, stdout } = cli([...args, "--format", "json"], { cwd });
