@@ -16,9 +16,14 @@ const next = (/** @type {() => string} */ event) => JSON.parse(ask(event));
 export class Guard {
   #handle;
 
-  /** `restarts` is the number of nodes that must be seen to restart. */
-  constructor(/** @type {string[]} */ ignore, /** @type {number} */ timeoutMs, restarts = 0) {
-    this.#handle = ask(() => new (core().StepGuard)(ignore, whole(timeoutMs), restarts));
+  /**
+   * @param {string[]} ignore
+   * @param {number} timeoutMs
+   * @param {number} restarts The number of nodes that must be seen to restart.
+   * @param {string[]} [step] The user's command, if the consumers of the groups that it would move are stopped.
+   */
+  constructor(ignore, timeoutMs, restarts, step) {
+    this.#handle = ask(() => new (core().StepGuard)(ignore, whole(timeoutMs), restarts, step));
   }
 
   addVolume(/** @type {LoadedVolume} */ volume, /** @type {number} */ nowMs) {

@@ -24,11 +24,20 @@ pub struct StepGuard(Guard);
 
 #[wasm_bindgen]
 impl StepGuard {
-    /// Throws if an entry is invalid. `restarts` is 0 if none is expected.
+    /// Throws if an entry is invalid. `restarts` is 0 if none is expected. `step` is given if the consumers are stopped.
     #[wasm_bindgen(constructor)]
-    pub fn new(ignore: Vec<String>, timeout: u64, restarts: usize) -> Result<Self, JsValue> {
+    pub fn new(
+        ignore: Vec<String>,
+        timeout: u64,
+        restarts: usize,
+        step: Option<Vec<String>>,
+    ) -> Result<Self, JsValue> {
         let guard = Guard::new(parse_ignore(&ignore, false)?, timeout);
-        Ok(Self(guard.expecting(NonZeroUsize::new(restarts))))
+        Ok(Self(
+            guard
+                .expecting(NonZeroUsize::new(restarts))
+                .with_consumers_stopped(step),
+        ))
     }
 
     /// Frees the volume.

@@ -226,7 +226,7 @@ test("a step that acts on many groups has all of them", () => {
     [
       25,
       false,
-      "Stop the consumers of these 25 groups. They stay stopped until the last step. Allow about 2 minutes for each broker.",
+      "Stop the consumers of these 25 groups. Wait until they have exited. They stay stopped until the last step. Allow about a minute for each broker.",
     ],
   );
   for (const format of ["text", "md"]) {

@@ -85,7 +85,10 @@ test("the verdict and the first action are those of the first harm", () => {
 test("scaling up stops the consumers first, and scales under guard", () => {
   const { stdout } = run("plan", "kaas/three-brokers.tar.gz", "--scale=4");
   assert.match(stdout, /^Stop the consumers first/);
-  assert.match(stdout, /guard --release blue -n staging -- helm -n staging upgrade blue .* broker\.replicaCount=4/);
+  assert.match(
+    stdout,
+    /guard --release blue -n staging --consumers-stopped -- helm -n staging upgrade blue .* broker\.replicaCount=4/,
+  );
 });
 
 test("every step that deletes a pod does so under guard, after the consumers have stopped", () => {

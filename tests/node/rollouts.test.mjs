@@ -31,7 +31,10 @@ for (const { name, harmful, hidden, deliberate, what, now } of PAIRS) {
     const args = now ? ["--now", now] : [];
     const { status, stdout } = gate(name, ...args);
     assert.equal(status, (harmful && !hidden) || deliberate ? 1 : 0, stdout);
-    assert.match(stdout, status === 0 ? /^Passed: (nothing got worse|only routine changes|\d changes? to review)\n/ : /^Failed: /);
+    assert.match(
+      stdout,
+      status === 0 ? /^Passed: (nothing got worse|only routine changes|\d changes? to review)\n/ : /^Failed: /,
+    );
     const [before, after] = await Promise.all(paths(name).map((path) => readVolume(path)));
     assert.equal(diff(before, after, { failOn: "worse", now }).gate.exitCode, status);
     if (status === 0) return;

@@ -30,7 +30,7 @@ import { allOption, formatOption, invalidValue, UsageError } from "../usage.ts";
 import { answerBlocks } from "../views/answer.ts";
 import { diffDocument } from "../views/diff.ts";
 
-type Options = ClusterFlags & IgnoreFlags & OutputOptions & { expectRestart?: string | true };
+type Options = ClusterFlags & IgnoreFlags & OutputOptions & { expectRestart?: string | true; consumersStopped?: true };
 
 interface Run {
   guard: Guard;
@@ -53,6 +53,7 @@ export function guardCommand(): Command {
     .addOption(ignoreOption())
     .addOption(ignoreFileOption())
     .option("--expect-restart [count]", sentence("help-guard-expect-restart"))
+    .option("--consumers-stopped", sentence("help-guard-consumers-stopped"))
     .option("--timeout <time>", sentence("help-guard-timeout"))
     .option("-o, --output <directory>", sentence("help-guard-output"))
     .addOption(formatOption())
@@ -65,7 +66,12 @@ async function guardStep(command: string[], options: Options): Promise<void> {
   if (process.argv.indexOf("--") !== process.argv.length - command.length - 1 || !command[0])
     throw new UsageError("usage-step");
   const timeoutMs = parseTimeout(options.timeout ?? "10m");
-  const guard = new Guard(await readIgnored(options), timeoutMs, expectedRestarts(options));
+  const guard = new Guard(
+    await readIgnored(options),
+    timeoutMs,
+    expectedRestarts(options),
+    options.consumersStopped && command,
+  );
   const directory = join(options.output ?? ".", timedName("guard"));
   await untilInterrupted(directory, async (signal) => {
     Step.check(command);

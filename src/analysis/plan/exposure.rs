@@ -6,9 +6,10 @@ use std::sync::Arc;
 
 use orrery_model::kaas::cluster::{Caches, Cluster, Committer};
 use orrery_model::kaas::movement::Move;
-use orrery_model::protocol::design::Design;
+use orrery_model::protocol::design::{Design, Proposals};
 
 use super::classes::{GroupClasses, Groups};
+use super::kaas::predict;
 use super::play::play;
 use super::{
     BrokerSelection, Change, ModelError, PlanOptions, PlanStart, PlanStep, Progress, ShutdownMode,
@@ -89,6 +90,20 @@ pub fn exposed_by_restart(
     Ok(complete(replaced)?
         .map(|(groups, _)| groups)
         .unwrap_or_default())
+}
+
+/// The groups whose consumers a plan for these changes says to stop.
+pub(crate) fn exposed_by(start: &PlanStart, changes: &[Change]) -> Result<Vec<String>, ModelError> {
+    let options = PlanOptions::default();
+    let groups = Groups::of(start, &options);
+    let predicted = predict(
+        &groups,
+        changes,
+        &options,
+        Proposals::default(),
+        &Uninterrupted,
+    );
+    Ok(complete(predicted)?.1.exposed)
 }
 
 /// A step of a plan, and the groups that can lose offsets in it.

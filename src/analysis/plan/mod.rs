@@ -44,6 +44,7 @@ pub use self::answer::kaas::PlanInputs;
 pub use self::changes::{StepError, check_steps, parse_changes};
 use self::classes::Groups;
 pub use self::decision::Decision;
+pub(crate) use self::exposure::exposed_by;
 #[doc(hidden)]
 pub use self::exposure::{Exposure, StepRisk, exposed_by_restart, steps_with_risk};
 pub use self::failover::Consumers;

@@ -52,6 +52,7 @@ help-guard-details =
         kubectl -n kafka delete pod prod-kaas-2
 help-guard-command = the step, which runs without a shell
 help-guard-expect-restart = pass only if a node is seen to restart; give the count if the step restarts several together
+help-guard-consumers-stopped = wait 10 s instead of 75 s for stopped consumers; refuse if a group that would move commits
 help-guard-timeout = the longest wait before, for and after the step, and for each pod of a rollout (default: 10m each)
 help-guard-output = where to create the directory of snapshots (default: .)
 

@@ -58,6 +58,7 @@ help-guard-details =
         kubectl -n kafka delete pod prod-kaas-2
 help-guard-command = 要运行的步骤，不经过 shell
 help-guard-expect-restart = 只有观察到节点重启才算通过；若该步骤同时重启多个节点，请给出数量
+help-guard-consumers-stopped = 对已停止的消费者只等待 10 秒而不是 75 秒；若将被迁移的组仍在提交则拒绝执行
 help-guard-timeout = 步骤之前、期间和之后，以及滚动更新中每个 Pod 的最长等待 （默认：各 10m）
 help-guard-output = 在何处创建存放快照的目录（默认：.）
 

@@ -7,6 +7,7 @@ mod procedure;
 mod restore;
 pub mod shared;
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_input::copy::Rollout;
@@ -79,8 +80,8 @@ pub enum Remedy<'a> {
         election: Election,
         command: Command,
     },
-    /// The number of pods, and the entries of `--ignore` for the brokers that it removes.
-    Scale(u32, Vec<String>),
+    /// Scales kaas to this number of pods.
+    Scale(u32, Command),
     MakeChanges {
         count: usize,
         command: Command,
@@ -122,6 +123,8 @@ pub enum Remedy<'a> {
 
     // Clients
     StopConsumers(&'a [String]),
+    /// Follows a guard that has seen these groups commit.
+    StopRunning(&'a BTreeSet<String>),
     /// Comes before the restart of the only broker of kaas.
     StopAllConsumers,
     /// Comes before the restart of one kaas broker. The groups that this can move are not always known.
@@ -239,10 +242,9 @@ impl Remedy<'_> {
                     .noting(remarks.into_iter().flatten())
                     .running(command.clone())
             }
-            Self::Scale(pods, accepts) => {
-                let text = Message::new(keys::PLAN_DO_SCALE).with("count", *pods);
-                Step::new(text)
-                    .running(BrokerAction::Scale(*pods).guarded(System::Kaas, accepts.clone()))
+            Self::Scale(pods, command) => {
+                Step::new(Message::new(keys::PLAN_DO_SCALE).with("count", *pods))
+                    .running(command.clone())
             }
             Self::MakeChanges { count, command } => {
                 Step::new(Message::new(keys::PLAN_DO_CHANGES).with("count", u32_of(*count)))
@@ -318,6 +320,7 @@ impl Remedy<'_> {
             }
 
             Self::StopConsumers(ids) => Step::for_groups(keys::PLAN_DO_STOP_CONSUMERS, *ids),
+            Self::StopRunning(ids) => Step::for_groups(keys::GUARD_DO_STOP_RUNNING, *ids),
             Self::StopAllConsumers => Step::new(keys::PLAN_DO_STOP_ALL),
             Self::StopExposed(None) => Step::new(keys::STEP_STOP_EXPOSED),
             Self::StopExposed(Some(ids)) => Step::for_groups(keys::STEP_STOP_NAMED, *ids),

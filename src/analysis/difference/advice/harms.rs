@@ -293,6 +293,7 @@ pub(super) fn steps(problem: &Problem) -> Vec<Step> {
         Fault::Halted(Halted {
             broker: Some(id), ..
         }) => return only(Remedy::CheckListener(*id)),
+        Fault::StillRunning(ids) => return only(Remedy::StopRunning(ids)),
         Fault::Offsets { .. } => return Vec::new(),
         Fault::Lagging(lag) if problem.status != Status::Worse => {
             return match (problem.fault.needs_interval(), lag.asks_for_times) {

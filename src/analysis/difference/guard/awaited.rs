@@ -17,6 +17,8 @@ pub(super) enum Awaited {
     Readiness(Box<Regressions>),
     /// How fast these groups consume before the step.
     Paces(Vec<String>),
+    /// Proof that the consumers of these groups have stopped, as the user has said, or still run.
+    Silence(Vec<String>),
     /// The exit of the user's command.
     Step,
     /// A sign of each restart that the user expects, and the return of those nodes.
@@ -59,6 +61,7 @@ impl Awaited {
             Self::Readiness(_) => ("readiness", None),
             Self::SecondCopy => ("pace", None),
             Self::Paces(ids) => ("habits", listed_groups(ids)),
+            Self::Silence(ids) => ("silence", listed_groups(ids)),
             Self::Rollout(_) => ("rollout", None),
             Self::Brokers(_) => ("brokers", None),
             Self::Recovery(_) => ("recovery", None),

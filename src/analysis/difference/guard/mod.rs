@@ -30,6 +30,7 @@ mod outcome;
 mod preparation;
 mod recovery;
 mod rollout;
+mod stopped;
 mod verdict;
 
 use std::num::NonZeroUsize;
@@ -46,6 +47,7 @@ pub use self::outcome::GuardResult;
 use self::preparation::Preparation;
 use self::recovery::{Observation, Recovery};
 use self::rollout::RolloutWatch;
+use self::stopped::StoppedConsumers;
 use crate::answer::System;
 use crate::ignore::Ignore;
 
@@ -81,6 +83,7 @@ pub struct Guard {
     /// When the phase started, or the rollout last made progress. The timeout counts from here.
     progress_ms: u64,
     rollout: RolloutWatch,
+    stopped: Option<StoppedConsumers>,
     /// When the next copy is due.
     due_ms: u64,
 }
@@ -136,6 +139,7 @@ impl Guard {
             phase_start_ms: 0,
             progress_ms: 0,
             rollout: RolloutWatch::default(),
+            stopped: None,
             due_ms: 0,
         }
     }
@@ -144,6 +148,13 @@ impl Guard {
     #[must_use]
     pub const fn expecting(mut self, restarts: Option<NonZeroUsize>) -> Self {
         self.evidence.history.interruptions.expected = restarts;
+        self
+    }
+
+    /// The user has stopped the consumers of the groups that the step with these words would move.
+    #[must_use]
+    pub fn with_consumers_stopped(mut self, step: Option<Vec<String>>) -> Self {
+        self.stopped = step.map(StoppedConsumers::before);
         self
     }
 
@@ -157,7 +168,10 @@ impl Guard {
     ) -> Result<Action, Message> {
         let copy = self.evidence.add(contents, extras, now_ms)?;
         if copy.index == 0 {
-            self.enter(Phase::Prepare(Preparation::default()), now_ms);
+            self.enter(
+                Phase::Prepare(Preparation::new(self.stopped.is_some())),
+                now_ms,
+            );
             self.due_ms = now_ms;
         }
         if let Some(rollout) = &copy.extras.rollout
@@ -175,6 +189,13 @@ impl Guard {
                 blocking
                     .problems
                     .extend(groups::outage(&earlier, &copy, ignore));
+                if let Some(stopped) = &self.stopped {
+                    blocking.problems.extend(stopped.refuted_by(
+                        groups::running(&earlier, &copy),
+                        &copy,
+                        ignore,
+                    ));
+                }
                 preparation.record(&copy, &blocking, ignore);
                 let awaited = preparation.awaited(&copy, blocking, has_timed_out, ignore);
                 let start = Start {
@@ -206,6 +227,7 @@ impl Guard {
                     regressions: &regressions,
                     elapsed_ms,
                     evidence: &self.evidence,
+                    are_consumers_stopped: self.stopped.is_some(),
                 };
                 recovery.record(&seen);
                 match recovery.awaited(&seen) {

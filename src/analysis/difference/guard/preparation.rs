@@ -19,7 +19,7 @@ use orrery_model::kaas::assignment::Health;
 
 use super::copy::ClusterCopy;
 use super::exposure::Exposure;
-use super::groups::GroupWatch;
+use super::groups::{self, GroupWatch};
 use super::{Awaited, COMMIT_MS, Start};
 use crate::answer::then;
 use crate::difference::changes::progress::COMMIT_MS_MAX;
@@ -44,9 +44,17 @@ pub(super) struct Preparation {
     /// When the guard stops waiting for each problem that blocks the step.
     deadlines_ms: BTreeMap<Subject, u64>,
     warned: Option<Message>,
+    are_consumers_stopped: bool,
 }
 
 impl Preparation {
+    pub fn new(are_consumers_stopped: bool) -> Self {
+        Self {
+            are_consumers_stopped,
+            ..Self::default()
+        }
+    }
+
     /// The copy with which this one is compared.
     pub fn earlier(&self, copy: &Rc<ClusterCopy>) -> Rc<ClusterCopy> {
         self.groups
@@ -59,7 +67,7 @@ impl Preparation {
     pub fn record(&mut self, copy: &Rc<ClusterCopy>, blocking: &Regressions, ignore: &Ignore) {
         self.copies += 1;
         let Some(groups) = &mut self.groups else {
-            self.groups = Some(GroupWatch::since(copy.clone()));
+            self.groups = Some(GroupWatch::since(copy.clone(), self.are_consumers_stopped));
             return;
         };
         if !is_blocked(blocking) {
@@ -68,7 +76,7 @@ impl Preparation {
             && copy.is_whole()
             && !copy.shows_less_than(&groups.first)
         {
-            *groups = GroupWatch::since(copy.clone());
+            *groups = GroupWatch::since(copy.clone(), self.are_consumers_stopped);
         }
         let former = std::mem::take(&mut self.deadlines_ms);
         for (subject, patience_ms) in patience(copy, blocking) {
@@ -102,7 +110,12 @@ impl Preparation {
             } else {
                 LEARNING_MS_MAX
             };
-            return (watched_ms < enough_ms).then_some(Awaited::Paces(unknown));
+            return (watched_ms < enough_ms).then_some(
+                match self.are_consumers_stopped && copy.volume().is_some() {
+                    true => Awaited::Silence(unknown),
+                    false => Awaited::Paces(unknown),
+                },
+            );
         }
         (watched_ms < COMMIT_MS && !has_timed_out).then_some(Awaited::SecondCopy)
     }
@@ -119,7 +132,7 @@ impl Preparation {
         if awaited.is_some() && (self.warned.is_some() || !is_known) {
             return None;
         }
-        let risk = risk(start, ignore)?;
+        let risk = risk(start, self.are_consumers_stopped, ignore)?;
         (self.warned.replace(risk.clone()).as_ref() != Some(&risk)).then_some(risk)
     }
 
@@ -135,7 +148,7 @@ impl Preparation {
 ///
 /// | Problem | It waits |
 /// |---|---|
-/// | A voter with a new disk, or a group with members that has committed nothing for 75 s | Not at all |
+/// | A voter with a new disk, a group with members that has committed nothing for 75 s, or one that should be stopped | Not at all |
 /// | A damaged file | For one commit, which can rewrite it |
 /// | A kaas broker that is not back | Until it has been down for 75 s. A pod starts within seconds |
 /// | Any other outage, such as a replica that catches up | Until the timeout |
@@ -148,7 +161,7 @@ fn patience(copy: &ClusterCopy, blocking: &Regressions) -> Vec<(Subject, u64)> {
             Fault::Finding(finding) if finding.needs_repair() => {
                 copy.volume().map_or(0, |_| COMMIT_MS)
             }
-            Fault::Halted(_) => 0,
+            Fault::Halted(_) | Fault::StillRunning(_) => 0,
             Fault::KaasBroker {
                 id,
                 health,
@@ -202,7 +215,7 @@ fn distorts_paces(blocking: &Regressions) -> bool {
 }
 
 /// What the step can harm, and what the copies will not show.
-fn risk(start: &Start, ignore: &Ignore) -> Option<Message> {
+fn risk(start: &Start, are_consumers_stopped: bool, ignore: &Ignore) -> Option<Message> {
     let extras = &start.before.extras;
     let risks = match start.before.tables() {
         Some(tables) => {
@@ -214,7 +227,10 @@ fn risk(start: &Start, ignore: &Ignore) -> Option<Message> {
                 .rollout
                 .is_none()
                 .then(|| keys::GUARD_NO_STATEFUL_SET.into());
-            vec![running_groups(start, ignore), unwatched]
+            vec![
+                running_groups(start, ignore).filter(|_| !are_consumers_stopped),
+                unwatched,
+            ]
         }
     };
     risks.into_iter().flatten().reduce(then)
@@ -228,12 +244,7 @@ fn single_broker(extras: &Extras) -> Option<Message> {
 }
 
 fn running_groups(Start { earlier, before }: &Start, ignore: &Ignore) -> Option<Message> {
-    let earlier = earlier.volume()?;
-    let running = before.volume()?.groups.iter().filter(|file| {
-        earlier.file_of(&file.group_id) != Some(file) && !ignore.covers_group(&file.group_id)
-    });
-    Some(
-        Message::new(keys::GUARD_RUNNING_GROUPS)
-            .with("items", listed_groups(running.map(|file| &file.group_id))?),
-    )
+    let mut running = groups::running(earlier, before);
+    running.retain(|id| !ignore.covers_group(id));
+    Some(Message::new(keys::GUARD_RUNNING_GROUPS).with("items", listed_groups(running)?))
 }

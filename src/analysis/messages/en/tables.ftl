@@ -1119,6 +1119,7 @@ guard-awaited = { $what ->
     [readiness] the cluster to be ready
     [pace] a second snapshot, to learn each group's pace
     [habits] commits of { $items }, to learn what is normal
+    [silence] 10 s without a commit of { $items }
     [brokers] the cluster to be back and in sync
     [recovery] the cluster to recover
     [groups] { $items } to consume as before
@@ -1127,6 +1128,10 @@ guard-awaited = { $what ->
    *[stability] more snapshots to confirm that the cluster stays up
 }
 guard-stopped-groups = If you have stopped their consumers, leave them stopped: a group counts as stopped after 75 s without a commit.
+guard-do-stop-running =
+    .action = Stop the consumers of { $whose }.
+    .note = Once they have exited, run this command again.
+guard-still-running = The consumers of { $items } still commit, and the step can move their groups.
 guard-timeout = timed out after { $time } while waiting for { $rest }{ $steps ->
     [0] , so the command was not run
    *[other] {""}

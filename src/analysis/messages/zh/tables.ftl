@@ -918,6 +918,7 @@ guard-awaited = { $what ->
     [readiness] 集群就绪
     [pace] 第二份快照，以了解各组的消费速度
     [habits] 组 { $items } 提交，以了解其正常状态
+    [silence] { $items } 连续 10 秒没有提交
     [brokers] 集群恢复并完成同步
     [recovery] 集群恢复
     [groups] 组 { $items } 恢复到之前的消费速度
@@ -926,6 +927,10 @@ guard-awaited = { $what ->
    *[stability] 更多快照确认集群保持运行
 }
 guard-stopped-groups = 如果你已停止这些组的消费者，请保持停止：75 秒内没有提交的组会被视为已停止。
+guard-do-stop-running =
+    .action = 停止 { $whose } 的消费者。
+    .note = 等它们退出后，再次运行此命令。
+guard-still-running = { $items } 的消费者仍在提交，而该步骤可能迁移这些组。
 guard-timeout = 等待{ $rest }，{ $time }后超时{ $steps ->
     [0] ，因此没有运行命令
    *[other] {""}

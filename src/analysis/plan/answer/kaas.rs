@@ -259,14 +259,18 @@ impl<'a> PlanInputs<'a> {
                 unseen: Vec::new(),
             },
         };
-        let mut advice = vec![match has_only_restarts(self.changes) {
+        let step = match has_only_restarts(self.changes) {
             true => Remedy::restart(plan, facts, method),
             false => Remedy::change(plan, facts, self.start.health.has_stateful_set),
-        }];
-        if !facts.exposed.is_empty() {
-            advice.insert(0, Remedy::StopConsumers(&facts.exposed));
-            advice.extend([Remedy::LoadOffsets, Remedy::StartConsumers]);
+        };
+        match facts.exposed.is_empty() {
+            true => vec![step],
+            false => vec![
+                Remedy::StopConsumers(&facts.exposed),
+                step.with_consumers_stopped(),
+                Remedy::LoadOffsets,
+                Remedy::StartConsumers,
+            ],
         }
-        advice
     }
 }

@@ -201,7 +201,7 @@ impl Assessment<'_> {
             // The new process has loaded no group, like the new coordinator after a move.
             System::Kaas => [Remedy::StopAllConsumers]
                 .into_iter()
-                .chain(restart)
+                .chain(restart.map(Remedy::with_consumers_stopped))
                 .chain([Remedy::LoadOffsets, Remedy::StartConsumers])
                 .collect(),
         };

@@ -39,6 +39,8 @@ struct Options {
     ignore: Vec<String>,
     timeout_ms: Option<u64>,
     expects_restart: bool,
+    /// The step, if `--consumers-stopped` was given.
+    stopped_for: Option<Vec<String>>,
     /// When it reported that no part of a snapshot had arrived.
     failed_snapshots_ms: Vec<u64>,
 }
@@ -232,7 +234,12 @@ fn replay(archive: &str, options: &Options) -> (GuardResult, bool) {
     let ignore = Ignore::parse(&options.ignore).unwrap();
     let copies = copies(archive);
     let expected = options.expects_restart.then_some(NonZeroUsize::MIN);
-    let (mut guard, mut step_ran) = (Guard::new(ignore, timeout_ms).expecting(expected), false);
+    let (mut guard, mut step_ran) = (
+        Guard::new(ignore, timeout_ms)
+            .expecting(expected)
+            .with_consumers_stopped(options.stopped_for.clone()),
+        false,
+    );
     let mut failures = options.failed_snapshots_ms.iter().peekable();
     for (index, (name, bytes)) in copies.iter().enumerate() {
         let (contents, extras) = read_copy(bytes);
@@ -285,4 +292,56 @@ fn read_copy(bytes: &[u8]) -> (Contents, Extras) {
         Locale::English,
     );
     (Contents::Volume(volume.into()), extras)
+}
+
+/// The action after the snapshots that a run took in its first seconds, with `--consumers-stopped` before this step.
+fn prepared(archive: &str, step: &str, seconds: i64) -> (Action, Guard) {
+    let step = step.split(' ').map(str::to_owned).collect();
+    let mut guard = Guard::new(Ignore::default(), 600_000).with_consumers_stopped(Some(step));
+    let mut first_ms = None;
+    for (_, bytes) in copies(archive)
+        .iter()
+        .filter(|(name, _)| name.contains("before"))
+    {
+        let (contents, extras) = read_copy(bytes);
+        let ms = extras.time.unwrap().unix_ms();
+        assert!(
+            ms - *first_ms.get_or_insert(ms) <= seconds * 1_000,
+            "{archive}: still waiting"
+        );
+        let action = guard.add(contents, extras, ms as u64).unwrap();
+        if !matches!(action, Action::Copy { .. }) {
+            return (action, guard);
+        }
+    }
+    panic!("{archive}: still waiting at the end");
+}
+
+#[test]
+fn consumers_that_were_just_stopped_hold_the_step_for_seconds() {
+    // Without the option, this run waited for 75 s.
+    let (action, _) = prepared(
+        "runs/kaas-restart-1.tar.gz",
+        "kubectl delete pod prod-kaas-0",
+        12,
+    );
+    assert!(matches!(action, Action::Run(_)));
+}
+
+#[test]
+fn only_a_running_group_that_would_move_refutes_stopped_consumers() {
+    for (step, running) in [
+        ("kubectl delete pod/prod-kaas-0", "carts coupons"),
+        ("helm upgrade --set broker.replicaCount=2", "skew-c skew-e"),
+        (
+            "helm upgrade",
+            "billing carts coupons search skew-a skew-c skew-e",
+        ),
+    ] {
+        let (_, guard) = prepared("runs/kaas-pod-deleted-1.tar.gz", step, 12);
+        let outcome = guard.outcome(&[], None).unwrap();
+        assert_eq!(outcome.exit_code, 1);
+        assert!(guide::text(&outcome.answer).contains("still commit"));
+        assert_eq!(outcome.answer.steps[0].groups.join(" "), running);
+    }
 }

@@ -114,6 +114,8 @@ pub enum Fault {
     /// These partitions stand still for all their readers.
     Standstill(BTreeSet<(Arc<str>, u32)>),
     Halted(Halted),
+    /// These groups commit, although the user has said that their consumers are stopped.
+    StillRunning(BTreeSet<String>),
     /// The controllers had no quorum during a guarded step, or may have had none.
     QuorumInterrupted {
         is_certain: bool,
@@ -209,7 +211,7 @@ impl Problem {
     pub fn blocks_restart(&self) -> bool {
         match &self.fault {
             Fault::TimesUnknown | Fault::NotCompared(_) | Fault::BrokersUnknown => true,
-            Fault::Rollout(_) | Fault::Halted(_) => true,
+            Fault::Rollout(_) | Fault::Halted(_) | Fault::StillRunning(_) => true,
             fault => fault.harm().is_some_and(HarmKind::holds_restart),
         }
     }
@@ -245,6 +247,7 @@ impl Fault {
             Self::SilentBroker { .. } => HarmKind::Frozen,
             Self::Lagging(_) | Self::StreamsStopped(_) | Self::Halted(_) => HarmKind::Stalled,
             Self::Standstill(_) => HarmKind::PartitionStopped,
+            Self::StillRunning(_) => HarmKind::OffsetsAtRisk,
             Self::Change { .. }
             | Self::Differs(_)
             | Self::Gap(_)
@@ -343,8 +346,13 @@ impl Fault {
             | Self::DownTogether(_)
             | Self::Standstill(_)
             | Self::Halted(_)
+            | Self::StillRunning(_)
             | Self::VotersRemoved { .. } => self.harm().map_or("", HarmKind::code),
         }
+    }
+
+    pub fn subject_of_running(group: &str) -> Subject {
+        Subject::of_group(group, HarmKind::OffsetsAtRisk.code())
     }
 
     fn subjects(&self) -> Vec<Subject> {
@@ -355,6 +363,9 @@ impl Fault {
                 return names.iter().map(|name| named(Field::Topic, name)).collect();
             }
             Self::Halted(halted) => return halted.subjects(),
+            Self::StillRunning(ids) => {
+                return ids.iter().map(|id| Self::subject_of_running(id)).collect();
+            }
             Self::Interrupted { partitions, .. } | Self::Standstill(partitions) => {
                 let subject = |(topic, index): &(Arc<str>, u32)| {
                     named(Field::Topic, topic)

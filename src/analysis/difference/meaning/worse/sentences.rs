@@ -119,6 +119,7 @@ impl Fault {
                     .into_iter()
                     .fold(self.named(keys::WORSE_HALTED_REASON), then)
             }
+            Self::StillRunning(_) => self.named(keys::GUARD_STILL_RUNNING),
             Self::RestartedAgain { .. } => self.named(keys::WORSE_RESTARTED_REASON),
             Self::DownTogether(_) => self.named(keys::WORSE_DOWN_TOGETHER),
             Self::Differs(cause) => cause.message(),
@@ -153,6 +154,9 @@ impl Fault {
                 .with("broker", id.as_str())
                 .with("count", *count)
                 .with("which", variant(*system)),
+            Self::StillRunning(ids) => {
+                message.with("items", listed_groups(ids).unwrap_or_default())
+            }
             Self::DownTogether(ids) => message.with("items", listed(ids)),
             Self::Standstill(partitions) => message.with("count", u32_of(partitions.len())).with(
                 "items",
