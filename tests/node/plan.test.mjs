@@ -294,7 +294,7 @@ test("only a plan that may go ahead says to restart, under guard", () => {
   const steps = (...args) => cli(["plan", ...args, "--restart", "all"], { cwd }).stdout;
   const volume = "kaas-runs/broker-killed/snapshots/1-before.tar.gz";
   for (const path of [volume, "kafka-tables/healthy"]) {
-    assert.match(steps(path), /Restart the brokers.*\n.*(\n +kaas-orrery guard .*(\n +kafka-leader-election.*)?){3}/);
+    assert.match(steps(path), /Restart the brokers.*\n.*(\n +kaas-orrery guard .*){3}/);
   }
   for (const args of [
     ["../snapshots/messy.tar"],

@@ -19,7 +19,7 @@ const commands = ({ answer }) =>
 
 const PATH = installTools(folder(), {
   "kafka-consumer-groups.sh": CONSUMER_GROUPS,
-  "kafka-leader-election.sh": "",
+  "kafka-leader-election.sh": 'echo "elected with $4" >&2',
   "kafka-topics.sh": `printf '%s\\n' invoices orders payments t ${LONG_TOPIC}`,
   "kaas-orrery": `[ "$1" = guard ] || exec node "${join(home, "dist/cli.js")}" "$@"
     printf '%s\\n' "$@" > arguments; ${KUBECTL_EXEC}`,
@@ -282,6 +282,17 @@ function kafkaCopy(texts, source) {
   const all = { ...texts, "kaas-orrery.json": JSON.stringify({ ...stored, source: { ...stored.source, ...source } }) };
   return readdirSync(directory).map((path) => ({ path, text: all[path] ?? read(directory, path) }));
 }
+
+test("the election of a plan runs under guard, also through --exec", () => {
+  const commandConfig = HOSTILE.slice(1);
+  for (const [usedExec, KAFKA_EXEC] of [[false], [true, "kubectl exec pod --"], [true, "through-shell"]]) {
+    const files = kafkaCopy({}, { usedExec, scriptDirectory: null, commandConfig });
+    const lines = commands(orrery.plan(files, { restart: ["1"] })).at(-1);
+    const { stderr, cwd } = run(lines, { RESTART: "true", KAFKA_EXEC });
+    assert.equal(stderr, `elected with ${commandConfig}\n`);
+    assert.match(read(cwd, "arguments"), /^guard\n.*\n--all-topic-partitions\n$/s);
+  }
+});
 
 test("a plan is no go while another topic is under-replicated", () => {
   const plan = (text) =>

@@ -53,6 +53,29 @@ pub enum Election {
     Partial,
 }
 
+impl Election {
+    /// The step that `guard` runs. A broker proves nothing while it leads nothing, so the election can start an outage.
+    fn program(self, shell: &Shell<'_>) -> Option<String> {
+        let tolerance = match self {
+            Self::None => return None,
+            Self::Required => "",
+            Self::Partial => " || true",
+        };
+        let call = Command::ElectLeaders.written(shell);
+        Some(match (shell.target.uses_exec(), self) {
+            (false, Self::Required) => call,
+            (false, _) => format!("sh -c '\"$@\"{tolerance}' sh {call}"),
+            // `guard` starts no shell, so a new one gets the function that the call begins with.
+            (true, _) => {
+                let prefix = shell.variable(Variable::KafkaExec);
+                format!(
+                    "bash -c \"$(typeset -f kafka_exec)\"'; KAFKA_EXEC=$0; \"$@\"{tolerance}' {prefix} {call}"
+                )
+            }
+        })
+    }
+}
+
 impl BrokerAction {
     #[must_use]
     pub const fn guarded(self, system: System, accepts: Vec<String>) -> Command {
@@ -96,15 +119,18 @@ impl Guarded {
         let expecting = |restarts, program: &str| line(restarts, restarts, program);
         let guard = |program: String| expecting(0, &program);
         // Consecutive batches that expect as many restarts have the same line.
-        let restart = |program: String, batches: &[Vec<Name>], election, unseen: &[String]| {
-            let is_seen = |id: &&Name| id.as_ref().is_none_or(|id| !unseen.contains(id));
-            let restarts = |batch: &Vec<Name>| batch.iter().filter(is_seen).count();
-            let line = |batch: &Vec<Name>| line(restarts(batch), batch.len(), &program);
-            let runs = batches.chunk_by(|one, next| line(one) == line(next));
-            let lines = runs
-                .filter_map(|run| Some(self.in_batches(shell, &line(run.first()?), run, election)));
-            Vec::from_iter(lines).join(AND)
-        };
+        let restart =
+            |program: String, batches: &[Vec<Name>], election: Election, unseen: &[String]| {
+                let is_seen = |id: &&Name| id.as_ref().is_none_or(|id| !unseen.contains(id));
+                let restarts = |batch: &Vec<Name>| batch.iter().filter(is_seen).count();
+                let line = |batch: &Vec<Name>| line(restarts(batch), batch.len(), &program);
+                let election = election.program(shell).map(&guard);
+                let runs = batches.chunk_by(|one, next| line(one) == line(next));
+                let lines = runs.filter_map(|run| {
+                    Some(self.in_batches(shell, &line(run.first()?), run, election.as_deref()))
+                });
+                Vec::from_iter(lines).join(AND)
+            };
         match &self.action {
             BrokerAction::DeletePods(batches) => {
                 let program = format!("kubectl{} delete pod", shell.scope());
@@ -155,7 +181,7 @@ impl Guarded {
         shell: &Shell<'_>,
         guard: &str,
         batches: &[Vec<Name>],
-        election: Election,
+        election: Option<&str>,
     ) -> String {
         let operand = |id: &Name| match self.system {
             System::Kaas => shell.pod(id.as_deref()),
@@ -164,16 +190,10 @@ impl Guarded {
         let operands = batches
             .iter()
             .map(|ids| Vec::from_iter(ids.iter().map(operand)).join(" "));
-        let elect = || Command::ElectLeaders.written(shell);
-        let elect = match election {
-            Election::None => None,
-            Election::Required => Some(elect()),
-            Election::Partial => Some(format!("{{ {} || true; }}", elect())),
-        };
         let lines = |operands: &str| {
             [format!("{guard} {operands}")]
                 .into_iter()
-                .chain(elect.clone())
+                .chain(election.map(str::to_owned))
         };
         if batches.len() <= LINES_MAX {
             return Vec::from_iter(operands.flat_map(|operands| lines(&operands))).join(AND);

@@ -679,7 +679,7 @@ tables-plan-cause = { $cause ->
    *[too-few-replicas] Partitions have too few replicas to spare one.
 }
 tables-plan-do-guard = Each line waits for the replicas of all topics, and fails if offsets were lost or a group stalls.
-tables-plan-do-elect = After each restart, a preferred leader election gives the broker its partitions back, as the plan assumes.
+tables-plan-do-elect = After each restart, a preferred leader election gives the broker its partitions back. It is guarded too, because clients use the broker only then.
 tables-plan-do-leader-last = The active controller is last, so that the controllers elect a leader only once.
 
 ## Exemptions

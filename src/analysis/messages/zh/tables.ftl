@@ -528,7 +528,7 @@ tables-plan-cause = { $cause ->
    *[too-few-replicas] 有分区的副本太少，一个也不能缺。
 }
 tables-plan-do-guard = 每一行都会等待所有主题的副本同步；若 Offset 丢失或有组停滞则失败。
-tables-plan-do-elect = 随后的首选 leader 选举会把分区交还给该 broker，这正是计划所假定的。
+tables-plan-do-elect = 每次重启之后，首选 leader 选举会把分区交还给该 broker。它同样受 guard 保护，因为客户端此时才会使用该 broker。
 tables-plan-do-leader-last = 当前的活动控制器排在最后，这样控制器只需选举一次 leader。
 
 ## Exemptions
