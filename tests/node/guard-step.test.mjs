@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { json, text } from "node:stream/consumers";
 import { test } from "node:test";
@@ -129,6 +129,15 @@ test("an entry that let the step start is not reported as unused, but one with a
   const { status, result } = guard([...entries, "--", "mv", "back", "quorum"], cwd);
   assert.equal(status, 0);
   assert.ok(result.answer.limits.includes("These entries matched nothing: group=biling."), result.answer.limits.join());
+});
+
+test("after a deletion on purpose, the printed command checks again without the step, and still sees new harm", () => {
+  const { status, result, cwd } = guard(["--", "sh", "-c", "touch lost; echo >> runs"]);
+  const { command } = result.answer.steps.find(({ action }) => action.startsWith("Check again"));
+  const again = () => spawnSync("bash", ["-c", command], { cwd, env: { ...env, SKIPPED_S: "600" } }).status;
+  assert.deepEqual([status, again(), readFileSync(join(cwd, "runs"), "utf8")], [1, 0, "\n"]);
+  writeFileSync(join(cwd, "lagging"), "");
+  assert.equal(again(), 1);
 });
 
 test("a failed step never passes, and the cluster is still compared", () => {

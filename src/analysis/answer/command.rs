@@ -35,6 +35,8 @@ pub enum Command {
     Diagnose,
     /// Repeats a comparison with a new copy in place of the second.
     CompareAgain(System),
+    /// Like `CompareAgain`, with these further options.
+    CompareAccepting(System, String),
     /// Acts on brokers, which is always done under `guard`.
     Guarded(Guarded),
     WriteRestore {
@@ -218,6 +220,9 @@ impl Command {
                 format!(
                     "after=$({copy}){AND}kaas-orrery diff {before} \"$after\" --fail-on worse{ignore}{earlier}"
                 )
+            }
+            Self::CompareAccepting(system, options) => {
+                format!("{} {options}", Self::CompareAgain(*system).written(shell))
             }
             Self::Guarded(guarded) => guarded.written(shell),
             Self::WriteRestore {

@@ -17,7 +17,7 @@ use strum::VariantNames;
 
 use self::pattern::Pattern;
 pub use self::subject::{Field, Subject, entries};
-use crate::answer::{Answer, Remedy};
+use crate::answer::{Answer, Remedy, System};
 use crate::keys;
 use crate::wording::{listed, shell_word};
 
@@ -318,11 +318,8 @@ pub(crate) fn by_partition(subjects: Vec<Subject>) -> Option<Vec<Subject>> {
 }
 
 /// The options that would accept these subjects. `None` without any.
-fn acceptance(
-    subjects: &[Subject],
-    is_alternative: bool,
-    is_detail: bool,
-) -> Option<Remedy<'static>> {
+/// The options that accept these subjects, and the number of entries that are left out. `None` without a subject.
+fn options_for(subjects: &[Subject]) -> Option<(String, usize)> {
     let mut all = entries(subjects);
     if all.len() > PRINTED_MAX {
         let widened = subjects
@@ -336,12 +333,26 @@ fn acceptance(
     let options = all.iter().take(PRINTED_MAX);
     let options = Vec::from_iter(options.map(|entry| format!("--ignore {}", word(entry))));
     let more = all.len() - options.len();
-    (!all.is_empty()).then(|| Remedy::Accept {
-        options: options.join(" "),
+    (!all.is_empty()).then(|| (options.join(" "), more))
+}
+
+fn acceptance(
+    subjects: &[Subject],
+    is_alternative: bool,
+    is_detail: bool,
+) -> Option<Remedy<'static>> {
+    let (options, more) = options_for(subjects)?;
+    Some(Remedy::Accept {
+        options,
         more,
         is_alternative,
         is_detail,
     })
+}
+
+/// The way on after a guarded step that has run, if its problems are known.
+pub(crate) fn check_accepting(system: System, subjects: &[Subject]) -> Option<Remedy<'static>> {
+    Some(Remedy::CheckAccepting(system, options_for(subjects)?.0))
 }
 
 impl Answer {

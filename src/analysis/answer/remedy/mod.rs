@@ -99,6 +99,8 @@ pub enum Remedy<'a> {
     CheckCommand(System),
     FindRestart,
     CheckStep(System),
+    /// Compares a new snapshot with the kept ones, with these options of `--ignore`.
+    CheckAccepting(System, String),
     LoadOffsetsAfterStep,
     ContinueRollout,
 
@@ -279,6 +281,10 @@ impl Remedy<'_> {
             Self::CheckStep(system) => Self::CompareAgain(*system)
                 .step()
                 .under(keys::GUARD_HEADING_CHECK),
+            Self::CheckAccepting(system, options) => Step::alternative(keys::GUARD_DO_CHECK_AGAIN)
+                .under(keys::GUARD_HEADING_CHECK_AGAIN)
+                .running(Command::CompareAccepting(*system, options.clone()))
+                .routine(),
             Self::LoadOffsetsAfterStep => Self::LoadOffsets
                 .step()
                 .under(keys::GUARD_HEADING_FINISH)

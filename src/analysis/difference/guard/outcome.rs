@@ -10,7 +10,7 @@ use crate::answer::{Answer, GateStatus, Remedy, System, Target, Tone, Worse, the
 use crate::difference::advice;
 use crate::difference::meaning::worse::problem::PROGRESS_UNKNOWN;
 use crate::gate::Gate;
-use crate::ignore::Subject;
+use crate::ignore::{Subject, check_accepting};
 use crate::keys;
 
 /// The result of a guarded step.
@@ -53,15 +53,19 @@ impl Guard {
         );
         // The rollout can only go on once every harm is repaired.
         answer.show_all_repairs();
+        let acceptable = acceptable(ending, culprits.unwrap_or_default());
+        let check_again = check_accepting(evidence.system(), &acceptable);
         match ending {
-            Ending::NotRun(_) | Ending::Harmed(_) => {}
+            Ending::NotRun(_) | Ending::Harmed(_) => answer = answer.accepting(&acceptable),
             Ending::Unsettled(start, exit, cause) => {
                 self.advise_unsettled(&mut answer, verdict, *exit, cause);
+                check_again.inspect(|remedy| answer.advise(remedy));
                 (answer.steps).extend(
                     resumption([&start.before.extras, &last.extras]).map(|resume| resume.step()),
                 );
             }
             Ending::Settled(start, exit, limits) => {
+                check_again.inspect(|remedy| answer.advise(remedy));
                 self.advise_settled(
                     &mut answer,
                     verdict,
@@ -85,9 +89,7 @@ impl Guard {
         let target = Target::new(&[&last.extras], paths.collect(), evidence.ignore.texts());
         Some(GuardResult {
             exit_code: verdict.exit_code(),
-            answer: answer
-                .accepting(&acceptable(ending, culprits.unwrap_or_default()))
-                .at(target),
+            answer: answer.at(target),
             copies: copies.filter(|_| compared.is_some()),
             compared,
         })

@@ -976,8 +976,11 @@ worse-gap = { $which ->
     [groups] kafka-consumer-groups gave no answer for { $time } until { $stamp }, so no offsets were read in that time.
    *[topics] kafka-topics gave no answer for { $time } until { $stamp }, so partitions may have been down.
 }
+worse-gap-slow-host = A slow host for the tools looks the same.
 worse-do-start-others = If no check has failed, start the consumers again, except those of the groups whose offsets are yet to be restored.
-worse-do-check-gap = Check in the nodes' logs which of them were down together, and in the producers' logs whether writes failed.
+worse-do-check-gap =
+    .action = Check in the nodes' logs which of them were down together, and in the producers' logs whether writes failed.
+    .note = If they show no outage, the tools were slow.
 worse-down-together = Brokers { $items } were down at the same time.
 worse-unread-partitions = The new partitions of a topic have no committed offset in { $items }. With auto.offset.reset=latest, their first records will be skipped.
 worse-not-cleared = Not cleared of offset loss: { $items } changed coordinator while { $count ->
@@ -1165,6 +1168,11 @@ guard-do-find-restart =
     .note = No restart was seen.
 guard-heading-command = Check the command
 guard-heading-check = Check the result
+guard-do-check-again =
+    .warning = The command accepts every problem above.
+    .action = Check again with a new snapshot, without repeating the step.
+    .note = If that passes, the step is done.
+guard-heading-check-again = Or accept the problems, if you know their cause
 guard-heading-finish = Finish the rollout
 guard-unsettled = There may be more harm: { $rest }.
 guard-aborted = the command was started, but not checked to the end ({ $reason })

@@ -789,8 +789,11 @@ worse-gap = { $which ->
     [groups] 截至 { $stamp }，kafka-consumer-groups 有 { $time }没有应答，因此这段时间没有读到 Offset。
    *[topics] 截至 { $stamp }，kafka-topics 有 { $time }没有应答，因此分区可能中断过。
 }
+worse-gap-slow-host = 运行这些工具的主机过慢时，表现也是如此。
 worse-do-start-others = 如果没有检查失败，请重新启动消费者，但 Offset 尚待恢复的组除外。
-worse-do-check-gap = 在各节点的日志中查看哪些节点曾同时停止，并在生产者的日志中查看写入是否失败。
+worse-do-check-gap =
+    .action = 在各节点的日志中查看哪些节点曾同时停止，并在生产者的日志中查看写入是否失败。
+    .note = 如果日志中没有中断，则只是工具运行缓慢。
 worse-down-together = 这些 broker 曾同时停止：{ $items }。
 worse-unread-partitions = 主题的新分区在 { $items } 中没有已提交的 Offset。若 auto.offset.reset=latest，这些分区最初的消息会被跳过。
 worse-not-cleared = 未能排除 Offset 丢失：{ $items }（{ $count } 个组）在消费者运行时更换了协调器{ $dated ->
@@ -964,6 +967,11 @@ guard-do-find-restart =
     .note = 没有观察到重启。
 guard-heading-command = 检查该命令
 guard-heading-check = 检查结果
+guard-do-check-again =
+    .warning = 该命令会接受上面的所有问题。
+    .action = 用一份新快照再次检查，不必重复该步骤。
+    .note = 如果通过，该步骤即告完成。
+guard-heading-check-again = 或者，如果你清楚原因，可以接受这些问题
 guard-heading-finish = 完成滚动变更
 guard-unsettled = 可能还有其他损害：{ $rest }。
 guard-aborted = 命令已启动，但检查未完成（{ $reason }）

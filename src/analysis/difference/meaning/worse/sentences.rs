@@ -109,7 +109,14 @@ impl Fault {
             Self::VolumeWentBack => keys::WORSE_WENT_BACK_REASON.into(),
             Self::OffsetsTopicGrown { .. } => self.named(keys::WORSE_GROWN_REASON),
             Self::VotersRemoved { .. } => self.named(keys::WORSE_VOTERS_REASON),
-            Self::Gap(_) => self.named(keys::WORSE_GAP),
+            Self::Gap(Gap {
+                sign: Sign::IdleLog,
+                ..
+            }) => self.named(keys::WORSE_GAP),
+            Self::Gap(_) => then(
+                self.named(keys::WORSE_GAP),
+                keys::WORSE_GAP_SLOW_HOST.into(),
+            ),
             Self::Standstill(_) => self.named(keys::WORSE_STANDSTILL_REASON),
             Self::Halted(halted) => {
                 let leader = halted.broker.map(|id| {
