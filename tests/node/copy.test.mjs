@@ -251,3 +251,10 @@ test("no file is left after Ctrl+C", async () => {
   assert.match(stderr.join(""), /interrupted/);
   assert.deepEqual([status, readdirSync(options.cwd)], [2, []]);
 });
+
+test("a copy of Kafka has the log start offsets, unless their script fails or hangs", () => {
+  const script = "kafka-get-offsets.sh";
+  assert.match(copy(KAFKA, machine({ [script]: 'echo "orders:0:7"' })).text, /^orders:0:7$/m);
+  for (const end of ["exit 1", "exec sleep 600"])
+    assert.doesNotMatch(copy(KAFKA, machine({ [script]: `echo "orders:0:7"; ${end}` })).text, /orders:0:7/);
+});

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { progress } from "../terminal.ts";
 import { type ClusterReader, END_OF_TAR, type Part, tarEntry } from "./archive.ts";
 import { fillCache } from "./class-cache.ts";
+import { logStartReader } from "./log-starts.ts";
 import type { Limits } from "./program.ts";
 import { type QuorumReading, quorumReader } from "./quorum.ts";
 import { findScripts, type Scripts } from "./scripts.ts";
@@ -41,6 +42,7 @@ const CALL_FACTOR = 4;
 const PATIENCE_MS = 10_000;
 /** Without a quorum, kafka-groups waits six minutes for the brokers that are down. It gets this long once the loss is known. */
 const GRACE_MS = 10_000;
+const LOG_STARTS_GRACE_MS = 2000;
 
 export function kafkaReader(
   { bootstrapServer, commandConfig }: KafkaFlags,
@@ -55,6 +57,7 @@ export function kafkaReader(
   ];
   const isLocal = prefix.length === 0;
   const readQuorum = quorumReader(connection);
+  const readLogStarts = logStartReader(connection);
   let found: Scripts | undefined;
   /** Whether any copy has had a Streams group. Undefined until one has told. */
   let hasStreams: boolean | undefined;
@@ -89,14 +92,18 @@ export function kafkaReader(
         : results;
     };
     const patienceMs = isLocal ? Math.max(PATIENCE_MS, 2 * (usualMs ?? 0)) : undefined;
-    const [results, quorum] = (await each<Reading[] | QuorumReading>([
-      () => withTopics(readGroups(), () => read(TOPICS), patienceMs),
-      async () => {
-        const reading = await readQuorum(scripts, scratch);
-        if (reading.failure === "unanswered") setTimeout(() => cutOff.abort(), GRACE_MS).unref();
-        return reading;
-      },
-    ])) as [Reading[], QuorumReading];
+    const readTables = () =>
+      each<Reading[] | QuorumReading>([
+        () => withTopics(readGroups(), () => read(TOPICS), patienceMs),
+        async () => {
+          const reading = await readQuorum(scripts, scratch);
+          if (reading.failure === "unanswered") setTimeout(() => cutOff.abort(), GRACE_MS).unref();
+          return reading;
+        },
+      ]) as Promise<[Reading[], QuorumReading]>;
+    const [[results, quorum], logStarts] = await withLogStarts(readTables(), isLocal, (cutOff) =>
+      readLogStarts(scripts.limited({ cutOff }), scratch),
+    );
 
     const failed = results.filter(({ error }) => error);
     if (failed.length === 0 || usualMs === undefined) usualMs = Math.max(Date.now() - startMs, REQUEST_MS.least);
@@ -117,8 +124,8 @@ export function kafkaReader(
     if (failed.every(({ part }) => part.name !== GROUP_TYPES.name))
       hasStreams ||= results.some(({ hasStreamsGroups }) => hasStreamsGroups);
     const parts = results.map(({ part }) => part);
-    // The manifest does not list the quorum among the parts, because older releases refuse one that they do not know.
-    const tar = packed(scratch, parts.concat(quorum.part ?? []));
+    // The manifest does not list these two among the parts, because older releases refuse one that they do not know.
+    const tar = packed(scratch, parts.concat(quorum.part ?? [], logStarts ?? []));
     const source = { bootstrapServer, commandConfig: commandConfig ?? null, usedExec: !isLocal };
     return {
       source: { system: "kafka", ...source, ...scripts.place },
@@ -151,6 +158,27 @@ async function withTopics(groups: Promise<Reading[]>, readTopics: () => Promise<
   // The part keeps the time for which the first call has blocked, because that is evidence.
   if (topics) last.part.startedAt = new Date(+last.part.startedAt - (+topics.part.endedAt - +topics.part.startedAt));
   return [last, ...results];
+}
+
+/**
+ * The log start offsets wait for every leader, so they must not hold up the tables. On this machine they are read beside
+ * those, and then cut off. Elsewhere no call can be ended, so they are read only after tables that show no outage.
+ */
+async function withLogStarts(
+  tables: Promise<[Reading[], QuorumReading]>,
+  isLocal: boolean,
+  read: (cutOff: AbortSignal) => Promise<Part | undefined>,
+) {
+  const cutOff = new AbortController();
+  if (!isLocal) {
+    const [results] = await tables;
+    const hasOutage = results.some(({ error, hasOfflinePartition }) => error || hasOfflinePartition);
+    return [await tables, hasOutage ? undefined : await read(cutOff.signal)] as const;
+  }
+  const ended = tables.finally(() => setTimeout(() => cutOff.abort(), LOG_STARTS_GRACE_MS).unref());
+  const logStarts = read(cutOff.signal);
+  await Promise.allSettled([ended, logStarts]);
+  return [await ended, await logStarts] as const;
 }
 
 async function inTurn<T>(tasks: (() => Promise<T>)[]): Promise<T[]> {

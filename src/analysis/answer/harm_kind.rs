@@ -177,6 +177,8 @@ harms! {
                            only_in: Some(System::Kaas), steps: &[SAVE_OFFSETS, STOP_FOR_MOVE, RECOMPUTE, START_CONSUMERS, Use(Remedy::CompareAgain(System::Kaas))] }
     LogTruncated         { urgency: ActNow,  restart: Allows, outage: No,       stage: Records, loss: Records,
                            only_in: Some(System::Kafka), steps: &[Say(WORSE_DO_TRUNCATED), Follow(RESEND_RECORDS)] }
+    RecordsDeleted       { urgency: ActNow,  restart: Allows, outage: No,       stage: Records, loss: Records,
+                           only_in: Some(System::Kafka), steps: &[Say(WORSE_DO_CHECK_RETENTION), Say(WORSE_DO_READ_REST), Follow(RESEND_RECORDS)] }
     OffsetLost           { urgency: ActNow,  restart: Allows, outage: No,       stage: Offsets, loss: Past,
                            only_in: None, steps: &[Restore] }
     OffsetReset          { urgency: ActNow,  restart: Allows, outage: No,       stage: Offsets, loss: Past,

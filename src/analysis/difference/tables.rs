@@ -137,6 +137,7 @@ impl ComparedTables {
             offsets: &offsets,
             counters: &history.counters,
             interruptions: &history.interruptions,
+            deletions: &history.deletions,
             gaps: &history.gaps,
             earlier: earlier.map(|(tables, _)| tables),
             is_guarded,

@@ -213,6 +213,7 @@ impl TrendConditions {
             offsets: &changes.offsets(&history, tables, &none, false),
             interruptions: &history.interruptions,
             gaps: &history.gaps,
+            deletions: &history.deletions,
             counters: &history.counters,
             earlier: None,
             is_guarded: false,

@@ -50,6 +50,8 @@ pub struct Extras {
     /// The rows of `--under-replicated-partitions` with their topics; `None` unless they or `topics` show every
     /// replica that is out of sync.
     pub under_replicated: Option<Vec<(Arc<str>, OffsetsPartition)>>,
+    /// The first offset of each partition's log, as far as the copy shows it.
+    pub log_starts: BTreeMap<(Arc<str>, u32), u64>,
     /// Whether `kafka-groups --list` was read, so that all Streams groups are known.
     pub are_streams_listed: bool,
     /// The Streams groups whose offsets no table shows. The tool prints none for an empty group.

@@ -15,7 +15,9 @@ pub(super) const LIST: &str = "list.txt";
 pub(crate) const TOPICS: &str = "topic.txt";
 pub(crate) const GROUPS: &str = "groups.txt";
 pub(super) const QUORUM: &str = "quorum.txt";
-const PARTS: [&str; 9] = [
+pub(super) const LOG_STARTS: &str = "log-start.txt";
+const PARTS: [&str; 10] = [
+    LOG_STARTS,
     TOPICS,
     QUORUM,
     LIST,

@@ -20,6 +20,7 @@ mod header;
 mod interruption;
 mod kcat;
 mod lines;
+mod log_starts;
 mod output;
 mod pasted;
 mod quorum;
@@ -53,7 +54,7 @@ pub use self::quorum::{Quorum, QuorumFailure, Voter};
 pub use self::topic::ReplicaRoles;
 pub use self::topic::{OffsetsPartition, OffsetsTopic};
 use super::volume::File;
-use crate::copy::{Extras, Manifest, Tool, is_manifest};
+use crate::copy::{Extras, Manifest, Tool, is_manifest, plain_name};
 use crate::keys;
 
 /// Stands for the id of a group that neither its table nor a pasted command names.
@@ -164,6 +165,9 @@ impl Tables {
         }
         for (index, file) in files.into_iter().enumerate() {
             if is_manifest(&file.path) {
+                tables.files.push(File::new(file.label, file.text));
+            } else if extras.time.is_some() && plain_name(&file.path) == files::LOG_STARTS {
+                extras.log_starts = log_starts::read(&file.text);
                 tables.files.push(File::new(file.label, file.text));
             } else {
                 let part_ms = part_times.get(&index).copied();

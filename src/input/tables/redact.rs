@@ -63,6 +63,11 @@ impl Redaction {
             self.topic(&mut topic);
             extras.topics.insert(self.of("topic", &name).into(), topic);
         }
+        for ((topic, index), offset) in std::mem::take(&mut extras.log_starts) {
+            extras
+                .log_starts
+                .insert((self.of("topic", &topic).into(), index), offset);
+        }
         let earlier = extras.earlier.iter();
         extras.earlier = earlier
             .map(|(id, progress)| (self.of("group", id), *progress))

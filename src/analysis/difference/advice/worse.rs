@@ -212,6 +212,7 @@ fn of_problem(worse: &Regressions, problem: &Problem) -> Answer {
         Fault::StreamsStopped(_) => named(keys::WORSE_STREAMS_STOPPED),
         Fault::Topics { .. } => named(keys::WORSE_TOPICS),
         Fault::Log { .. } => named(keys::WORSE_LOG),
+        Fault::Deleted { .. } => Some(keys::WORSE_DELETED.into()),
         // The effect of a finding has no names to redact.
         Fault::Finding(_) => {
             let findings = peers().filter_map(|peer| match peer {

@@ -14,6 +14,7 @@ use orrery_input::tables::Tables;
 use orrery_input::volume::Volume;
 
 use super::counters::Counters;
+use super::deletions::Deletions;
 use super::gaps::Gaps;
 use super::interruptions::Interruptions;
 use super::moves::Moves;
@@ -28,6 +29,7 @@ pub struct OffsetHistory {
     has_step_started: bool,
     pub(crate) counters: Counters,
     pub(crate) interruptions: Interruptions,
+    pub(crate) deletions: Deletions,
     pub(crate) gaps: Gaps,
     pub(crate) moves: Moves,
 }
@@ -117,9 +119,12 @@ impl OffsetHistory {
             reader.read(id, was_streams)
         });
         self.counters.add_tables(tables, extras);
-        match self.has_step_started {
-            true => self.gaps.add(extras),
-            false => self.gaps.learn(extras),
+        if self.has_step_started {
+            self.gaps.add(extras);
+            self.deletions.add(tables, extras);
+        } else {
+            self.gaps.learn(extras);
+            self.deletions.learn(extras);
         }
     }
 

@@ -1,6 +1,7 @@
 //! What changed between two copies. Nothing here judges a change.
 
 pub mod counters;
+pub mod deletions;
 pub mod differences;
 pub mod gaps;
 pub mod history;

@@ -12,6 +12,7 @@ use orrery_model::base::json::quoted;
 
 use self::trend::GroupLag;
 use super::changes::counters::Counters;
+use super::changes::deletions::Deletions;
 use super::changes::gaps::Gaps;
 use super::changes::interruptions::Interruptions;
 use super::changes::offsets::OffsetDiff;
@@ -31,6 +32,7 @@ pub struct TableFacts<'a> {
     pub offsets: &'a OffsetDiff,
     pub counters: &'a Counters,
     pub interruptions: &'a Interruptions,
+    pub deletions: &'a Deletions,
     pub gaps: &'a Gaps,
     pub earlier: Option<&'a Tables>,
     pub is_guarded: bool,

@@ -61,6 +61,7 @@ harm-label = { $variant ->
     [idle] Members idle
     [topic-lost] Topic lost
     [log-truncated] Records lost
+    [records-deleted] Records deleted unread
     [offset-lost] Offset lost
     [offset-reset] Offset moved back
     [broker-not-back] Broker not back
@@ -137,6 +138,7 @@ harm-repair = { $variant ->
     [idle] Check the idle members
     [topic-lost] Find out what happened to the topic
     [log-truncated] Recover the lost records
+    [records-deleted] Stop the deletion, and recover the records
     [offset-lost] Restore the lost offsets
     [offset-reset] Restore the offsets that moved back
     [offsets-at-risk] Stop the consumers

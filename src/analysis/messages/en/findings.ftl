@@ -94,6 +94,7 @@ volume-went-back = The files of kaas are older than in the first snapshot, as af
 offsets-topic-grown = The partition count of __consumer_offsets decides which partition has a group. After it has grown, a restarted broker looks for most groups in a partition that does not have their offsets.
 unlisted-leader = assignment.json names a partition leader that is not in its list of brokers. Clients cannot reach that leader until the controller writes a new assignment.
 log-truncated = A partition ends at a lower offset than in the first snapshot. Its last records are gone, and new records get their offsets.
+records-deleted = A partition's log now starts after the offset that a group has committed. Retention or a request has deleted the records in between, which the group had not read.
 offset-lost = A group had a committed offset in the first snapshot, and has none in the second. Its consumers then start from auto.offset.reset, and skip or repeat records. In kaas, a commit or a reset that reaches a new coordinator before any member has joined erases the offsets of all other partitions.
 offset-reset = A committed offset is lower than in the first snapshot, so the group reads those records again. A reset does that on purpose, and a lost offset does with auto.offset.reset=earliest.
 broker-not-back = A broker is down, out of sync or not yet the leader of its partitions. That is normal during a restart, but the next broker must not stop before it is back.

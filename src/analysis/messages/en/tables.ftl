@@ -845,6 +845,18 @@ worse-do-create =
 worse-do-truncated =
     .action = Find out why the log is shorter.
     .note = Check the brokers' logs for an unclean leader election, and that log.dirs leads to their old data.
+worse-do-read-rest =
+    .warning = With auto.offset.reset=latest, the group also skips the records that are left.
+    .action = Start its stopped consumers only with auto.offset.reset=earliest.
+worse-do-check-retention =
+    .action = Check retention.ms and retention.bytes of the topic, and the defaults of each of its brokers.
+    .note = A restarted broker with a lower default deletes records in the partitions that it leads.
+worse-no-log-starts = Not checked: whether a backlog was deleted unread. kaas-orrery copy saves the log start offsets if it finds kafka-get-offsets.
+worse-deleted-reason = "{ $group }" had not read { $count ->
+    [one] 1 record
+   *[other] { $count } records
+} of { $items } that the log no longer has.
+worse-deleted = records were deleted before they were read
 worse-do-resend =
     .action = If no broker has the records any more, have the producers send them again.
     .note = No offset brings them back.

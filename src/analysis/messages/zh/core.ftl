@@ -61,6 +61,7 @@ harm-label = { $variant ->
     [idle] 成员空闲
     [topic-lost] 主题丢失
     [log-truncated] 记录丢失
+    [records-deleted] 消息未读即被删除
     [offset-lost] Offset 丢失
     [offset-reset] Offset 回退
     [broker-not-back] broker 未恢复
@@ -137,6 +138,7 @@ harm-repair = { $variant ->
     [idle] 检查空闲的成员
     [topic-lost] 查明主题发生了什么
     [log-truncated] 恢复丢失的记录
+    [records-deleted] 停止删除并恢复消息
     [offset-lost] 恢复丢失的 Offset
     [offset-reset] 恢复回退的 Offset
     [offsets-at-risk] 停止消费者

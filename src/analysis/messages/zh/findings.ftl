@@ -93,6 +93,7 @@ volume-went-back = kaas 的文件比第一份快照中的更旧，例如恢复�
 offsets-topic-grown = __consumer_offsets 的分区数决定每个组位于哪个分区。分区增加后，重启过的 broker 会到没有这些组 Offset 的分区中查找大多数组。
 unlisted-leader = assignment.json 指定的分区 leader 不在其 broker 列表中。在控制器写出新的分配之前，客户端无法连接该 leader。
 log-truncated = 某个分区的末尾 Offset 低于第一份快照。它最后的记录已丢失，新记录会沿用这些 Offset。
+records-deleted = 某个分区的日志起始位置已超过某个组提交的 Offset。其间的消息已被保留策略或删除请求删除，而该组尚未读取它们。
 offset-lost = 某个组在第一份快照中有已提交的 Offset，在第二份中却没有。其消费者会从 auto.offset.reset 开始，跳过或重复消费记录。在 kaas 中，若提交或重置在任何成员加入之前到达新协调器，就会抹掉其他所有分区的 Offset。
 offset-reset = 已提交的 Offset 低于第一份快照，因此该组会重新读取这些记录。重置会有意这样做；在 auto.offset.reset=earliest 时，Offset 丢失也会如此。
 broker-not-back = 某个 broker 已停止、未同步，或尚未重新成为其分区的 leader。这在重启期间是正常的，但在它恢复之前不能停止下一个 broker。

@@ -679,6 +679,15 @@ worse-do-create =
 worse-do-truncated =
     .action = 查明日志变短的原因。
     .note = 检查 broker 日志中是否有不干净的 leader 选举，以及 log.dirs 是否指向原有的数据。
+worse-do-read-rest =
+    .warning = 如果 auto.offset.reset=latest，该组还会跳过剩余的消息。
+    .action = 只有在 auto.offset.reset=earliest 时才启动它已停止的消费者。
+worse-do-check-retention =
+    .action = 检查该主题的 retention.ms 和 retention.bytes，以及它的每个 broker 的默认值。
+    .note = 重启后默认值变低的 broker 会删除它担任 leader 的分区中的消息。
+worse-no-log-starts = 未检查：积压是否未读即被删除。如果能找到 kafka-get-offsets，kaas-orrery copy 会保存日志起始 Offset。
+worse-deleted-reason = “{ $group }”尚未读取 { $items } 中的 { $count } 条消息，而日志中已没有这些消息。
+worse-deleted = 消息在被读取之前已被删除
 worse-do-resend =
     .action = 如果所有 broker 都不再有这些记录，请让生产者重新发送。
     .note = 任何 Offset 都无法找回它们。

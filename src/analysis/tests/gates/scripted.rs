@@ -457,3 +457,29 @@ fn a_member_that_works_off_a_backlog_in_turns_is_no_outage() {
         at.group(0).offsets.push(waiting);
     });
 }
+
+#[test]
+fn records_that_are_deleted_unread_are_a_loss_unless_they_were_gone_before() {
+    for (former_start, exit_code, said) in [
+        (Some(0), 1, "\"app-0\" had not read 400 records of t0-0"),
+        (Some(200), 0, "Passed"),
+        (None, 0, "whether a backlog was deleted"),
+    ] {
+        check(600, exit_code, said, |at| {
+            at.set(0, Some(100), Some(900));
+            at.group(0).offsets[0].member = None;
+            let start = at.after.map_or(former_start, |_| Some(500));
+            at.extras
+                .log_starts
+                .extend(start.map(|start| (("t0".into(), 0), start)));
+        });
+    }
+}
+
+#[test]
+fn a_member_may_delete_what_it_has_read_between_the_calls_of_one_copy() {
+    check(600, 0, "nothing got worse", |at| {
+        let start = at.now * 100 + at.after.map_or(0, |_| 50);
+        at.extras.log_starts.insert(("t0".into(), 0), start);
+    });
+}

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_model::base::messages::Message;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 use super::problem::{Fault, LogDamage, Problem, Status};
@@ -11,6 +12,8 @@ use crate::difference::changes::progress::paired_rows;
 use crate::difference::changes::topics::LostTopics;
 use crate::difference::meaning::TableFacts;
 use crate::ignore::{Field, Ignore, Subject};
+use crate::keys;
+use crate::tables::LAG_MIN;
 use crate::tables::replicas::Replicas;
 
 /// One problem for each kind of damage to a topic, however many groups show it.
@@ -57,6 +60,36 @@ pub fn problems(facts: TableFacts<'_>, replicas: &Replicas) -> impl Iterator<Ite
         };
         Problem::new(Status::Worse, fault)
     })
+}
+
+/// One problem for each group and topic with records that were deleted unread.
+pub fn deleted_records(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
+    facts
+        .deletions
+        .unread
+        .iter()
+        .map(|((group, topic), partitions)| {
+            let fault = Fault::Deleted {
+                group: group.clone(),
+                topic: topic.clone(),
+                partitions: partitions.clone(),
+            };
+            Problem::new(Status::Worse, fault)
+        })
+}
+
+/// The limit of a pass if a group had a backlog, and the copies do not show whether that was deleted.
+pub fn unseen_deletions(facts: TableFacts<'_>) -> Option<Message> {
+    let [before, _] = facts.judged;
+    let mut rows = before.groups.values().flat_map(|group| &group.offsets);
+    rows.any(|row| {
+        row.lag >= Some(LAG_MIN)
+            && row
+                .partition
+                .as_ref()
+                .is_some_and(|place| !facts.deletions.covers(place))
+    })
+    .then(|| keys::WORSE_NO_LOG_STARTS.into())
 }
 
 /// A topic that groups read and that was created again is a problem of its logs, unless the cluster was wiped.

@@ -8,6 +8,7 @@
 //! |---|---|---|
 //! | `topic-lost` | A topic is gone or has a new id | `logs.rs` |
 //! | `log-truncated` | A log end offset is lower | `logs.rs` |
+//! | `records-deleted` | A log starts after a committed offset | `changes/deletions.rs` |
 //! | `offset-lost`, `offset-reset` | A committed offset is gone or lower | `changes/history.rs` |
 //! | `rollout-unfinished` | Kubernetes has pods of kaas left to create, replace or delete | `rollout.rs` |
 //! | `partition-offline`, `below-min-isr` | A partition is described without a leader, or refuses writes | `findings.rs` |

@@ -1,6 +1,6 @@
 //! What `worse` can find, with the code and the subjects of each fault.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_input::copy::Rollout;
@@ -144,6 +144,12 @@ pub enum Fault {
         topic: Arc<str>,
         partitions: BTreeSet<u32>,
     },
+    /// In each of these partitions, so many records were deleted before the group read them.
+    Deleted {
+        group: Arc<str>,
+        topic: Arc<str>,
+        partitions: BTreeMap<u32, u64>,
+    },
     Finding(Box<Finding>),
     Lagging(Lagging),
     /// A live kaas broker has stored no commit of the listed groups for `age_ms`.
@@ -228,6 +234,7 @@ impl Fault {
                 ..
             } => HarmKind::TopicOffline,
             Self::Log { .. } => HarmKind::LogTruncated,
+            Self::Deleted { .. } => HarmKind::RecordsDeleted,
             Self::Offsets { first, .. } if first.after.is_none() => HarmKind::OffsetLost,
             Self::Offsets { .. } => HarmKind::OffsetReset,
             Self::KaasBroker { .. } | Self::KafkaBroker { .. } => HarmKind::BrokerNotBack,
@@ -334,6 +341,7 @@ impl Fault {
             | Self::KaasBroker { .. }
             | Self::KafkaBroker { .. }
             | Self::Log { .. }
+            | Self::Deleted { .. }
             | Self::ProducerIds { .. }
             | Self::Topics { .. }
             | Self::StreamsStopped(_)
@@ -403,6 +411,9 @@ impl Fault {
             Self::Differs(cause) => return cause.differences().map(Difference::subject).collect(),
             Self::Log { topic, .. } | Self::FewerReplicas { topic, .. } => {
                 named(Field::Topic, topic)
+            }
+            Self::Deleted { group, topic, .. } => {
+                named(Field::Group, group).with(Field::Topic, topic.clone())
             }
             Self::Lagging(Lagging { group, topic, .. }) => {
                 named(Field::Group, group).with(Field::Topic, topic.clone())

@@ -50,6 +50,7 @@ impl Fault {
                     .with("which", <&str>::from(damage))
                     .with("items", items)
             }
+            Self::Deleted { .. } => self.named(keys::WORSE_DELETED_REASON),
             Self::Finding(finding) => finding.cited(),
             Self::Lagging(lagging) => {
                 let key = match lagging.case {
@@ -156,6 +157,22 @@ impl Fault {
             Self::Lagging(Lagging { group, topic, .. }) => {
                 message.with("group", &**group).with("topic", &**topic)
             }
+            Self::Deleted {
+                group,
+                topic,
+                partitions,
+            } => message
+                .with("group", &**group)
+                .with(
+                    "count",
+                    partitions
+                        .values()
+                        .fold(0, |sum: u64, count| sum.saturating_add(*count)),
+                )
+                .with(
+                    "items",
+                    listed_partitions(partitions.keys().map(|index| (&**topic, *index))),
+                ),
             Self::SilentBroker { id, .. } => message.with("broker", id.as_str()),
             Self::RestartedAgain { id, count, system } => message
                 .with("broker", id.as_str())

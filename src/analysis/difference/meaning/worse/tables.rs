@@ -108,6 +108,7 @@ impl Regressions {
             }))
             .chain(traffic::problems(facts))
             .chain(logs::problems(facts, last))
+            .chain(logs::deleted_records(facts))
             .chain(findings::around(findings, progress))
             .chain(replicas::reduced(
                 both,
@@ -160,6 +161,7 @@ impl Regressions {
     fn add_unseen(&mut self, facts: TableFacts<'_>) {
         let ([old, new], [_, after]) = (facts.extras, facts.whole);
         self.unseen = unseen::all(after, new);
+        self.unseen.extend(logs::unseen_deletions(facts));
         if old.quorum.is_some() {
             self.coverage.missing.extend(unseen::controllers(new));
         }

@@ -1,0 +1,17 @@
+//! Reads the output of `kafka-get-offsets --time -2`, which has the first offset of each log.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+/// A line is `topic:partition:offset`. The start of a partition without such a line is unknown.
+pub(super) fn read(text: &str) -> BTreeMap<(Arc<str>, u32), u64> {
+    let rows = text.lines().filter_map(|line| {
+        let (topic, numbers) = line.trim().split_once(':')?;
+        let (partition, offset) = numbers.split_once(':')?;
+        Some((
+            (topic.into(), partition.parse().ok()?),
+            offset.parse().ok()?,
+        ))
+    });
+    rows.collect()
+}
