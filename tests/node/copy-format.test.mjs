@@ -149,7 +149,10 @@ test("a copy of kaas by release d6d55a7e opens whole, with its StatefulSet", () 
     ],
   );
   assert.deepEqual([brokers.length, assignmentVersion], [3, 22]);
-  assert.match(plan, /guard --release blue -n staging --consumers-stopped --expect-restart -- kubectl -n staging delete pod brokers-2/);
+  assert.match(
+    plan,
+    /guard --release blue -n staging --consumers-stopped --expect-restart -- kubectl -n staging delete pod brokers-2/,
+  );
 });
 
 test("a snapshot of Kafka by release d5295ecc opens whole", () => {
@@ -170,5 +173,8 @@ test("a snapshot of kaas by release d5295ecc opens whole", () => {
     groups.find(({ groupId }) => groupId === "billing").offsets.map(({ offset }) => offset),
     ["6069", "6068", "5839"],
   );
-  assert.match(plan, /guard --release prod -n kafka --consumers-stopped --expect-restart -- kubectl -n kafka delete pod prod-kaas-2/);
+  assert.match(
+    plan,
+    /guard --release prod -n kafka --consumers-stopped --expect-restart -- kubectl -n kafka delete pod prod-kaas-2/,
+  );
 });

@@ -159,6 +159,7 @@ harms! {
     ProducerFiles        { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: No }
     UnreadSlot           { urgency: Check,   restart: Allows, outage: No,       stage: Rest, loss: No }
     UnreadFile           { urgency: Check,   restart: Allows, outage: No,       stage: Rest, loss: No }
+    DangerousSetting     { urgency: ActSoon, restart: Allows, outage: No,       stage: Brokers, loss: No }
     NoRedundancy         { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: No }
     FewReplicas          { urgency: ActSoon, restart: Allows, outage: No,       stage: Rest, loss: No }
     Mismatch             { urgency: Check,   restart: Allows, outage: No,       stage: Rest, loss: No }
@@ -191,8 +192,6 @@ harms! {
                            only_in: Some(System::Kaas), steps: &[Say(WORSE_DO_PRODUCERS)] }
     ProducerIdsReset     { urgency: ActSoon, restart: Allows, outage: No,       stage: Files, loss: Past,
                            only_in: Some(System::Kaas), steps: &[StopExposed, Run(WORSE_DO_NEXT_BLOCK, Action::NextBlock), Run(STEP_RESTART_BROKER, Action::Restart), START_CONSUMERS] }
-    DangerousSetting     { urgency: ActNow,  restart: Allows, outage: No,       stage: Brokers, loss: No,
-                           only_in: Some(System::Kafka), steps: &[Unless(WORSE_UNLESS_SETTING), Say(WORSE_DO_SET_BACK)] }
     RestartedAgain       { urgency: ActNow,  restart: Allows, outage: No,       stage: Brokers, loss: Past,
                            only_in: None, steps: &[Say(WORSE_DO_FIND_CRASH)] }
     DownTogether         { urgency: Check,   restart: Allows, outage: No,       stage: Rest, loss: Past,

@@ -8,6 +8,7 @@ mod lag;
 pub(crate) mod replicas;
 pub(crate) mod replication;
 mod report;
+pub(crate) mod settings;
 mod unchecked;
 #[doc(hidden)]
 pub mod unseen;

@@ -134,6 +134,7 @@ impl<'t> Analysis<'t> {
         let replicas = Replicas::of(tables, extras);
         findings.extend(replication::of_topics(&judged, &replicas, ignore));
         findings.extend(controllers::findings(extras, ignore));
+        findings.extend(super::settings::findings(&judged, extras, ignore));
         findings.sort_by_cached_key(|finding| finding.kind.rank().0);
         let judged = ignore.without_lag(judged);
         let count = |severity| {

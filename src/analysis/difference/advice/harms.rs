@@ -289,6 +289,7 @@ pub(super) fn steps(problem: &Problem) -> Vec<Step> {
             ..
         } => return known.steps(shared::RESEND_RECORDS),
         Fault::QuorumInterrupted { .. } => return catalog::CONTROLLER_BEHIND.step_templates(),
+        Fault::Differs(_) => return catalog::DANGEROUS_SETTING.step_templates(),
         Fault::Gap(_) => return only(Remedy::CheckGap),
         Fault::Halted(Halted {
             broker: Some(id), ..

@@ -154,7 +154,7 @@ harm-repair = { $variant ->
     [volume-went-back] Check the volume
     [offsets-topic-grown] Save the offsets before any restart
     [unlisted-leader] Give the partitions a leader
-    [dangerous-setting] Set the value back
+    [dangerous-setting] Correct the setting
     [restarted-again] Find why the broker stops
     [down-together] Stop fewer brokers at once
     [partition-stopped] Check the writes
@@ -786,6 +786,7 @@ verdict-worst = { $problem ->
     [quorum] The controllers have no quorum
     [controller] A controller is down or behind
     [reassignment] A reassignment of partitions is running
+    [dangerous-setting] A setting puts records at risk
    *[idle] Members have no partitions in { $groups }
 }
 verdict-groups = { $count ->

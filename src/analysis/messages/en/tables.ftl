@@ -100,6 +100,14 @@ finding-reassignment-running = A reassignment is running for { $items }.{ $count
 finding-reassignment-running-advice =
     .action = Wait until no reassignment is listed before you stop a broker.
     .note = A new replica cannot take over until it is in sync.
+finding-dangerous-setting = { $field } is { $number } for { $count ->
+    [one] topic
+   *[other] topics
+} { $items }. { $rest }
+finding-dangerous-setting-advice =
+    .condition = Skip this if the value is intended.
+    .action = Correct the value where it is set: on the topic, in the configuration of the brokers that have it, or in the cluster's dynamic defaults.
+    .note = A value from a broker's configuration file applies after its restart. Records that were deleted do not come back.
 finding-controller-behind = { $count ->
     [one] Controller { $items } is
    *[other] Controllers { $items } are
@@ -968,11 +976,7 @@ worse-restarted-reason = { $which ->
 worse-too-many = more brokers were down than the step explains
 worse-voters-reason = The voters went from { $before } to { $after }.
 worse-unless-voters = Skip this if the voters were removed on purpose.
-worse-unless-setting = Skip this if the setting was changed on purpose.
 worse-unless-quiet = Skip this if the producers have no records for these partitions.
-worse-do-set-back =
-    .action = Set the value back where it was changed: in the configuration of the brokers that have it, or in the cluster's dynamic defaults.
-    .note = A value from a broker's configuration file applies after its restart. Records that were deleted do not come back.
 worse-do-check-writes = Look for failed writes to these partitions in the logs of their producers and their leader.
 worse-do-check-listener = Check that the consumers can reach broker { $broker } at the address in its advertised.listeners.
 worse-do-find-crash =

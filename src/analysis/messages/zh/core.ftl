@@ -154,7 +154,7 @@ harm-repair = { $variant ->
     [volume-went-back] 检查卷
     [offsets-topic-grown] 在任何重启之前保存 Offset
     [unlisted-leader] 为分区指定 Leader
-    [dangerous-setting] 改回原来的值
+    [dangerous-setting] 更正该设置
     [restarted-again] 查明 broker 停止的原因
     [down-together] 减少同时停止的 broker
     [partition-stopped] 检查写入
@@ -755,6 +755,7 @@ verdict-worst = { $problem ->
     [quorum] 控制器已失去仲裁
     [controller] 有控制器已停止或落后
     [reassignment] 分区重分配正在进行
+    [dangerous-setting] 有一项设置使消息面临风险
    *[idle] { $groups }有成员未分配到分区
 }
 verdict-groups = { $count } 个消费者组

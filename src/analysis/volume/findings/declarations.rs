@@ -289,6 +289,8 @@ kinds! {
         messages: [FINDING_CONTROLLER_BEHIND, FINDING_CONTROLLER_BEHIND_ADVICE], steps: &[Advice(Quorum)] }
     REASSIGNMENT_RUNNING { code: InJsonOf(UNDER_REPLICATED), severity: Warning, harm: Reassignment, effect: Fragile, row: "",
         messages: [FINDING_REASSIGNMENT_RUNNING, FINDING_REASSIGNMENT_RUNNING_ADVICE], steps: &[Advice(Reassignments)] }
+    DANGEROUS_SETTING { code: InJsonOf(OFFSETS_NO_REDUNDANCY), severity: Warning, harm: DangerousSetting, effect: Fragile, row: "",
+        messages: [FINDING_DANGEROUS_SETTING, FINDING_DANGEROUS_SETTING_ADVICE], steps: &[Advice(Nothing)] }
     HOT_OFFSETS_PARTITION { code: Of(COORDINATORS_SKEWED), severity: Warning, harm: Skewed, effect: Uneven, row: "",
         messages: [FINDING_COORDINATORS_SKEWED_HOT_PARTITION, FINDING_COORDINATORS_SKEWED_HOT_PARTITION_ADVICE], steps: &[Advice(OffsetsTopic(""))] }
 }

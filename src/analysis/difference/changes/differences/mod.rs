@@ -13,7 +13,6 @@
 //! Each comparison in [`tables`] and [`volumes`] takes its struct apart, so that a new field must be classified.
 //! A field that is skipped there is in this list, or has a rule in `meaning/worse` that names it.
 
-mod settings;
 pub mod tables;
 pub mod volumes;
 
@@ -30,6 +29,7 @@ use orrery_model::base::collect::grouped;
 use crate::answer::{HarmKind, then};
 use crate::ignore::{Field, Subject};
 use crate::keys;
+use crate::tables::settings;
 use crate::wording::listed;
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]

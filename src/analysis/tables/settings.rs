@@ -1,8 +1,20 @@
-//! The changes of a topic's settings that delete or refuse records, or weaken durability.
+//! The settings of a topic that delete or refuse records, or weaken durability.
 
+use std::collections::BTreeSet;
+
+use orrery_input::copy::Extras;
+use orrery_input::tables::Tables;
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Message;
 
+use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
+use crate::volume::{Finding, catalog};
+use crate::wording::listed;
+
+/// With a shorter retention, an ordinary incident of a consumer loses records.
+const RETENTION_MS_MIN: u64 = 3_600_000;
 
 /// The limits that do harm when they fall, each with Kafka's default. A negative value is no limit.
 const LIMITS: [(&str, i64); 6] = [
@@ -41,7 +53,46 @@ pub fn is_dangerous(field: &str, values: &[Option<String>; 2]) -> bool {
     }
 }
 
-/// What a dangerous change of this setting can do.
+/// The values that are dangerous whatever they were before, in the topics that groups read. One finding has all topics with a value.
+pub fn findings(tables: &Tables, extras: &Extras, ignore: &mut Ignore) -> Vec<Finding> {
+    let kind = catalog::DANGEROUS_SETTING;
+    let subject = |name: &str| Subject::of(Field::Topic, name).with(Field::Code, kind.name());
+    let rows = tables.groups.values().flat_map(|group| &group.offsets);
+    let read = BTreeSet::from_iter(rows.filter_map(|row| Some(&row.partition.as_ref()?.0)));
+    let mut found = Vec::new();
+    for (name, topic) in extras.topics.iter().filter(|(name, _)| read.contains(name)) {
+        let settings = topic.settings().unwrap_or_default();
+        let deletes = settings
+            .get("cleanup.policy")
+            .is_none_or(|policy| policy.contains("delete"));
+        for (field, value) in settings {
+            let is_dangerous = match field {
+                "retention.ms" => {
+                    deletes && value.parse().is_ok_and(|ms: u64| ms < RETENTION_MS_MIN)
+                }
+                "unclean.leader.election.enable" => value == "true",
+                _ => false,
+            };
+            if is_dangerous && !ignore.exempt(&subject(name)) {
+                found.push(((field, value), (name, &topic.at)));
+            }
+        }
+    }
+    let findings = grouped(found)
+        .into_iter()
+        .filter_map(|((field, value), topics)| {
+            let finding = Finding::in_tables(kind, topics.first()?.1)
+                .with("field", field)
+                .with("number", value)
+                .with("count", u32_of(topics.len()))
+                .with("items", listed(topics.iter().map(|(name, _)| name)))
+                .with("rest", vec![danger(field)]);
+            Some(finding.in_parts(topics.iter().map(|(name, _)| subject(name))))
+        });
+    findings.collect()
+}
+
+/// What a dangerous value of this setting can do.
 pub fn danger(field: &str) -> Message {
     let effect = match field {
         "min.insync.replicas" => "replicas",
