@@ -139,6 +139,7 @@ impl ComparedTables {
             interruptions: &history.interruptions,
             deletions: &history.deletions,
             gaps: &history.gaps,
+            former_findings: &history.former_findings,
             earlier: earlier.map(|(tables, _)| tables),
             is_guarded,
         };

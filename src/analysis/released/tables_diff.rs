@@ -213,6 +213,7 @@ impl TrendConditions {
             offsets: &changes.offsets(&history, tables, &none, false),
             interruptions: &history.interruptions,
             gaps: &history.gaps,
+            former_findings: &history.former_findings,
             deletions: &history.deletions,
             counters: &history.counters,
             earlier: None,

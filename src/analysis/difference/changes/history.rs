@@ -20,6 +20,7 @@ use super::interruptions::Interruptions;
 use super::moves::Moves;
 use super::offsets::{OffsetChange, OffsetDiff};
 use super::reading::{Reading, TableReader, Value, VolumeReader};
+use crate::ignore::Subject;
 
 #[derive(Default)]
 pub struct OffsetHistory {
@@ -32,6 +33,8 @@ pub struct OffsetHistory {
     pub(crate) deletions: Deletions,
     pub(crate) gaps: Gaps,
     pub(crate) moves: Moves,
+    /// What the findings of a guard's copies from before the step were about.
+    pub(crate) former_findings: BTreeSet<Subject>,
 }
 
 #[derive(Default)]

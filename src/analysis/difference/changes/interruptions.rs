@@ -19,6 +19,9 @@ pub struct Interruptions {
     pub settings: BTreeSet<Difference>,
     /// How often the copies have shown each Kafka broker leave the in-sync replicas.
     pub stops: BTreeMap<String, u32>,
+    /// How often the copies have shown a new active controller of Kafka, and the last one.
+    pub controller_changes: u32,
+    controller: Option<u32>,
     /// The Kafka brokers that were out of sync in the last whole copy.
     unsynced: BTreeSet<String>,
     /// The largest set of brokers that were down at the same time.
@@ -71,6 +74,10 @@ impl Interruptions {
                 self.add_outage(before, state);
             }
         }
+    }
+
+    pub fn add_controller(&mut self, former: u32, id: u32) {
+        self.controller_changes += u32::from(self.controller.replace(id).unwrap_or(former) != id);
     }
 
     pub fn add_unsynced(&mut self, brokers: BTreeSet<String>) {

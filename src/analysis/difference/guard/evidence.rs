@@ -178,10 +178,14 @@ impl Evidence {
             interruptions.add_unsynced(down.clone());
         }
         interruptions.add_down(down);
+        let controllers = [before, copy].map(|copy| Controllers::of(&copy.extras));
+        if let [Some(old), Some(new)] = &controllers {
+            interruptions.add_controller(old.leader, new.leader);
+        }
         let restarted = &mut interruptions.restarted;
         restarted.extend(absent.into_iter().map(|(id, _)| id));
         restarted.extend(regressions.followers.iter().map(u32::to_string));
-        if let [Some(old), Some(new)] = [before, copy].map(|copy| Controllers::of(&copy.extras)) {
+        if let [Some(old), Some(new)] = controllers {
             restarted.extend(old.restarted_by(&new).map(u32::to_string));
         }
         restarted.extend(before.extras.changed_pods(&copy.extras));

@@ -49,6 +49,7 @@ use self::recovery::{Observation, Recovery};
 use self::rollout::RolloutWatch;
 use self::stopped::StoppedConsumers;
 use crate::answer::System;
+use crate::difference::meaning::worse::findings::lasting_subjects;
 use crate::ignore::Ignore;
 
 /// The time between the starts of two copies. A consumer of kaas replaces an erased offset within seconds.
@@ -184,6 +185,8 @@ impl Guard {
             Phase::Prepare(preparation) => {
                 let earlier = preparation.earlier(&copy);
                 let mut blocking = self.evidence.record_losses(None, [&earlier, &copy])?;
+                (self.evidence.history.former_findings)
+                    .extend(lasting_subjects(&blocking.problems));
                 blocking.problems.retain(|problem| problem.blocks_restart());
                 let ignore = &self.evidence.ignore;
                 blocking

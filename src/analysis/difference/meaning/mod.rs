@@ -6,6 +6,8 @@ pub mod judgement;
 pub mod trend;
 pub mod worse;
 
+use std::collections::BTreeSet;
+
 use orrery_input::copy::Extras;
 use orrery_input::tables::Tables;
 use orrery_model::base::json::quoted;
@@ -17,6 +19,7 @@ use super::changes::gaps::Gaps;
 use super::changes::interruptions::Interruptions;
 use super::changes::offsets::OffsetDiff;
 use super::changes::tables::TableChanges;
+use crate::ignore::Subject;
 use crate::wording::listed;
 
 /// What the conditions are checked against in two sets of tables.
@@ -34,6 +37,7 @@ pub struct TableFacts<'a> {
     pub interruptions: &'a Interruptions,
     pub deletions: &'a Deletions,
     pub gaps: &'a Gaps,
+    pub former_findings: &'a BTreeSet<Subject>,
     pub earlier: Option<&'a Tables>,
     pub is_guarded: bool,
 }

@@ -483,3 +483,34 @@ fn a_member_may_delete_what_it_has_read_between_the_calls_of_one_copy() {
         at.extras.log_starts.insert(("t0".into(), 0), start);
     });
 }
+
+#[test]
+fn a_finding_that_an_earlier_copy_shows_is_not_blamed_on_the_step() {
+    for (was_shown, exit_code, said) in [(true, 0, "offset-beyond-end"), (false, 1, "Failed")] {
+        check(600, exit_code, said, |at| {
+            let row = &mut at.group(0).offsets[0];
+            (row.committed, row.end, row.lag) = (Some(50), None, None);
+            if at.after.is_some() || was_shown && at.now == 10 {
+                at.group(0).offsets[0].end = Some(40);
+            }
+        });
+    }
+}
+
+#[test]
+fn a_backlog_that_vanishes_without_members_is_named() {
+    check(600, 0, "\"app-0\" may have skipped records", |at| {
+        at.set(0, Some(at.after.map_or(100, |_| 900)), Some(900));
+        at.group(0).offsets[0].member = None;
+        at.group(0).state = Some("Empty".to_owned());
+    });
+}
+
+#[test]
+fn a_group_that_was_empty_before_the_step_is_no_change_to_review() {
+    check(600, 0, "nothing got worse", |at| {
+        at.set(0, Some(100), Some(at.now * 100));
+        at.group(0).offsets[0].member = None;
+        at.group(0).state = Some("Empty".to_owned());
+    });
+}

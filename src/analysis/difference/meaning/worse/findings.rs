@@ -47,6 +47,24 @@ fn compare(finding: Finding, old: &BTreeSet<Subject>) -> Problem {
     problem
 }
 
+/// What the findings are about that do not hold a restart. Some show only now and then, as while a transaction is open.
+pub fn lasting_subjects(problems: &[Problem]) -> impl Iterator<Item = Subject> {
+    let findings = problems
+        .iter()
+        .filter(|problem| kind(problem).is_some() && !problem.blocks_restart());
+    findings.flat_map(|problem| problem.fault.subjects())
+}
+
+/// A finding is no harm of the step if a copy from before the first has shown it.
+pub fn excuse(findings: &mut [Problem], former: &BTreeSet<Subject>) {
+    for problem in findings
+        .iter_mut()
+        .filter(|one| one.subjects.iter().all(|subject| former.contains(subject)))
+    {
+        problem.status = Status::Known;
+    }
+}
+
 /// Puts the errors among `findings` before `others`, and the warnings after them.
 pub fn around(findings: Vec<Problem>, others: Vec<Problem>) -> impl Iterator<Item = Problem> {
     let is_error =

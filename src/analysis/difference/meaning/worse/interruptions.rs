@@ -3,12 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::copy::Tool;
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::Message;
 
-use super::problem::{Fault, Problem, Status};
+use super::problem::{CONTROLLER_UNSTABLE, Fault, Problem, Status};
 use crate::answer::System;
 use crate::difference::changes::gaps::Sign;
 use crate::difference::changes::interruptions::{Interruption, Interruptions};
 use crate::difference::meaning::TableFacts;
+use crate::keys;
 use crate::tables::controllers::{Controllers, is_quorum_lost};
 use crate::tables::replicas::{Replicas, State};
 
@@ -56,6 +59,10 @@ pub fn problems(
         .chain(quorum)
         .chain(restarted_again(interruptions.stops.clone(), System::Kafka))
         .chain(down_together(&interruptions))
+        .chain(unstable_controller(
+            interruptions.controller_changes.into(),
+            u64_of(interruptions.restarted.len()),
+        ))
         .collect()
 }
 
@@ -85,6 +92,20 @@ fn gap(facts: TableFacts<'_>, first: &Replicas, interruptions: &Interruptions) -
 pub fn down_together(interruptions: &Interruptions) -> Option<Problem> {
     let brokers = interruptions.unexplained_brokers()?.clone();
     Some(Problem::new(Status::Worse, Fault::DownTogether(brokers)))
+}
+
+/// Each restart explains one change of the active controller, and its election can need a second round.
+pub fn unstable_controller(changes: u64, restarts: u64) -> Option<Problem> {
+    let message = Message::new(keys::WORSE_CONTROLLER_UNSTABLE).with("count", changes);
+    (changes > restarts.max(1) + 1).then(|| {
+        Problem::new(
+            Status::Changed,
+            Fault::Change {
+                code: CONTROLLER_UNSTABLE,
+                message,
+            },
+        )
+    })
 }
 
 /// `stops` says how often each broker has gone down.

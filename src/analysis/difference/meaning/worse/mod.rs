@@ -32,6 +32,7 @@
 //! | `dangerous-setting`, `unexplained-difference`, those of routine | A value differs, and no restart explains that | `differing.rs` |
 //! | `partitions-added`, `partitions-unread` | A group has offsets in further partitions of a topic, or lacks new ones | `added.rs` |
 //! | `backlog-vanished`, `writes-stopped` | Reads are far faster than before the step, or writes far slower | `traffic.rs` |
+//! | `controller-unstable` | The controller has changed more often than nodes have restarted | `interruptions.rs` |
 //! | `moved-without-restart` | kaas groups have moved, and no pod has restarted | `volumes.rs` |
 //! | `idle-group-moved` | A kaas group has a new coordinator and no new commit | `volumes.rs` |
 //! | That of a finding | `analyze` finds a warning | `findings.rs` |
@@ -44,7 +45,7 @@ pub mod baseline;
 mod brokers;
 mod consumption;
 mod differing;
-mod findings;
+pub mod findings;
 pub mod halted;
 mod interruptions;
 mod layout;

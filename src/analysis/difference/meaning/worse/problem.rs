@@ -22,6 +22,8 @@ use crate::volume::{Finding, catalog};
 
 pub(crate) use crate::ignore::CONSUMPTION_STOPPED;
 pub const PROGRESS_UNKNOWN: &str = "progress-unknown";
+pub const BACKLOG_VANISHED: &str = "backlog-vanished";
+pub const CONTROLLER_UNSTABLE: &str = "controller-unstable";
 /// If a broker lags in more topics than this, one entry of `--ignore` stands for all.
 const TOPICS_NAMED_MAX: usize = 5;
 
@@ -269,7 +271,11 @@ impl Fault {
     pub fn rank(&self) -> Rank {
         match self {
             Self::Differs(cause) => cause.first.rank(),
-            Self::Standstill(_) => Rank::Danger,
+            Self::Standstill(_)
+            | Self::Change {
+                code: BACKLOG_VANISHED | CONTROLLER_UNSTABLE,
+                ..
+            } => Rank::Danger,
             _ => Rank::Unknown,
         }
     }
@@ -363,7 +369,7 @@ impl Fault {
         Subject::of_group(group, HarmKind::OffsetsAtRisk.code())
     }
 
-    fn subjects(&self) -> Vec<Subject> {
+    pub(super) fn subjects(&self) -> Vec<Subject> {
         let named = |field, name: &str| Subject::of(field, name).with(Field::Code, self.code());
         vec![match self {
             Self::Finding(finding) => return finding.subjects(),

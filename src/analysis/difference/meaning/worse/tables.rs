@@ -62,7 +62,20 @@ impl Regressions {
             interruptions::problems(facts, both, followers.iter().copied().chain(absent));
         worse.followers = followers;
         let replicas = replicas::problems(facts, both, &brokers, ignore);
-        let findings = findings::of_tables(facts, &brokers);
+        let mut findings = findings::of_tables(facts, &brokers);
+        findings::excuse(&mut findings, facts.former_findings);
+        if let Some(earlier) = facts.earlier.filter(|_| !facts.is_guarded) {
+            let only_earlier = TableFacts {
+                whole: [earlier; 2],
+                judged: [earlier; 2],
+                ..facts
+            };
+            let former = findings::of_tables(only_earlier, &[]);
+            findings::excuse(
+                &mut findings,
+                &findings::lasting_subjects(&former).collect(),
+            );
+        }
         let reported = findings::lagging_groups(&findings);
         let (mut progress, mut finished) = (Vec::new(), Vec::new());
         for (group, consumption) in facts.groups.iter().zip(consumption) {

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::problem::Problem;
+use super::problem::{BACKLOG_VANISHED, Problem};
 use crate::difference::changes::progress::{COMMIT_MS_MAX, Flow, GroupPair, WAITING_MIN};
 use crate::difference::meaning::{TableFacts, listed_groups};
 use crate::keys;
@@ -42,13 +42,31 @@ pub fn problems(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
             }
         }
     }
-    let jumps = Problem::change(
-        "backlog-vanished",
-        keys::WORSE_JUMPED,
-        listed_groups(jumped),
-    );
+    let jumps = Problem::change(BACKLOG_VANISHED, keys::WORSE_JUMPED, listed_groups(jumped));
     let drops = Problem::change("writes-stopped", keys::WORSE_WRITES, Some(listed(quiet)));
-    jumps.into_iter().chain(drops)
+    let idle = Problem::change(
+        BACKLOG_VANISHED,
+        keys::WORSE_JUMPED_IDLE,
+        listed_groups(jumped_without_members(facts)),
+    );
+    jumps.into_iter().chain(idle).chain(drops)
+}
+
+/// A job that assigns its own partitions has no members either, but the earlier copy shows it reading.
+fn jumped_without_members(facts: TableFacts<'_>) -> impl Iterator<Item = &String> {
+    let [before, after] = facts.judged;
+    after.groups.iter().filter_map(move |(id, new)| {
+        let old = before
+            .groups
+            .get(id)
+            .filter(|old| old.is_stopped() && new.is_stopped())?;
+        let former = facts
+            .earlier
+            .and_then(|earlier| GroupPair::since(earlier, id, old)?.total);
+        let total = GroupPair::new(id, [old, new], None).total?;
+        let has_vanished = total.before >= LAG_MIN && total.after < total.before / JUMP;
+        (has_vanished && former.is_none_or(|former| former.consumed == 0)).then_some(id)
+    })
 }
 
 fn by_topic<'g>(pair: &GroupPair<'g>) -> BTreeMap<&'g str, Flow> {

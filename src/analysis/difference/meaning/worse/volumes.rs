@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use orrery_input::copy::Extras;
 use orrery_input::volume::{Content, Volume};
-use orrery_model::base::cast::u32_of;
+use orrery_model::base::cast::{u32_of, u64_of};
 use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::WallTime;
@@ -97,6 +97,15 @@ impl Regressions {
             ),
             (after, &report),
         ]);
+        findings::excuse(&mut findings, &history.former_findings);
+        if let Some((earlier, extras)) = inputs.earlier.filter(|_| inputs.history.is_none()) {
+            let report = LazyReport::of_copy(earlier, extras, options(extras.time), none);
+            let former = findings::of_volumes([(earlier, &report); 2]);
+            findings::excuse(
+                &mut findings,
+                &findings::lasting_subjects(&former).collect(),
+            );
+        }
         let groups = Message::new(keys::COVERAGE_GROUPS).with("count", report.report.totals.groups);
         worse.coverage.read.push(groups);
 
@@ -186,6 +195,7 @@ impl Regressions {
                 System::Kaas,
             ))
             .chain(interruptions::down_together(&history.interruptions))
+            .chain(unstable_controller(inputs.pair, inputs.extras))
             .chain(differing::problems(
                 differences::volumes::between(inputs.pair, inputs.extras),
                 |_| false,
@@ -199,6 +209,19 @@ impl Regressions {
         worse.add_problems(offsets, problems, ignore);
         worse
     }
+}
+
+/// Each new controller raises the epoch. Without the pods, every broker may have restarted once.
+fn unstable_controller(volumes: [&Volume; 2], [old, new]: [&Extras; 2]) -> Option<Problem> {
+    let [former, last] = volumes.map(Volume::accepted);
+    let changes = last?
+        .controller_epoch
+        .checked_sub(former?.controller_epoch)?;
+    let restarts = match old.pods.is_some() && new.pods.is_some() {
+        true => old.restarts_by(new).into_values().map(u64::from).sum(),
+        false => u64_of(former?.brokers.len()),
+    };
+    interruptions::unstable_controller(changes.try_into().ok()?, restarts)
 }
 
 /// Names the running groups that moved between two distant copies.
