@@ -1,26 +1,38 @@
 // @ts-check
-// Loads the two parts of core.wasm that `kaas-orrery/inline` embeds. xtask/src/inline.rs explains them.
+// Loads the parts of core.wasm that `kaas-orrery/inline` embeds. xtask/src/inline.rs explains them.
 import { loadSync } from "./core.js";
-import * as encoded from "./core-base64.js";
+import { parts } from "./core-base64.js";
 import { moreImports } from "./core-glue.js";
 
-/** Instantiates the first module. The second follows when one of its functions is first called. */
+/** Instantiates the first part. Each other one follows when one of its functions is first called. */
 export function loadInline() {
-  /** @type {Record<string, Function> | undefined} */
-  let second;
-  const instantiateSecond = () => {
-    const module = new WebAssembly.Module(bytesOf(encoded.second));
-    return /** @type {Record<string, Function>} */ (new WebAssembly.Instance(module, { first }).exports);
+  /** @type {Record<string, Function>[]} */
+  const loaded = [];
+  /** @param {number} index */
+  const exportsOf = (index) => {
+    if (loaded[index]) return loaded[index];
+    // Most calls go to earlier parts, and are fastest without a function in between.
+    const imports = parts.map((_, other) => [`part${other}`, other < index ? exportsOf(other) : onDemand(other)]);
+    const { exports } = new WebAssembly.Instance(
+      new WebAssembly.Module(bytesOf(parts[index])),
+      Object.fromEntries(imports),
+    );
+    loaded[index] = /** @type {Record<string, Function>} */ (exports);
+    return loaded[index];
   };
-  /** @param {string} name */
-  const forward =
-    (name) =>
-    (/** @type {unknown[]} */ ...args) => {
-      second ??= instantiateSecond();
-      return second[name](...args);
-    };
-  moreImports.second = new Proxy({}, { get: (_, name) => forward(String(name)) });
-  const first = loadSync(bytesOf(encoded.first));
+  /** @param {number} index */
+  const onDemand = (index) =>
+    new Proxy(
+      {},
+      {
+        get:
+          (_, name) =>
+          (/** @type {unknown[]} */ ...args) =>
+            exportsOf(index)[String(name)](...args),
+      },
+    );
+  for (let index = 1; index < parts.length; index++) moreImports[`part${index}`] = onDemand(index);
+  loaded[0] = /** @type {Record<string, Function>} */ (loadSync(bytesOf(parts[0])));
 }
 
 /**

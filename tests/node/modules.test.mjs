@@ -21,18 +21,18 @@ const MOCK_FETCH = `
 `;
 
 for (const entry of ["node.js", "inline.js"]) {
-  test(`${entry} instantiates one module and works without init()`, () => {
+  test(`${entry} works without init(), which instantiates nothing more`, () => {
     const countInstances = `
       seen.instances = 0;
       WebAssembly.Instance = class extends WebAssembly.Instance {
         constructor(...args) { super(...args); seen.instances++; }
       };
     `;
-    assert.deepEqual(run(entry, `${USE} await orrery.init();`, countInstances), { ...USED, instances: 1 });
+    assert.deepEqual(run(entry, `${USE} seen.instances = 0; await orrery.init();`, countInstances), { ...USED, instances: 0 });
   });
 }
 
-test("inline.js loads its second module on first use, and gives the results of node.js", () => {
+test("inline.js loads its further parts on first use, and gives the results of node.js", () => {
   const setup = `
     let instances = 0;
     WebAssembly.Instance = class extends WebAssembly.Instance {
@@ -42,8 +42,9 @@ test("inline.js loads its second module on first use, and gives the results of n
   `;
   const script = `
     const scenario = read("scenarios/clients/client-crash-is-missed-after-the-session.json");
-    seen.simulated = [orrery.coordinatorFor("g", { brokers: ["a"], alive: ["a"] }), orrery.runScenario(scenario)];
+    seen.routed = orrery.coordinatorFor("g", { brokers: ["a"], alive: ["a"] });
     seen.instances = [instances];
+    seen.simulated = orrery.runScenario(scenario);
     const files = [{ path: "assignment.json", kind: "file", text: read("cases/inputs/clean/assignment.json") }];
     seen.analyzed = [orrery.analyze(files), orrery.plan(files, { restart: "all" }), orrery.compareDeployment({ consumers: 2 })];
     seen.diagnosed = orrery.diagnose(read("cases/logs/reports/01/input.log"));
@@ -51,7 +52,9 @@ test("inline.js loads its second module on first use, and gives the results of n
     try { orrery.runScenario("{"); } catch (error) { seen.error = error.message; }
     seen.instances.push(instances);
   `;
-  assert.deepEqual(run("inline.js", script, setup), { ...run("node.js", script, setup), instances: [1, 2] });
+  const { instances, ...results } = run("inline.js", script, setup);
+  assert.deepEqual({ ...results, instances: [1, 1] }, run("node.js", script, setup));
+  assert.ok(instances[0] === 1 && instances[1] > 1, `${instances}`);
 });
 
 test("inline.js works without a native base64 decoder", () => {

@@ -5,6 +5,7 @@ import { basename, dirname, resolve } from "node:path";
 
 import { build } from "esbuild";
 
+import { inlineParts } from "./inline.js";
 import { notices } from "./notices.js";
 import { scenarioTypes } from "./scenario-types.js";
 import { replaceOnce } from "./text.js";
@@ -38,10 +39,8 @@ export async function buildPackage(siteInputs) {
   }
   writeFileSync("npm/dist/scenario.d.ts", await scenarioTypes());
   // Uncompressed, so that `kaas-orrery/inline` stays synchronous: browsers only inflate asynchronously.
-  const encoded = ["first", "second"].map(
-    (name) => `export const ${name} = "${readFileSync(`target/bindgen/inline-${name}.wasm`, "base64")}";\n`,
-  );
-  writeFileSync("npm/dist/core-base64.js", encoded.join(""));
+  const encoded = inlineParts().map((path) => readFileSync(path, "base64"));
+  writeFileSync("npm/dist/core-base64.js", `export const parts = ${JSON.stringify(encoded)};\n`);
 
   const lab = await build({
     entryPoints: ["npm/lab/index.ts"],

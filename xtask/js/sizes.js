@@ -3,13 +3,14 @@
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 
+import { inlineParts } from "./inline.js";
+
 printRow("size in bytes", "raw", "gzip");
 for (const [name, path = name] of [
   ["dist/web/app.js"],
   ["dist/orrery.html"],
   ["npm/dist/core.wasm"],
-  ["  inline, first", "target/bindgen/inline-first.wasm"],
-  ["  inline, second", "target/bindgen/inline-second.wasm"],
+  ...inlineParts().map((path, index) => [`  inline, part ${index}`, path]),
   ["npm/dist/lab.wasm"],
 ]) {
   const bytes = readFileSync(path);

@@ -153,8 +153,7 @@ fn bindgen(module: &Module, input: &Path, profile: Profile) -> Result<()> {
         is_divided,
         ..
     } = module;
-    // A module is divided by its functions' names, and loses them then.
-    let needs_names = keeps_names() || *is_divided;
+    let needs_names = keeps_names();
     let mut bytes = fs::read(input).with_context(|| format!("cannot read {}", input.display()))?;
     if !needs_names && profile == Profile::Dev {
         bytes = without_function_names(&bytes)?;
@@ -185,25 +184,17 @@ fn bindgen(module: &Module, input: &Path, profile: Profile) -> Result<()> {
     );
     let directory = root().join(BINDGEN);
     output.emit(&directory)?;
-    let path = |name| directory.join(format!("{name}.wasm"));
-    if *name == LIBRARY.name {
-        // The parts of an earlier module do not fit the new glue.
-        for part in ["inline-first", "inline-second"]
-            .map(path)
-            .iter()
-            .filter(|part| part.exists())
-        {
-            fs::remove_file(part)?;
-        }
+    // The parts of an earlier module do not fit the new glue.
+    let parts = directory.join("inline");
+    if *name == LIBRARY.name && parts.exists() {
+        fs::remove_dir_all(&parts)?;
     }
     if *is_divided {
-        let modules = inline::divide(&fs::read(path("core_bg"))?, keeps_names())?;
-        if profile == Profile::Release {
-            modules.check_sizes()?;
+        let divided = inline::divide(&fs::read(directory.join("core_bg.wasm"))?)?;
+        fs::create_dir(&parts)?;
+        for (index, part) in divided.iter().enumerate() {
+            fs::write(parts.join(format!("{index}.wasm")), part)?;
         }
-        fs::write(path("core_bg"), modules.whole)?;
-        fs::write(path("inline-first"), modules.first)?;
-        fs::write(path("inline-second"), modules.second)?;
     }
     Ok(())
 }

@@ -1,128 +1,147 @@
-//! Divides the library's Wasm module in two for `kaas-orrery/inline`.
+//! Divides the library's Wasm module by size, for `kaas-orrery/inline`.
 //!
 //! That entry compiles synchronously, which Chromium refuses for more than 8 MiB on the main thread.
-//! The first module keeps the memory, the tables and the exports. The second has the functions of
-//! [`DEFERRED`] and what only they call. Each imports what it calls in the other, so no code is
-//! there twice. npm/lib/inline-modules.js loads the second one when the first calls it.
+//! The first part keeps the memory, the tables and the exports. Each function is in one part, in the order of
+//! [`call_order`], and a part imports what it calls in another. npm/lib/inline-modules.js loads a part when it is first called.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::{Result, ensure};
 use walrus::{
-    ExportItem, FunctionId, FunctionKind, GlobalKind, ImportKind, ImportedFunction, Module,
-    ModuleConfig, passes::gc,
+    ConstExpr, ElementItems, ElementKind, ExportItem, FunctionId, FunctionKind, GlobalKind,
+    ImportKind, ImportedFunction, Module, ModuleConfig, TableId, ir::Value, passes::gc,
 };
 
-/// The crates that a call for a route or a scenario does not need.
-const DEFERRED: [&str; 7] = [
-    "orrery_analysis",
-    "orrery_content",
-    "orrery_diagnose",
-    "orrery_figure",
-    "orrery_input",
-    "orrery_session",
-    "orrery_verify",
-];
-
-/// The part of those that a scenario does need.
-const IMPACT_OF_A_RUN: &str = "orrery_analysis::ownership::";
+use crate::call_graph::call_order;
 
 /// Chromium's limit.
 const BYTES_MAX: usize = 8 << 20;
+/// The code and data of a part. The rest is for its imports, its exports and the table.
+const CONTENT_BYTES_MAX: usize = BYTES_MAX / 8 * 7;
 
-/// A module in each form that the package has.
-pub struct Modules {
-    pub whole: Vec<u8>,
-    pub first: Vec<u8>,
-    pub second: Vec<u8>,
-}
+/// The part of each function, by its index. An import of the whole module has none.
+type Placement = BTreeMap<usize, usize>;
 
-/// Divides a module that has function names. The results have them only with `keep_names`.
-pub fn divide(wasm: &[u8], keep_names: bool) -> Result<Modules> {
+/// The parts have function names if the module has them.
+pub fn divide(wasm: &[u8]) -> Result<Vec<Vec<u8>>> {
     let mut config = ModuleConfig::new();
-    config
-        .generate_name_section(keep_names)
-        .generate_producers_section(false);
-    // Both have the same ids, because they are parsed from the same bytes.
-    let (mut first, mut second) = (config.parse(wasm)?, config.parse(wasm)?);
-    let whole = first.emit_wasm();
-
-    let deferred = functions(&first, |function| {
-        function.name.as_deref().is_some_and(is_deferred)
-    });
-    ensure!(
-        !deferred.is_empty(),
-        "the module has no function of {DEFERRED:?}"
-    );
-    for &id in &deferred {
-        import_function(&mut first, "second", id);
-    }
-    // Deferred code may be the only user of an import, a table or a global. The first module keeps them for it.
-    let roots = Vec::from_iter(
-        shared(&first)
-            .into_iter()
-            .map(|item| first.exports.add("", item)),
-    );
-    gc::run(&mut first);
-    roots
+    config.generate_producers_section(false);
+    // All have the same ids, because they are parsed from the same bytes.
+    let mut first = config.parse(wasm)?;
+    let data_bytes = first.data.iter().map(|data| data.value.len()).sum();
+    let order = call_order(&first)
         .into_iter()
-        .for_each(|root| first.exports.delete(root));
-    let remaining = BTreeSet::from_iter(first.funcs.iter().map(|function| function.id().index()));
-    let deferred = BTreeSet::from_iter(deferred.iter().map(FunctionId::index));
+        .map(|(id, bytes)| (id.index(), bytes));
+    let placement = place(order, data_bytes);
 
-    remove_state_and_exports(&mut second);
-    for id in functions(&second, |_| true) {
-        match (
-            remaining.contains(&id.index()),
-            deferred.contains(&id.index()),
-        ) {
-            (true, true) => _ = second.exports.add(&format!("f{}", id.index()), id),
-            (true, false) => import_function(&mut second, "first", id),
-            (false, _) => {}
-        }
+    let mut others = Vec::new();
+    for part in 1..=placement.values().copied().max().unwrap_or(0) {
+        let mut module = config.parse(wasm)?;
+        let slots = table_slots(&module);
+        remove_state_and_exports(&mut module);
+        fill_slots(
+            &mut module,
+            slots
+                .into_iter()
+                .filter(|(.., id)| placement.get(&id.index()) == Some(&part)),
+        );
+        import_others(&mut module, part, &placement);
+        export_own(&mut module, part, &placement);
+        gc::run(&mut module);
+        others.push(module);
     }
-    gc::run(&mut second);
+    import_others(&mut first, 0, &placement);
 
-    let wanted = BTreeSet::from_iter(second.imports.iter().map(|import| import.name.as_str()));
+    let imports = others.iter().flat_map(|module| module.imports.iter());
+    let wanted =
+        BTreeSet::from_iter(imports.map(|import| (import.module.clone(), import.name.clone())));
     for (name, item) in items(&first) {
-        if wanted.contains(name.as_str()) {
+        if wanted.contains(&(module_name(0), name.clone())) {
             first.exports.add(&name, item);
         }
     }
-    Ok(Modules {
-        whole,
-        first: first.emit_wasm(),
-        second: second.emit_wasm(),
-    })
+    gc::run(&mut first);
+    let parts = Vec::from_iter(
+        [first]
+            .into_iter()
+            .chain(others)
+            .map(|mut module| module.emit_wasm()),
+    );
+    for (index, part) in parts.iter().enumerate() {
+        ensure!(
+            part.len() <= BYTES_MAX,
+            "part {index} of `kaas-orrery/inline` has {} bytes, and Chromium loads at most {BYTES_MAX}",
+            part.len()
+        );
+    }
+    Ok(parts)
 }
 
-impl Modules {
-    /// Fails if `kaas-orrery/inline` could not load in Chromium.
-    pub fn check_sizes(&self) -> Result<()> {
-        for (name, module) in [("first", &self.first), ("second", &self.second)] {
-            ensure!(
-                module.len() <= BYTES_MAX,
-                "the {name} module of `kaas-orrery/inline` has {} bytes, and Chromium loads at most \
-                 {BYTES_MAX}: change DEFERRED in xtask/src/inline.rs",
-                module.len()
-            );
+/// Fills one part after another. Each function is its index and its size.
+fn place(functions: impl Iterator<Item = (usize, usize)>, data_bytes: usize) -> Placement {
+    let (mut part, mut filled) = (0, data_bytes);
+    let placed = functions.map(|(index, bytes)| {
+        if filled + bytes > CONTENT_BYTES_MAX {
+            (part, filled) = (part + 1, 0);
         }
-        Ok(())
+        filled += bytes;
+        (index, part)
+    });
+    placed.collect()
+}
+
+fn module_name(part: usize) -> String {
+    format!("part{part}")
+}
+
+/// Replaces the functions of the other parts with imports. The first part passes on those of the whole module.
+fn import_others(module: &mut Module, part: usize, placement: &Placement) {
+    for id in functions(module) {
+        let home = placement.get(&id.index()).copied().unwrap_or(0);
+        if home != part {
+            import_function(module, &module_name(home), id);
+        }
     }
 }
 
-/// Whether a function belongs to a deferred crate, or implements a trait for one of its types.
-fn is_deferred(name: &str) -> bool {
-    let (owner, _) = name
-        .trim_start_matches('<')
-        .split_once("::")
-        .unwrap_or_default();
-    DEFERRED.contains(&owner) && !name.contains(IMPACT_OF_A_RUN)
+fn export_own(module: &mut Module, part: usize, placement: &Placement) {
+    for id in functions(module) {
+        if placement.get(&id.index()) == Some(&part) {
+            module.exports.add(&format!("f{}", id.index()), id);
+        }
+    }
 }
 
-fn functions(module: &Module, keep: impl Fn(&walrus::Function) -> bool) -> Vec<FunctionId> {
-    let kept = module.funcs.iter().filter(|function| keep(function));
-    kept.map(walrus::Function::id).collect()
+/// The table, the index and the function of each target of indirect calls.
+fn table_slots(module: &Module) -> Vec<(TableId, i32, FunctionId)> {
+    let mut slots = Vec::new();
+    for element in module.elements.iter() {
+        if let ElementKind::Active {
+            table,
+            offset: ConstExpr::Value(Value::I32(start)),
+        } = element.kind
+            && let ElementItems::Functions(ids) = &element.items
+        {
+            slots.extend((start..).zip(ids).map(|(index, id)| (table, index, *id)));
+        }
+    }
+    slots
+}
+
+/// Until its part is loaded, a slot holds the JavaScript function that loads it, which is slow to call.
+fn fill_slots(module: &mut Module, slots: impl Iterator<Item = (TableId, i32, FunctionId)>) {
+    for (table, index, id) in slots {
+        let offset = ConstExpr::Value(Value::I32(index));
+        let segment = module.elements.add(
+            ElementKind::Active { table, offset },
+            ElementItems::Functions(vec![id]),
+        );
+        module.tables.get_mut(table).elem_segments.insert(segment);
+    }
+}
+
+fn functions(module: &Module) -> Vec<FunctionId> {
+    module.funcs.iter().map(walrus::Function::id).collect()
 }
 
 fn import_function(module: &mut Module, from: &str, id: FunctionId) {
@@ -142,7 +161,7 @@ fn remove_state_and_exports(module: &mut Module) {
     (module.exports, module.data, module.elements) = Default::default();
     module.start = None;
     for (name, item) in items(module) {
-        let mut import = |kind: ImportKind| module.imports.add("first", &name, kind);
+        let mut import = |kind: ImportKind| module.imports.add(&module_name(0), &name, kind);
         match item {
             ExportItem::Memory(id) => {
                 let memory = module.memories.get_mut(id);
@@ -162,19 +181,7 @@ fn remove_state_and_exports(module: &mut Module) {
     }
 }
 
-fn shared(module: &Module) -> Vec<ExportItem> {
-    let items = items(module).into_iter().map(|(_, item)| item);
-    let is_shared = |item: &ExportItem| match *item {
-        ExportItem::Function(id) => matches!(
-            &module.funcs.get(id).kind,
-            FunctionKind::Import(function) if module.imports.get(function.import).module != "second"
-        ),
-        _ => true,
-    };
-    items.filter(is_shared).collect()
-}
-
-/// What the first module can offer to the second, by the name that both use.
+/// What the first part can offer to the others, by the name that they use.
 fn items(module: &Module) -> Vec<(String, ExportItem)> {
     let mut items = Vec::new();
     let mut add = |kind, index: usize, item| items.push((format!("{kind}{index}"), item));
@@ -198,37 +205,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_function_is_deferred_by_its_own_crate() {
-        assert!(is_deferred("orrery_figure::cluster::draw::h01"));
-        assert!(is_deferred(
-            "<orrery_input::Text as core::clone::Clone>::clone"
-        ));
-        assert!(!is_deferred("core::ptr::drop_in_place<orrery_input::Text>"));
-        assert!(!is_deferred("orrery_model::sim::Simulation::new"));
-    }
-
-    #[test]
-    fn a_module_beyond_8_mib_fails_the_build() {
-        let check = |first, second| {
-            let (first, second) = (vec![0; first], vec![0; second]);
-            Modules {
-                whole: Vec::new(),
-                first,
-                second,
-            }
-            .check_sizes()
+    fn the_number_of_parts_follows_the_size() {
+        let parts = |count, data_bytes| {
+            let functions = (0..count).map(|index| (index, 3 << 20));
+            Vec::from_iter(place(functions, data_bytes).into_values())
         };
-        assert!(check(8_388_608, 8_388_608).is_ok());
-        for (result, name) in [
-            (check(8_388_609, 0), "first"),
-            (check(0, 8_388_609), "second"),
-        ] {
-            assert!(
-                result
-                    .unwrap_err()
-                    .to_string()
-                    .starts_with(&format!("the {name} module"))
-            );
-        }
+        assert_eq!(parts(2, 0), [0, 0]);
+        assert_eq!(parts(6, 2 << 20), [0, 1, 1, 2, 2, 3]);
     }
 }

@@ -3,6 +3,7 @@
 //! This crate runs the compilers and the checks. The scripts in `xtask/js` bundle its Wasm output.
 
 mod build;
+mod call_graph;
 mod command;
 mod inline;
 mod interop;

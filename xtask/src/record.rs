@@ -68,7 +68,7 @@ pub enum Part {
     },
     /// Record tests/cases/guard/steps: stop nodes as a seed draws it, under guard and beside a producer and a consumer.
     Steps {
-        /// The clusters to record: combined or dedicated. Default: both.
+        /// The clusters to record: combined, dedicated or in-use. Default: all.
         layouts: Vec<String>,
     },
     /// Record the logs of injected faults. Also needs python3 and kcat.
