@@ -5,7 +5,7 @@ import { OrreryError } from "./orrery-error.js";
 /** @param {string} name */
 function nodeOnly(name) {
   return new OrreryError(
-    `${name} needs Node and the package's files. Import it from "kaas-orrery" in Node, and keep that package out of a bundle (esbuild: --external:kaas-orrery).`,
+    `${name} needs Node. Import it from "kaas-orrery" in Node, or bundle "kaas-orrery/inline" for Node (esbuild: --platform=node).`,
     { code: "node-only" },
   );
 }

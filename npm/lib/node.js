@@ -8,6 +8,4 @@ loadSync(readWasm(() => new URL("./core.wasm", import.meta.url), ', or import "k
 export async function init() {}
 
 export * from "./api.js";
-export { claims, recheck } from "./claims.js";
-export { diagnoseFiles } from "./diagnose-files.js";
-export { analyzeVolume, readVolume } from "./volume.js";
+export * from "./node-api.js";

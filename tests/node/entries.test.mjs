@@ -8,7 +8,7 @@ import { pathToFileURL } from "node:url";
 
 import { build } from "esbuild";
 
-import { folder, home } from "./support/project.mjs";
+import { folder, home, tests } from "./support/project.mjs";
 
 const entry = (name) => import(pathToFileURL(join(home, "dist", name)));
 
@@ -16,6 +16,7 @@ for (const [name, types] of [
   ["node.js", "types.d.ts"],
   ["browser.js", "types.d.ts"],
   ["inline.js", "types.d.ts"],
+  ["inline-node.js", "types.d.ts"],
   ["lab.js", "lab.d.ts"],
 ]) {
   test(`${name} exports what ${types} declares`, async () => {
@@ -35,6 +36,16 @@ for (const [format, file] of [
   ["esm", "app.mjs"],
   ["cjs", "app.cjs"],
 ]) {
+  test(`a bundle for Node as ${format} is one file that reads an archive`, async () => {
+    const outfile = join(folder(), file);
+    const contents = `import { analyzeVolume } from "kaas-orrery/inline";
+      analyzeVolume(process.argv[2]).then(({ answer }) => console.log(answer.conclusion));`;
+    await build({ stdin: { contents, resolveDir: home }, outfile, format, bundle: true, platform: "node" });
+    const archive = join(tests, "cases/production/edited/c05/after.tar.gz");
+    const { stdout, stderr } = spawnSync(process.execPath, [outfile, archive], { encoding: "utf8" });
+    assert.match(stdout, /A setting puts records at risk/, stderr);
+  });
+
   test(`a bundle for Node as ${format} runs, or says what to import`, async () => {
     const run = async (name, from) => {
       const outfile = join(folder(), file);
