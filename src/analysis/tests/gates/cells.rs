@@ -66,12 +66,22 @@ const RISING: &[&str] = &[
     "rollout/observedGeneration",
 ];
 
+/// The words that state a new value which the answer does not quote.
+const STATED_AS: [(&str, &str); 4] = [
+    ("pods/ready", "no Ready pod"),
+    ("TopicId", "new id"),
+    ("TopicId", "new topic id"),
+    ("PROTOCOL", "TYPE went"),
+];
+
 /// One value of a snapshot, and the text of its file with another value in its place.
 struct Cell {
     file: usize,
     column: String,
-    /// The old and the new value, and the names in its row.
-    words: Vec<String>,
+
+    /// The names in its row, and its old and new value.
+    subjects: Vec<String>,
+    values: [String; 2],
     text: String,
 }
 
@@ -124,11 +134,40 @@ fn check(before: &[File], after: &[File], cells: &[Cell], columns_min: usize) {
         changed[cell.file].text = Some(cell.text.clone());
         let (said, path) = (said(&before, &changed), &after[cell.file].path);
         let name = path.rsplit('/').next().unwrap().trim_end_matches(".json");
-        if !said.contains(name) && !cell.words.iter().any(|word| said.contains(word)) {
-            unnamed.push(format!("{path}: {} {:?}: {said}", cell.column, cell.words));
+        let has_subject =
+            has_word(&said, name) || cell.subjects.iter().any(|word| has_word(&said, word));
+        let stated = STATED_AS
+            .iter()
+            .filter(|(column, _)| *column == cell.column)
+            .map(|(_, words)| *words);
+        let has_value = cell
+            .values
+            .iter()
+            .map(String::as_str)
+            .chain(stated)
+            .any(|word| has_word(&said, word));
+        // A table that the change makes unreadable stops the gate, and has no value to name.
+        let is_refused = said.contains(&format!("After: {path}, line "));
+        if !(has_subject && has_value || is_refused) {
+            unnamed.push(format!(
+                "{path}: {} {:?} {:?}: {said}",
+                cell.column, cell.subjects, cell.values
+            ));
         }
     }
     assert!(unnamed.is_empty(), "{}", unnamed.join("\n"));
+}
+
+/// Whether the word stands alone in the text, and not as a part of a longer name or number.
+fn has_word(text: &str, word: &str) -> bool {
+    let is_inner = |ch: char| ch.is_alphanumeric() || ch == '_';
+    let has = |text: &str| {
+        text.match_indices(word).any(|(at, _)| {
+            !text[..at].ends_with(is_inner) && !text[at + word.len()..].starts_with(is_inner)
+        })
+    };
+    // A large number has separators.
+    has(text) || has(&text.replace(',', ""))
 }
 
 /// All that the gate says is new, or why it cannot read the snapshot. It is empty only if "nothing got worse".
@@ -163,7 +202,13 @@ fn said((before, old): &(Read, Extras), after: &[File]) -> String {
         guide::text(&answer).contains("nothing got worse"),
         "{said}"
     );
-    said
+    let facts = answer
+        .harms
+        .iter()
+        .flat_map(|harm| &harm.facts)
+        .filter(|_| !said.is_empty());
+    let facts = String::from_iter(facts.map(|fact| fact.text() + " "));
+    said + &facts
 }
 
 fn files(name: &str) -> Vec<File> {
@@ -254,7 +299,16 @@ fn table_cells(files: &[File], random: &mut Random) -> Vec<Cell> {
                         .collect()
                 }
             };
-            let row_name = named[0].1;
+            let mut subjects = vec![named[0].1.to_owned()];
+            match header.first() {
+                Some(&"NodeId") => subjects.push("quorum".to_owned()),
+                _ => subjects.extend(
+                    named
+                        .iter()
+                        .filter(|(column, _)| column == "TOPIC")
+                        .map(|(_, name)| (*name).to_owned()),
+                ),
+            }
             for (column, value) in named
                 .into_iter()
                 .filter(|(_, value)| value.contains(char::is_alphanumeric))
@@ -272,7 +326,14 @@ fn table_cells(files: &[File], random: &mut Random) -> Vec<Cell> {
                         &text[start + value.len()..],
                         width = value.len()
                     ),
-                    words: vec![value.to_owned(), new, row_name.to_owned()],
+
+                    subjects: Vec::from_iter(
+                        subjects
+                            .iter()
+                            .cloned()
+                            .chain((value == subjects[0]).then(|| new.clone())),
+                    ),
+                    values: [value.to_owned(), new],
                 });
             }
         }
@@ -307,14 +368,21 @@ fn json_cells(files: &[File], random: &mut Random) -> Vec<Cell> {
                     .unwrap()
                     .into(),
             };
-            let mut words =
-                Vec::from_iter([&old, &new].map(|value| value.to_string().replace('"', "")));
-            words.extend(keys.iter().filter(|key| key.contains('-')).cloned());
+            let values = [&old, &new].map(|value| value.to_string().replace('"', ""));
+            let row = json.pointer(pointer.rsplit_once('/').unwrap().0).unwrap();
+            let names = ["id", "topic"]
+                .into_iter()
+                .filter_map(|key| row.get(key)?.as_str());
+            let mut subjects = Vec::from_iter(names.map(str::to_owned));
+            subjects.extend(keys.iter().filter(|key| key.contains('-')).cloned());
+            subjects.extend((keys[0] == "rollout").then(|| "StatefulSet".to_owned()));
             *json.pointer_mut(&pointer).unwrap() = new;
             cells.push(Cell {
                 file,
                 column,
-                words,
+
+                subjects,
+                values,
                 text: json.to_string(),
             });
             *json.pointer_mut(&pointer).unwrap() = old;
