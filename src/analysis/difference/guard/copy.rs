@@ -43,6 +43,18 @@ impl ClusterCopy {
             || own.rollout.is_none() && other.rollout.is_some()
     }
 
+    /// Whether it has offsets of a Kafka group that the other copy lacks.
+    pub fn has_groups_beyond(&self, other: &Self) -> bool {
+        self.tables()
+            .zip(other.tables())
+            .is_some_and(|(own, other)| {
+                own.groups.iter().any(|(id, group)| {
+                    group.offsets.iter().any(|row| row.committed.is_some())
+                        && !other.groups.contains_key(id)
+                })
+            })
+    }
+
     pub fn tables(&self) -> Option<&Tables> {
         match &self.contents {
             Contents::Tables(tables) => Some(tables),

@@ -70,9 +70,11 @@ impl Preparation {
             self.groups = Some(GroupWatch::since(copy.clone(), self.are_consumers_stopped));
             return;
         };
-        if !is_blocked(blocking) {
+        // A failover can hide groups from the first copy, which then shows no pace for them.
+        let was_hidden = self.copies == 2 && copy.has_groups_beyond(&groups.first);
+        if !is_blocked(blocking) && !was_hidden {
             groups.record(copy, None, ignore);
-        } else if distorts_paces(blocking)
+        } else if (was_hidden || distorts_paces(blocking))
             && copy.is_whole()
             && !copy.shows_less_than(&groups.first)
         {

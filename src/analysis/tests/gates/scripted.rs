@@ -514,3 +514,14 @@ fn a_group_that_was_empty_before_the_step_is_no_change_to_review() {
         at.group(0).state = Some("Empty".to_owned());
     });
 }
+
+#[test]
+fn a_stopped_group_that_the_first_copy_omits_is_not_waited_for() {
+    check(600, 0, "nothing got worse", |at| {
+        at.set(0, Some(100), Some(150));
+        at.group(0).offsets[0].member = None;
+        if at.now == 10 {
+            at.tables.groups.remove("app-0");
+        }
+    });
+}
