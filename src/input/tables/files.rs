@@ -73,6 +73,7 @@ pub fn belongs_to_tables(path: &str, text: &str, has_manifest: bool) -> bool {
             .is_ok_and(|manifest| matches!(manifest.source, Source::Kaas { .. }));
     }
     has_manifest && is_part(path)
+        || plain_name(path) == LOG_STARTS
         || is_table(text)
         || is_group_list(path, text)
         || is_only_interruption(text)

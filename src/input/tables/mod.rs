@@ -166,7 +166,7 @@ impl Tables {
         for (index, file) in files.into_iter().enumerate() {
             if is_manifest(&file.path) {
                 tables.files.push(File::new(file.label, file.text));
-            } else if extras.time.is_some() && plain_name(&file.path) == files::LOG_STARTS {
+            } else if plain_name(&file.path) == files::LOG_STARTS {
                 extras.log_starts = log_starts::read(&file.text);
                 tables.files.push(File::new(file.label, file.text));
             } else {

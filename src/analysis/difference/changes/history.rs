@@ -127,7 +127,7 @@ impl OffsetHistory {
             self.deletions.add(tables, extras);
         } else {
             self.gaps.learn(extras);
-            self.deletions.learn(extras);
+            self.deletions.learn(tables, extras);
         }
     }
 

@@ -854,8 +854,8 @@ worse-do-truncated =
     .action = Find out why the log is shorter.
     .note = Check the brokers' logs for an unclean leader election, and that log.dirs leads to their old data.
 worse-do-read-rest =
-    .warning = With auto.offset.reset=latest, the group also skips the records that are left.
-    .action = Start its stopped consumers only with auto.offset.reset=earliest.
+    .warning = A consumer with auto.offset.reset=latest also skips the records that are left.
+    .action = Give the group's stopped consumers auto.offset.reset=earliest before you start them.
 worse-do-check-retention =
     .action = Check retention.ms and retention.bytes of the topic, and the defaults of each of its brokers.
     .note = A restarted broker with a lower default deletes records in the partitions that it leads.
@@ -870,6 +870,7 @@ worse-do-resend =
     .note = No offset brings them back.
 worse-writes = Writes to { $items } fell to under a fifth of their pace before the step. Check the producers.
 worse-jumped = { $items } may have skipped records: the backlog shrank over ten times as fast as it was read before the step.
+worse-backlog-deleted = { $items } may have skipped records: Kafka has deleted a part of the backlog that the snapshot before showed.
 worse-jumped-idle = { $items } may have skipped records: a backlog vanished although no snapshot shows a member.
 worse-controller-unstable = The controller has changed { $count } times, which is more than the restarts explain.
 worse-changed = Changed: { $rest }

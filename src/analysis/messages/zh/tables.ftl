@@ -685,8 +685,8 @@ worse-do-truncated =
     .action = 查明日志变短的原因。
     .note = 检查 broker 日志中是否有不干净的 leader 选举，以及 log.dirs 是否指向原有的数据。
 worse-do-read-rest =
-    .warning = 如果 auto.offset.reset=latest，该组还会跳过剩余的消息。
-    .action = 只有在 auto.offset.reset=earliest 时才启动它已停止的消费者。
+    .warning = auto.offset.reset=latest 的消费者还会跳过剩余的消息。
+    .action = 启动该组已停止的消费者之前，先为它们设置 auto.offset.reset=earliest。
 worse-do-check-retention =
     .action = 检查该主题的 retention.ms 和 retention.bytes，以及它的每个 broker 的默认值。
     .note = 重启后默认值变低的 broker 会删除它担任 leader 的分区中的消息。
@@ -698,6 +698,7 @@ worse-do-resend =
     .note = 任何 Offset 都无法找回它们。
 worse-writes = { $items } 的写入速度降到了此步骤之前的五分之一以下。请检查生产者。
 worse-jumped = { $items } 可能跳过了记录：积压的减少速度超过此步骤之前读取速度的十倍。
+worse-backlog-deleted = { $items } 可能跳过了记录：Kafka 已删除前一份快照所显示的一部分积压。
 worse-jumped-idle = { $items } 可能跳过了记录：积压消失了，但没有任何快照显示该组有成员。
 worse-controller-unstable = 控制器已更换 { $count } 次，超出了重启所能解释的次数。
 worse-changed = 变化：{ $rest }

@@ -462,7 +462,8 @@ fn a_member_that_works_off_a_backlog_in_turns_is_no_outage() {
 fn records_that_are_deleted_unread_are_a_loss_unless_they_were_gone_before() {
     for (former_start, exit_code, said) in [
         (Some(0), 1, "\"app-0\" had not read 400 records of t0-0"),
-        (Some(200), 0, "Passed"),
+        (Some(200), 0, "Kafka has deleted a part of the backlog"),
+        (Some(500), 0, "nothing got worse"),
         (None, 0, "whether a backlog was deleted"),
     ] {
         check(600, exit_code, said, |at| {
@@ -523,5 +524,24 @@ fn a_stopped_group_that_the_first_copy_omits_is_not_waited_for() {
         if at.now == 10 {
             at.tables.groups.remove("app-0");
         }
+    });
+}
+
+#[test]
+fn a_backlog_that_is_deleted_under_a_running_consumer_is_named() {
+    check(600, 0, "\"app-0\" may have skipped records", |at| {
+        let start = at.after.map_or(0, |_| 6_000);
+        at.set(0, Some(start + at.now * 100), Some(6_000 + at.now * 100));
+        at.extras.log_starts.insert(("t0".into(), 0), start);
+    });
+}
+
+#[test]
+fn an_expired_transaction_marker_is_no_record() {
+    check(600, 0, "nothing got worse", |at| {
+        at.set(0, Some(100), Some(101));
+        at.extras
+            .log_starts
+            .insert(("t0".into(), 0), at.after.map_or(0, |_| 101));
     });
 }
