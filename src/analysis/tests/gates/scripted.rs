@@ -417,7 +417,7 @@ fn a_broker_that_leaves_the_in_sync_replicas_twice_fails_the_step() {
 
 #[test]
 fn an_aborted_transaction_of_a_group_with_members_does_not_hold_the_step() {
-    for end in [13, 500] {
+    for end in [13, 90] {
         check(600, 0, "Passed", |at| at.set(0, Some(9), Some(end)));
     }
 }
@@ -543,5 +543,12 @@ fn an_expired_transaction_marker_is_no_record() {
         at.extras
             .log_starts
             .insert(("t0".into(), 0), at.after.map_or(0, |_| 101));
+    });
+}
+
+#[test]
+fn a_group_that_stands_before_a_backlog_keeps_the_step_from_running_although_no_record_arrives() {
+    check(600, 1, "committed nothing in t0-0", |at| {
+        at.set(0, Some(0), Some(5_000))
     });
 }

@@ -44,7 +44,8 @@ fn subject(group: &str, topic: &str) -> Subject {
     Subject::of_group(group, CONSUMPTION_STOPPED).with(Field::Topic, topic)
 }
 
-/// An aborted transaction can leave records for good, so a lag that does not grow counts only if the leader explains it.
+/// An aborted transaction can leave records for good, so a lag that does not grow counts only if the leader explains it,
+/// or if it is large and the whole group stands still.
 pub fn in_tables<'c>(pairs: &[GroupPair<'c>], replicas: &Replicas) -> Option<Problem> {
     let leaders = BTreeMap::from_iter(
         replicas
@@ -64,20 +65,22 @@ pub fn in_tables<'c>(pairs: &[GroupPair<'c>], replicas: &Replicas) -> Option<Pro
             .filter(|(_, change)| change.consumed > 0)
             .filter_map(|(_, change)| leader(change)),
     );
-    // A consumer takes partitions with a backlog in turns.
+    let has_backlog =
+        |change: &Change<'_>| change.before >= LAG_MIN && change.flow().is_old(Some(ms));
+    let advancing = changes.clone().filter(|(_, change)| change.consumed > 0);
+    let committing = BTreeSet::from_iter(advancing.clone().map(|(id, _)| id));
     let busy = BTreeSet::from_iter(
-        changes
-            .clone()
-            .filter(|(_, change)| {
-                change.consumed > 0 && change.after >= LAG_MIN && change.flow().is_old(Some(ms))
-            })
+        advancing
+            .filter(|(_, change)| has_backlog(change))
             .map(|(id, change)| (id, &change.new.member)),
     );
     let mut waiting = Vec::from_iter(changes.filter(|(id, change)| {
+        // A consumer takes partitions with a backlog in turns.
+        let awaits_turn = has_backlog(change) && busy.contains(&(id, &change.new.member));
         change.new.member.is_some()
             && change.consumed == 0
             && change.before > MARKER_LAG + 1
-            && !busy.contains(&(id, &change.new.member))
+            && !awaits_turn
     }));
     let mut by_leader = BTreeMap::<_, BTreeSet<_>>::new();
     for (_, change) in &waiting {
@@ -91,9 +94,10 @@ pub fn in_tables<'c>(pairs: &[GroupPair<'c>], replicas: &Replicas) -> Option<Pro
         .iter()
         .filter(|(_, partitions)| partitions.len() > 1)
         .find_map(|(id, _)| id.filter(is_silent));
-    waiting.retain(|(_, change)| match broker {
+    waiting.retain(|(id, change)| match broker {
         Some(_) => leader(change) == broker,
-        None => change.after >= WAITING_MIN && change.produced > 0,
+        None if change.produced > 0 => change.after >= WAITING_MIN,
+        None => change.after >= LAG_MIN && !committing.contains(id),
     });
     let places = waiting
         .iter()
