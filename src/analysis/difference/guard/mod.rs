@@ -192,7 +192,9 @@ impl Guard {
                 blocking
                     .problems
                     .extend(groups::outage(&earlier, &copy, ignore));
-                if let Some(stopped) = &self.stopped {
+                // After one commit interval, a refusal names all running groups.
+                let has_watched = has_timed_out || now_ms >= earlier.ended_ms + COMMIT_MS;
+                if let Some(stopped) = self.stopped.as_ref().filter(|_| has_watched) {
                     blocking.problems.extend(stopped.refuted_by(
                         groups::running(&earlier, &copy),
                         &copy,

@@ -134,7 +134,7 @@ impl Preparation {
         if awaited.is_some() && (self.warned.is_some() || !is_known) {
             return None;
         }
-        let risk = risk(start, self.are_consumers_stopped, ignore)?;
+        let risk = risk(start, ignore)?;
         (self.warned.replace(risk.clone()).as_ref() != Some(&risk)).then_some(risk)
     }
 
@@ -217,7 +217,7 @@ fn distorts_paces(blocking: &Regressions) -> bool {
 }
 
 /// What the step can harm, and what the copies will not show.
-fn risk(start: &Start, are_consumers_stopped: bool, ignore: &Ignore) -> Option<Message> {
+fn risk(start: &Start, ignore: &Ignore) -> Option<Message> {
     let extras = &start.before.extras;
     let risks = match start.before.tables() {
         Some(tables) => {
@@ -229,10 +229,7 @@ fn risk(start: &Start, are_consumers_stopped: bool, ignore: &Ignore) -> Option<M
                 .rollout
                 .is_none()
                 .then(|| keys::GUARD_NO_STATEFUL_SET.into());
-            vec![
-                running_groups(start, ignore).filter(|_| !are_consumers_stopped),
-                unwatched,
-            ]
+            vec![running_groups(start, ignore), unwatched]
         }
     };
     risks.into_iter().flatten().reduce(then)

@@ -1,6 +1,6 @@
 //! Checks the user's statement that the consumers of the groups that the step would move are stopped.
 //!
-//! The words of the step say which groups those are, if they name pods of kaas or set `broker.replicaCount`.
+//! The words of the step say which groups those are, if they name pods of kaas or change only `broker.replicaCount`.
 //! Any other step may move every group.
 
 use std::cell::OnceCell;
@@ -59,6 +59,16 @@ impl StoppedConsumers {
     }
 
     fn scaling(&self, brokers: &[String]) -> Option<Vec<Change>> {
+        let changes_values = |word: &&String| {
+            ["--set", "-f", "--values", "--version"]
+                .iter()
+                .any(|option| word.starts_with(option))
+        };
+        if self.step.iter().filter(changes_values).count() != 1
+            || !self.step.iter().any(|word| word == "--reuse-values")
+        {
+            return None;
+        }
         let mut counts = self
             .step
             .iter()

@@ -1153,7 +1153,7 @@ guard-stopped-groups = If you have stopped their consumers, leave them stopped: 
 guard-do-stop-running =
     .action = Stop the consumers of { $whose }.
     .note = Once they have exited, run this command again.
-guard-still-running = The consumers of { $items } still commit, and the step can move their groups.
+guard-still-running = Despite --consumers-stopped, the consumers of { $items } still commit, and the step can move their groups.
 guard-timeout = timed out after { $time } while waiting for { $rest }{ $steps ->
     [0] , so the command was not run
    *[other] {""}

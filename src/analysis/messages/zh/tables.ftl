@@ -946,7 +946,7 @@ guard-stopped-groups = 如果你已停止这些组的消费者，请保持停止
 guard-do-stop-running =
     .action = 停止 { $whose } 的消费者。
     .note = 等它们退出后，再次运行此命令。
-guard-still-running = { $items } 的消费者仍在提交，而该步骤可能迁移这些组。
+guard-still-running = 尽管给出了 --consumers-stopped，{ $items } 的消费者仍在提交，而该步骤可能迁移这些组。
 guard-timeout = 等待{ $rest }，{ $time }后超时{ $steps ->
     [0] ，因此没有运行命令
    *[other] {""}

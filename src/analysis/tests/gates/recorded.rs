@@ -332,9 +332,12 @@ fn consumers_that_were_just_stopped_hold_the_step_for_seconds() {
 fn only_a_running_group_that_would_move_refutes_stopped_consumers() {
     for (step, running) in [
         ("kubectl delete pod/prod-kaas-0", "carts coupons"),
-        ("helm upgrade --set broker.replicaCount=2", "skew-c skew-e"),
         (
-            "helm upgrade",
+            "helm upgrade --reuse-values --set broker.replicaCount=2",
+            "skew-c skew-e",
+        ),
+        (
+            "helm upgrade --reuse-values --set image.tag=2 --set broker.replicaCount=2",
             "billing carts coupons search skew-a skew-c skew-e",
         ),
     ] {
