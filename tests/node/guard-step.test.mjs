@@ -133,11 +133,18 @@ test("an entry that let the step start is not reported as unused, but one with a
 
 test("after a deletion on purpose, the printed command checks again without the step, and still sees new harm", () => {
   const { status, result, cwd } = guard(["--", "sh", "-c", "touch lost; echo >> runs"]);
-  const { command } = result.answer.steps.find(({ action }) => action.startsWith("Check again"));
+  const { command, warning } = result.answer.steps.find(({ action }) => action.startsWith("Check again"));
+  assert.match(warning, /accepts all of these: offset-lost \(billing\)/);
   const again = () => spawnSync("bash", ["-c", command], { cwd, env: { ...env, SKIPPED_S: "600" } }).status;
   assert.deepEqual([status, again(), readFileSync(join(cwd, "runs"), "utf8")], [1, 0, "\n"]);
   writeFileSync(join(cwd, "lagging"), "");
   assert.equal(again(), 1);
+});
+
+test("no check is offered as the end of a step whose command has failed", () => {
+  const { status, result } = guard(["--", "sh", "-c", "touch lost; false"]);
+  assert.equal(status, 1);
+  assert.doesNotMatch(JSON.stringify(result.answer.steps), /Check again/);
 });
 
 test("a failed step never passes, and the cluster is still compared", () => {

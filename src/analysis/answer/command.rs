@@ -157,7 +157,9 @@ impl Command {
     /// The command after the definitions that it needs.
     pub(super) fn complete(&self, shell: &Shell<'_>, locale: Locale) -> String {
         let mut text = self.written(shell);
-        if let (Self::WriteRestore { .. }, Locale::Chinese) = (self, locale) {
+        if let (Self::WriteRestore { .. } | Self::CompareAccepting(..), Locale::Chinese) =
+            (self, locale)
+        {
             text += " --lang zh";
         }
         if !shell.calls_exec.get() {

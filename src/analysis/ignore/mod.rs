@@ -10,8 +10,10 @@ mod subject;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use orrery_model::base::collect::grouped;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
+use orrery_model::base::names::{first_few, shown};
 use serde::Serialize;
 use strum::VariantNames;
 
@@ -317,9 +319,8 @@ pub(crate) fn by_partition(subjects: Vec<Subject>) -> Option<Vec<Subject>> {
     })
 }
 
-/// The options that would accept these subjects. `None` without any.
 /// The options that accept these subjects, and the number of entries that are left out. `None` without a subject.
-fn options_for(subjects: &[Subject]) -> Option<(String, usize)> {
+fn options_for(subjects: &[Subject], count_max: usize) -> Option<(String, usize)> {
     let mut all = entries(subjects);
     if all.len() > PRINTED_MAX {
         let widened = subjects
@@ -330,7 +331,7 @@ fn options_for(subjects: &[Subject]) -> Option<(String, usize)> {
             });
         all = entries(&Vec::from_iter(widened));
     }
-    let options = all.iter().take(PRINTED_MAX);
+    let options = all.iter().take(count_max);
     let options = Vec::from_iter(options.map(|entry| format!("--ignore {}", word(entry))));
     let more = all.len() - options.len();
     (!all.is_empty()).then(|| (options.join(" "), more))
@@ -341,7 +342,7 @@ fn acceptance(
     is_alternative: bool,
     is_detail: bool,
 ) -> Option<Remedy<'static>> {
-    let (options, more) = options_for(subjects)?;
+    let (options, more) = options_for(subjects, PRINTED_MAX)?;
     Some(Remedy::Accept {
         options,
         more,
@@ -350,9 +351,32 @@ fn acceptance(
     })
 }
 
+/// A list of problems names at most this many subjects for each code.
+pub(crate) const NAMES_SHOWN: usize = 3;
+
+/// Each code with the first few names of its subjects.
+pub(crate) fn by_code<'s>(subjects: impl Iterator<Item = (&'s str, &'s [Subject])>) -> Vec<String> {
+    let described = grouped(subjects).into_iter().map(|(code, subjects)| {
+        let names = BTreeSet::from_iter(subjects.into_iter().flatten().filter_map(Subject::name));
+        match first_few(names.into_iter().map(shown), NAMES_SHOWN) {
+            names if names.is_empty() => code.to_owned(),
+            names => format!("{code} ({names})"),
+        }
+    });
+    described.collect()
+}
+
 /// The way on after a guarded step that has run, if its problems are known.
 pub(crate) fn check_accepting(system: System, subjects: &[Subject]) -> Option<Remedy<'static>> {
-    Some(Remedy::CheckAccepting(system, options_for(subjects)?.0))
+    let (options, _) = options_for(subjects, usize::MAX)?;
+    let codes = subjects
+        .iter()
+        .filter_map(|subject| Some((subject.get(Field::Code)?, std::slice::from_ref(subject))));
+    Some(Remedy::CheckAccepting {
+        system,
+        options,
+        problems: by_code(codes).join("; "),
+    })
 }
 
 impl Answer {

@@ -99,8 +99,12 @@ pub enum Remedy<'a> {
     CheckCommand(System),
     FindRestart,
     CheckStep(System),
-    /// Compares a new snapshot with the kept ones, with these options of `--ignore`.
-    CheckAccepting(System, String),
+    /// Compares a new snapshot with the kept ones. The `options` of `--ignore` accept the `problems`.
+    CheckAccepting {
+        system: System,
+        options: String,
+        problems: String,
+    },
     LoadOffsetsAfterStep,
     ContinueRollout,
 
@@ -281,10 +285,16 @@ impl Remedy<'_> {
             Self::CheckStep(system) => Self::CompareAgain(*system)
                 .step()
                 .under(keys::GUARD_HEADING_CHECK),
-            Self::CheckAccepting(system, options) => Step::alternative(keys::GUARD_DO_CHECK_AGAIN)
-                .under(keys::GUARD_HEADING_CHECK_AGAIN)
-                .running(Command::CompareAccepting(*system, options.clone()))
-                .routine(),
+            Self::CheckAccepting {
+                system,
+                options,
+                problems,
+            } => Step::alternative(
+                Message::new(keys::GUARD_DO_CHECK_AGAIN).with("items", problems.as_str()),
+            )
+            .under(keys::GUARD_HEADING_CHECK_AGAIN)
+            .running(Command::CompareAccepting(*system, options.clone()))
+            .routine(),
             Self::LoadOffsetsAfterStep => Self::LoadOffsets
                 .step()
                 .under(keys::GUARD_HEADING_FINISH)

@@ -5,14 +5,14 @@ use std::collections::BTreeSet;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::{Key, Message};
-use orrery_model::base::names::{first_few, shown};
+use orrery_model::base::names::first_few;
 
 use super::harms;
 use crate::answer::{Amount, Answer, Metric, Remedy, Tone, then};
 use crate::difference::changes::differences::{Rank, Routine};
 use crate::difference::meaning::worse::Regressions;
 use crate::difference::meaning::worse::problem::{Fault, Problem, Status};
-use crate::ignore::{Ignore, Subject, by_partition};
+use crate::ignore::{self, Ignore, NAMES_SHOWN, by_partition};
 use crate::keys;
 use crate::verdict::listing;
 use crate::volume::{Finding, worst_problem};
@@ -20,8 +20,6 @@ use crate::wording::listed;
 
 /// An answer describes at most this many changes.
 const CHANGES_SHOWN: usize = 5;
-/// It names at most this many subjects for each code.
-const NAMES_SHOWN: usize = 3;
 
 /// `describe` gives the answer without a condition, which begins with any lost or lower offsets.
 pub fn answer(worse: &Regressions, ignore: &Ignore, describe: impl FnOnce() -> Answer) -> Answer {
@@ -249,16 +247,6 @@ fn of_problem(worse: &Regressions, problem: &Problem) -> Answer {
 
 /// Names each kind of problem once.
 fn by_code<'w>(key: Key, problems: impl Iterator<Item = &'w Problem>) -> Option<Message> {
-    let mut kinds = Vec::new();
-    for (code, problems) in grouped(problems.map(|problem| (problem.fault.name(), problem))) {
-        let subjects = problems.iter().flat_map(|problem| &problem.subjects);
-        let names = BTreeSet::from_iter(subjects.filter_map(Subject::name));
-        let names = first_few(names.into_iter().map(shown), NAMES_SHOWN);
-        kinds.push(if names.is_empty() {
-            code.to_owned()
-        } else {
-            format!("{code} ({names})")
-        });
-    }
+    let kinds = ignore::by_code(problems.map(|problem| (problem.fault.name(), &*problem.subjects)));
     Message::new(key).naming("items", listed(kinds))
 }

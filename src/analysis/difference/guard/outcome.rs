@@ -54,9 +54,14 @@ impl Guard {
         // The rollout can only go on once every harm is repaired.
         answer.show_all_repairs();
         let acceptable = acceptable(ending, culprits.unwrap_or_default());
-        let check_again = check_accepting(evidence.system(), &acceptable);
+        // A comparison cannot tell whether a command that has not succeeded has done its work.
+        let has_succeeded = matches!(
+            ending,
+            Ending::Unsettled(_, Exit::Succeeded, _) | Ending::Settled(_, Exit::Succeeded, _)
+        );
+        let check_again = check_accepting(evidence.system(), &acceptable).filter(|_| has_succeeded);
         match ending {
-            Ending::NotRun(_) | Ending::Harmed(_) => answer = answer.accepting(&acceptable),
+            Ending::NotRun(_) | Ending::Harmed(_) => {}
             Ending::Unsettled(start, exit, cause) => {
                 self.advise_unsettled(&mut answer, verdict, *exit, cause);
                 check_again.inspect(|remedy| answer.advise(remedy));
@@ -74,6 +79,9 @@ impl Guard {
                     limits,
                 );
             }
+        }
+        if !has_succeeded {
+            answer = answer.accepting(&acceptable);
         }
         let after = evidence
             .first_loss
