@@ -1031,7 +1031,7 @@ differs-described = Only the { $first ->
     [0] second
    *[other] first
 } snapshot describes { $owner }.
-differs-undone = It has changed again since.
+differs-undone = The last snapshot does not show it, so it was changed again or another broker answered.
 differs-danger = { $which ->
     [replicas] A lower value can lose acknowledged records, and a higher one can refuse writes.
     [election] A replica that is out of sync can then become the leader, and lose acknowledged records.

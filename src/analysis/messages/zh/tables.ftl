@@ -835,7 +835,7 @@ differs-described = 只有{ $first ->
     [0] 第二
    *[other] 第一
 }份快照描述了{ $owner }。
-differs-undone = 此后它又变了。
+differs-undone = 最后一份快照没有显示该值，因此它已再次被修改，或者作出响应的是另一个 broker。
 differs-danger = { $which ->
     [replicas] 调低可能丢失已确认的消息，调高可能拒绝写入。
     [election] 未同步的副本因此可能成为 leader，并丢失已确认的消息。

@@ -351,7 +351,7 @@ fn a_setting_that_is_changed_back_during_the_step_is_named() {
     check(
         600,
         0,
-        "For topic t0, retention.ms went from 9000 to 1. Records can then be deleted before they are read. It has changed again since.",
+        "For topic t0, retention.ms went from 9000 to 1. Records can then be deleted before they are read. The last snapshot does not show it",
         |moment| {
             let ms = if moment.after == Some(20) { 1 } else { 9_000 };
             moment.set_retention([("t0", ms)]);
