@@ -230,7 +230,7 @@ test("a step that acts on many groups has all of them", () => {
     ],
   );
   for (const format of ["text", "md"]) {
-    const [, list] = /these 25 groups\.\n(.*?)\n+ *They stay stopped/s.exec(
+    const [, list] = /these 25 groups\.\n(.*?)\n+ *Wait until they have exited/s.exec(
       run(...args, "--all", `--format=${format}`).stdout,
     );
     assert.deepEqual(list.trim().split(/,\s+/), groups);
