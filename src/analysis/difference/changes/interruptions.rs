@@ -22,7 +22,7 @@ pub struct Interruptions {
     /// How often the copies have shown a new active controller of Kafka, and the last one.
     pub controller_changes: u32,
     controller: Option<u32>,
-    /// The Kafka brokers that were out of sync in the last whole copy.
+    /// The Kafka brokers that have been out of sync in or since the last whole copy.
     unsynced: BTreeSet<String>,
     /// The largest set of brokers that were down at the same time.
     down_together: BTreeSet<String>,
@@ -80,11 +80,13 @@ impl Interruptions {
         self.controller_changes += u32::from(self.controller.replace(id).unwrap_or(former) != id);
     }
 
-    pub fn add_unsynced(&mut self, brokers: BTreeSet<String>) {
+    /// A broker that is down makes some tools fail. Such a copy can show that it has left, but not that it is back.
+    pub fn add_unsynced(&mut self, brokers: BTreeSet<String>, is_whole: bool) {
         for id in brokers.difference(&self.unsynced) {
             *self.stops.entry(id.clone()).or_default() += 1;
         }
-        self.unsynced = brokers;
+        self.unsynced.retain(|_| !is_whole);
+        self.unsynced.extend(brokers);
     }
 
     pub fn add_down(&mut self, brokers: BTreeSet<String>) {

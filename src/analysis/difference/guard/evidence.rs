@@ -174,8 +174,8 @@ impl Evidence {
         let absent = Vec::from_iter(absent);
         let down = absent.iter().filter(|(_, is_down)| *is_down);
         let down = BTreeSet::from_iter(down.map(|(id, _)| id.clone()));
-        if copy.tables().is_some() && copy.is_whole() {
-            interruptions.add_unsynced(down.clone());
+        if copy.tables().is_some() {
+            interruptions.add_unsynced(down.clone(), copy.is_whole());
         }
         interruptions.add_down(down);
         let controllers = [before, copy].map(|copy| Controllers::of(&copy.extras));

@@ -348,3 +348,16 @@ fn only_a_running_group_that_would_move_refutes_stopped_consumers() {
         assert_eq!(outcome.answer.steps[0].groups.join(" "), running);
     }
 }
+
+#[test]
+fn a_broker_that_keeps_crashing_fails_although_each_crash_makes_a_tool_fail() {
+    let (outcome, _) = replay(
+        "crashes-between-whole-snapshots.tar.gz",
+        &Options::default(),
+    );
+    let text = guide::text(&outcome.answer);
+    assert!(
+        outcome.exit_code == 1 && text.contains("broker 1 keeps going down"),
+        "{text}"
+    );
+}
