@@ -15,6 +15,9 @@ use crate::ignore::{Field, Ignore, Subject};
 use crate::tables::LAG_MIN;
 use crate::tables::replicas::Replicas;
 
+/// A partition that has been stuck for longer, while its leader serves others, is an old fault of its application.
+const RECENT_MS: u64 = 1_800_000;
+
 #[derive(Default)]
 pub struct Halted {
     /// Each group, topic and partition.
@@ -96,7 +99,10 @@ pub fn in_tables<'c>(pairs: &[GroupPair<'c>], replicas: &Replicas) -> Option<Pro
         .find_map(|(id, _)| id.filter(is_silent));
     waiting.retain(|(id, change)| match broker {
         Some(_) => leader(change) == broker,
-        None if change.produced > 0 => change.after >= WAITING_MIN,
+        None if change.produced > 0 => {
+            let is_recent = change.flow().arriving(RECENT_MS, Some(ms)) > Some(change.before);
+            change.after >= WAITING_MIN && is_recent
+        }
         None => change.after >= LAG_MIN && !committing.contains(id),
     });
     let places = waiting
@@ -159,7 +165,7 @@ pub fn in_volumes(
 }
 
 /// Each topic, partition and offset of a file.
-pub(super) fn committed(file: &OffsetsFile) -> impl Iterator<Item = (&str, u32, u64)> {
+pub(super) fn committed(file: &OffsetsFile) -> impl Iterator<Item = (&str, u32, u64)> + Clone {
     file.offsets.iter().filter_map(|entry| {
         let (topic, index) = entry.place()?;
         Some((topic, index.try_into().ok()?, entry.offset.try_into().ok()?))

@@ -3,12 +3,15 @@
 //! A partition stands still if it advances by at most a fifth of what its earlier share of the topic predicts. That fails the gate if
 //! it predicts 50 records, and the partition used to keep step with most of its topic. Otherwise the traffic may
 //! only have shifted, as it does when a producer fills one batch after another, so the partition is only named.
+//!
+//! A volume shows only commits. There, a partition with a single reader is only named too, like a single group that stops.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::copy::Extras;
 use orrery_input::tables::Tables;
 use orrery_input::volume::Volume;
+use orrery_model::base::collect::grouped;
 
 use super::problem::{Fault, Problem, Status};
 
@@ -22,6 +25,8 @@ const STEP: u64 = 10;
 pub struct Positions<'c> {
     topics: BTreeMap<&'c str, BTreeMap<u32, u64>>,
     time_ms: Option<i64>,
+    /// The partitions of a volume in which only one group has an offset.
+    read_by_one: BTreeSet<(&'c str, u32)>,
 }
 
 /// The records of a partition before the step, and since.
@@ -53,10 +58,20 @@ impl<'c> Positions<'c> {
             .groups
             .iter()
             .filter_map(|file| file.content.loaded());
-        Self::new(
-            files.flat_map(super::halted::committed),
-            extras.time.map(|time| time.unix_ms()),
-        )
+        let offsets = files.flat_map(super::halted::committed);
+        let readers = grouped(
+            offsets
+                .clone()
+                .map(|(topic, index, _)| ((topic, index), ())),
+        );
+        Self {
+            read_by_one: readers
+                .into_iter()
+                .filter(|(_, each)| each.len() == 1)
+                .map(|(place, _)| place)
+                .collect(),
+            ..Self::new(offsets, extras.time.map(|time| time.unix_ms()))
+        }
     }
 
     fn new(positions: impl Iterator<Item = (&'c str, u32, u64)>, time_ms: Option<i64>) -> Self {
@@ -65,7 +80,11 @@ impl<'c> Positions<'c> {
             let highest = topics.entry(topic).or_default().entry(index).or_default();
             *highest = position.max(*highest);
         }
-        Self { topics, time_ms }
+        Self {
+            topics,
+            time_ms,
+            read_by_one: BTreeSet::new(),
+        }
     }
 
     pub fn get(&self, topic: &str, index: u32) -> Option<u64> {
@@ -92,6 +111,11 @@ pub fn problems([earlier, before, after]: [&Positions<'_>; 3]) -> Vec<Problem> {
         let topic_advances = Advances::of(advances.values().copied());
         for (index, own) in &advances {
             if let Some(status) = topic_advances.status(*own, times_ms) {
+                let status = if after.read_by_one.contains(&(topic, *index)) {
+                    Status::Changed
+                } else {
+                    status
+                };
                 found
                     .entry(status)
                     .or_default()
