@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { heading, reload } from "./support/documents.mjs";
 import { assertInViewport, button, copyLink, idle, openFile, openPage, showView, snapshot } from "./support/page.mjs";
 import { inspect, settled } from "./support/panels.mjs";
-import { goToStep } from "./support/present.mjs";
+import { goToStep, openLesson } from "./support/present.mjs";
 
 const LESSON = "A new consumer gets no partitions";
 
@@ -45,7 +45,7 @@ const VIEWS = {
   Learn: {
     async visit(page) {
       await showView(page, "Learn");
-      await page.getByRole("main").getByText(LESSON).click();
+      await openLesson(page, LESSON);
       await goToStep(page, 2);
     },
     // A lesson has its own bar in place of the header.

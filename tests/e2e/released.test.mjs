@@ -166,7 +166,12 @@ test("a stored session comes back with its accepted finding and the progress in 
   assert.deepEqual(differences({ document, volume, look: entry.look }, unpack(await copyLink(page))), []);
   await page.getByRole("region", { name: "Accepted" }).getByRole("button").waitFor();
   await showView(page, "Learn");
-  await shows(page, [new RegExp(`\\b${progress.mustComeBack.correct} of \\d+ answered correctly`)]);
+  await shows(page, [/answered correctly/]);
+  const chapters = (await page.locator("#main").innerText()).matchAll(/(\d+) of \d+ answered correctly/g);
+  assert.equal(
+    [...chapters].reduce((sum, [, count]) => sum + Number(count), 0),
+    progress.mustComeBack.correct,
+  );
 });
 
 test("a stored ignore list comes back whole, and its findings stay accepted", async (t) => {

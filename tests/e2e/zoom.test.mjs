@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { heading } from "./support/documents.mjs";
 import { button, idle, openPage, showView } from "./support/page.mjs";
 import { settled } from "./support/panels.mjs";
-import { atStep, goToStep } from "./support/present.mjs";
+import { atStep, goToStep, openLesson } from "./support/present.mjs";
 
 /** Text and controls that are cut at the side. Tables and code may scroll in a box of their own. */
 function findClipped() {
@@ -62,7 +62,7 @@ test("every view works at 200 % zoom without horizontal clipping", async (t) => 
 
   await showView(page, "Learn");
   await assertFits(title);
-  await page.getByText("A new consumer gets no partitions").click();
+  await openLesson(page, "A new consumer gets no partitions");
   await atStep(page, 1);
   await assertFits(button(page, "Next"));
   await goToStep(page, 2);

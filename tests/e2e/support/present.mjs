@@ -16,3 +16,11 @@ export async function goToStep(page, number) {
 }
 
 export const explore = (page) => button(page, "Explore from here").click();
+
+/** Opens a lesson of a folded chapter. */
+export async function openLesson(page, title) {
+  const chapters = page.getByRole("button", { name: /answered correctly/ });
+  await chapters.first().waitFor();
+  for (const chapter of await chapters.all()) await chapter.click();
+  await page.getByRole("main").getByText(title).click();
+}
