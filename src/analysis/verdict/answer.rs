@@ -94,9 +94,14 @@ impl<'a> Draft<'a> {
         let mut all = harms::without_findings(assessment, &samples, redaction);
         for found in harms::found(&samples) {
             let mut harm = found.harm();
-            harm.is_described = assessment.headline.harm() == Some(found.kind);
-            if harm.is_described && found.findings.len() == 1 {
-                harm.facts = Vec::from_iter(draft.answer.reason.clone());
+            if assessment.headline.harm() == Some(found.kind) {
+                harm.is_pressing = true;
+                // The reason has the sentence of the first finding, and the groups of all.
+                let is_single = found.findings.len() == 1;
+                harm.is_described = is_single || !problem::groups(&found.findings).is_empty();
+                if is_single {
+                    harm.facts = Vec::from_iter(draft.answer.reason.clone());
+                }
             }
             found
                 .findings
