@@ -4,16 +4,32 @@ use serde::de::IgnoredAny;
 
 /// What people write in place of a part.
 const ELLIPSES: [&str; 5] = ["...", "…", "<snip>", "[snip]", "[truncated]"];
+/// The words of a note such as `/* 40 more */` or `<omitted>`. Any other comment may be an edit of the file on the volume.
+const OMISSIONS: [&str; 8] = [
+    "elided",
+    "etc",
+    "more",
+    "omitted",
+    "redacted",
+    "snip",
+    "snipped",
+    "truncated",
+];
 
 fn is_json(text: &str) -> bool {
     serde_json::from_str::<IgnoredAny>(text).is_ok()
 }
 
-/// Whether an ellipsis stands outside its strings or as an item of a list, or an editor has ended a cut string with a newline.
+/// Whether an ellipsis or a note of an omission stands outside its strings, an ellipsis is an item of a list, or an editor has
+/// ended a cut string with a newline.
 pub(crate) fn is_shortened(text: &str) -> bool {
     let plain = text.replace("\\\\", "").replace("\\\"", "");
     let parts = Vec::from_iter(plain.split('"'));
-    let has_mark = |part: &&str| ELLIPSES.iter().any(|mark| part.contains(mark));
+    let has_mark = |part: &&str| {
+        let mut words = part.split(|ch: char| !ch.is_alphabetic());
+        ELLIPSES.iter().any(|mark| part.contains(mark))
+            || words.any(|word| OMISSIONS.iter().any(|own| own.eq_ignore_ascii_case(word)))
+    };
     let is_item = |around: &[&str]| {
         matches!(around, [before, item, after] if ELLIPSES.contains(item)
             && before.trim_end().ends_with(['[', ','])

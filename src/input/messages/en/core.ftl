@@ -14,7 +14,7 @@ input-unsupported = The { $format } format is not supported. Unpack it first, or
 input-long-window = Its zstd window is above the limit of 128 MiB. Compress it without --long, or unpack it with zstd -d --long=31.
 input-nested = It holds more than 8 archives, or more than one level of them. Unpack it first.
 input-quoted-table = { $path }: this table stands in JSON strings, as in Ansible's stdout_lines. Save the tool's plain output instead.
-input-shortened = { $path }: this assignment.json was shortened. A part of it is cut off, or replaced by an ellipsis. Get the whole file.
+input-shortened = { $path }: this assignment.json was shortened. A part of it is cut off, or replaced by an ellipsis or a note. Get the whole file.
 input-wrapped = { $path }: the lines of this assignment.json were wrapped, which has broken its strings. Get the file itself.
 input-reencoded = It was converted to UTF-16 or UTF-8 text, as ">" does in Windows PowerShell, and that destroys binary data. Save it again in cmd.exe or PowerShell 7.4 or newer.
 input-encoding = { $path }: line { $line } is not UTF-8 or UTF-16. Save the file as UTF-8.

@@ -14,7 +14,7 @@ input-unsupported = 不支持 { $format } 格式。请先解压，或使用 .tar
 input-long-window = 其 zstd 窗口超过 128 MiB 的上限。请不带 --long 重新压缩，或先用 zstd -d --long=31 解压。
 input-nested = 其中的归档超过 8 个，或嵌套超过一层。请先解包。
 input-quoted-table = { $path }：这张表位于 JSON 字符串中，例如 Ansible 的 stdout_lines。请改为保存该工具的原始输出。
-input-shortened = { $path }：这个 assignment.json 被删节了：其中一部分被截断或被省略号代替。请获取完整的文件。
+input-shortened = { $path }：这个 assignment.json 被删节了：其中一部分被截断或被省略号或注释代替。请获取完整的文件。
 input-wrapped = { $path }：这份 assignment.json 的行被折行，字符串因此断开。请获取文件本身。
 input-reencoded = 它被转换成了 UTF-16 或 UTF-8 文本（Windows PowerShell 的 ">" 会这样做），二进制数据已损坏。请在 cmd.exe 或 PowerShell 7.4 及以上版本中重新保存。
 input-encoding = { $path }：第 { $line } 行不是 UTF-8 或 UTF-16。请将文件保存为 UTF-8。
