@@ -50,16 +50,19 @@ function stepTable({ plan, figures }: Planned, all: boolean, isKafka: boolean): 
       const load = loads.find(({ broker }) => broker === id);
       return load === undefined ? "-" : count(load.entries + load.hash);
     });
+  // Zeros would suggest that no record waits for a new leader, which is not counted.
+  const hasUnconsumed = figures.some(([, , , , own]) => own.kind !== "exact" || own.value > 0);
+  const shown = <Cell>(cells: Cell[]) => (hasUnconsumed ? cells : cells.slice(0, -1));
   const rows = plan.steps.map(({ action, load }, index) => {
     const [moves, rebalances, unserved, , unconsumed] = figures[index].map(amount);
-    return [index + 1, action, moves, rebalances, unserved, unconsumed, ...groups(load)];
+    return [index + 1, action, ...shown([moves, rebalances, unserved, unconsumed]), ...groups(load)];
   });
-  const costs = columns(">moves", ">rebalances", isKafka ? ">cannot-commit" : ">unserved", ">unconsumed");
+  const costs = shown(columns(">moves", ">rebalances", isKafka ? ">cannot-commit" : ">unserved", ">unconsumed"));
   const names = [...columns("step"), "", ...costs];
-  const start = ["", sentence("plan-start"), "", "", "", "", ...groups(plan.load)];
+  const start = ["", sentence("plan-start"), ...costs.map(() => ""), ...groups(plan.load)];
   return [
     ...table([...names, ...brokers.map((id) => `>${named(id, all)}`)], [start, ...rows], (row) => row, all),
-    line(sentence("plan-legend"), "dim"),
+    line(sentence("plan-legend", { unconsumed: hasUnconsumed }), "dim"),
   ];
 }
 

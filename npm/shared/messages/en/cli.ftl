@@ -353,7 +353,10 @@ plan-assumptions = Assumptions
 plan-steps = Effect of each step
 plan-start = start
 plan-unknown = unknown
-plan-legend = Unconsumed time is in partition-seconds. Broker columns count groups.
+plan-legend = { $unconsumed ->
+    [false] Broker columns count groups.
+   *[true] Unconsumed time is in partition-seconds. Broker columns count groups.
+}
 plan-step-moves = The groups that move in each step
 plan-errors = Expected error responses: { $errors }.
 plan-net-moves = Groups that end up on a different broker

@@ -359,7 +359,10 @@ plan-assumptions = 假设
 plan-steps = 每一步的影响
 plan-start = 开始
 plan-unknown = 未知
-plan-legend = 未消费时间以分区·秒计。各 broker 列为消费者组数。
+plan-legend = { $unconsumed ->
+    [false] 各 broker 列为消费者组数。
+   *[true] 未消费时间以分区·秒计。各 broker 列为消费者组数。
+}
 plan-step-moves = 每一步迁移的组
 plan-errors = 预计的错误响应：{ $errors }。
 plan-net-moves = 最终位于另一个 broker 的消费者组
