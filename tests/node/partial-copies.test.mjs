@@ -28,7 +28,7 @@ for (const [line, status, stderr = /^$/] of [
   ["frozen", 0],
   ["frozen --fail-on error", 0],
   ["frozen --fail-on warning", 0],
-  ["frozen --fail-on warning --require-healthy", 2, /^--require-healthy.*\n.*lacks the times/],
+  ["frozen --fail-on warning --require-healthy", 2, /^--require-healthy.*\n.*modification times are missing/],
   ["frozen/assignment.json", 0],
   ["frozen/assignment.json --fail-on none", 0],
   ["frozen/assignment.json --fail-on error --format json", 2, /Only assignment.json/],

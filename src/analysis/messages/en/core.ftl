@@ -861,8 +861,8 @@ verdict-time = State as of { $time }. A failure in the minute before may not sho
 verdict-now-too-early = The given snapshot time was ignored, because the volume was written after it.
 verdict-no-offsets = Not checked: offsets. Groups are pinned, but none has an offsets file. Unless no group has committed yet, the snapshot is partial or the offsets are lost; list __consumer_offsets on a broker.
 verdict-no-writes = Not checked: frozen brokers. Nothing was written in the { $duration } before the snapshot time. Unless all groups are idle, check the pods and the shared volume.
-verdict-no-times = Not checked: frozen brokers and recent transaction timeouts. The input lacks the times at which its files were written, which kaas-orrery copy saves.
-verdict-no-file-times = Not checked: frozen brokers. The input lacks the times at which its files were written, which kaas-orrery copy saves.
+verdict-no-times = Not checked: frozen brokers and recent transaction timeouts. The files' modification times are missing, or do not match generatedAt in assignment.json. kaas-orrery copy saves them.
+verdict-no-file-times = Not checked: frozen brokers. The files' modification times are missing, or do not match generatedAt in assignment.json. kaas-orrery copy saves them.
 effect-groups = { $count ->
     [0] groups
    *[other] { verdict-groups }

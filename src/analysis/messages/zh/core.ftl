@@ -813,8 +813,8 @@ verdict-time = 状态截至 { $time }。此前一分钟内的故障可能尚未�
 verdict-now-too-early = 指定的快照时间早于卷的写入时间，已忽略。
 verdict-no-offsets = 未检查：Offset。存在固定的消费者组，但都没有 Offset 文件。除非还没有任何组提交过，否则是快照不完整或 Offset 已丢失；请在 broker 上查看 __consumer_offsets。
 verdict-no-writes = 未检查：卡死的 broker。快照时间之前的 { $duration }内没有任何写入。除非所有消费者组都空闲，否则请检查各 Pod 和共享卷。
-verdict-no-times = 未检查：冻结的 broker 和最近的事务超时。输入缺少文件的写入时间，kaas-orrery copy 会保存这些时间。
-verdict-no-file-times = 未检查：冻结的 broker。输入缺少文件的写入时间，kaas-orrery copy 会保存这些时间。
+verdict-no-times = 未检查：冻结的 broker 和最近的事务超时。文件的修改时间缺失，或与 assignment.json 中的 generatedAt 不符。kaas-orrery copy 会保存这些时间。
+verdict-no-file-times = 未检查：冻结的 broker。文件的修改时间缺失，或与 assignment.json 中的 generatedAt 不符。kaas-orrery copy 会保存这些时间。
 effect-groups = { $count ->
     [0] 消费者组
    *[other] { verdict-groups }
