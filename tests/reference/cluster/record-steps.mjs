@@ -1,74 +1,63 @@
 // Records tests/cases/guard/steps: drawn steps under `guard` on real Kafka. The arguments are the layouts.
 import assert from "node:assert/strict";
-import { mkdirSync, mkdtempSync, readdirSync, writeFileSync } from "node:fs";
-import { delimiter, join } from "node:path";
+import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 
 import { createTopics, offsetsTopic, PARTITIONS } from "./admin.mjs";
-import { Program, pathOf, run, scratch, textOf, until } from "./processes.mjs";
+import { scratch } from "./processes.mjs";
 import { writeCallback, writeKafkaScripts } from "./rehearsals/scripts.mjs";
 import { startCluster } from "./steps/cluster.mjs";
-import { drawSteps, LAYOUTS } from "./steps/draw.mjs";
+import { drawSteps, drawStepsInUse, LAYOUTS } from "./steps/draw.mjs";
+import { guard, OUTPUT, restoreLeaders } from "./steps/guard.mjs";
+import { ClusterInUse, ROUTINE_NAMES } from "./steps/in-use.mjs";
 import { TOPIC, Witness } from "./steps/witness.mjs";
 
 const SEED = 1;
 const STEPS = 8;
-const TIMEOUT_MS = 240_000;
-const OUTPUT = pathOf("../../cases/guard/steps");
+/** Combined nodes, on which other teams work. */
+const IN_USE = "in-use";
+const STEPS_IN_USE = 12;
+const FAULTS = ["crashes", "retention", "message-size"];
 
-const layouts = process.argv.length > 2 ? process.argv.slice(2) : LAYOUTS;
-for (const layout of layouts) assert.ok(LAYOUTS.includes(layout), `"${layout}" is none of: ${LAYOUTS.join(", ")}`);
+const all = [...LAYOUTS, IN_USE];
+const layouts = process.argv.length > 2 ? process.argv.slice(2) : all;
+for (const layout of layouts) assert.ok(all.includes(layout), `"${layout}" is none of: ${all.join(", ")}`);
 mkdirSync(OUTPUT, { recursive: true });
 for (const layout of layouts) await record(layout);
 
 async function record(layout) {
-  const cluster = await startCluster(layout);
+  const cluster = await startCluster(layout === IN_USE ? "combined" : layout);
   const bin = mkdtempSync(join(scratch, "bin-"));
   await createTopics(cluster, [TOPIC]);
   await offsetsTopic(cluster);
   await writeKafkaScripts(bin, cluster.addresses[0]);
   const witness = await Witness.start(cluster.addresses, PARTITIONS);
+  const inUse = layout === IN_USE && (await ClusterInUse.start(cluster, bin, witness));
+  const steps = inUse ? drawStepsInUse(SEED, STEPS_IN_USE, ROUTINE_NAMES, FAULTS) : drawSteps(layout, SEED, STEPS);
   const runs = [];
-  for (const [index, step] of drawSteps(layout, SEED, STEPS).entries()) {
+  for (const [index, step] of steps.entries()) {
     await restoreLeaders(cluster, bin);
-    const judge = witness.begin();
-    const archive = `${layout}-${index + 1}.tar.gz`;
-    const guarded = await guard(step, cluster, bin, archive);
-    runs.push({ archive, step, witness: await judge(), timeoutMs: TIMEOUT_MS, ...guarded });
+    const name = `${layout}-${index + 1}`;
+    runs.push(await (inUse ? inUse.run(step, name) : runStep(step, name, cluster, bin, witness)));
     console.log(JSON.stringify(runs.at(-1)));
     writeFileSync(join(OUTPUT, `${layout}.json`), `[\n${runs.map((one) => JSON.stringify(one)).join(",\n")}\n]\n`);
   }
   await Promise.all([witness.close(), cluster.close()]);
 }
 
-/** Waits until all replicas are in sync, and elects the preferred leaders, as a plan does between its steps. */
-async function restoreLeaders({ addresses }, bin) {
-  const tool = (name, ...args) => run([join(bin, `${name}.sh`), "--bootstrap-server", addresses.join(), ...args]);
-  const isInSync = async () => (await tool("kafka-topics", "--describe", "--under-replicated-partitions")) === "";
-  await until("the replicas", isInSync, 2000);
-  await tool("kafka-leader-election", "--election-type", "preferred", "--all-topic-partitions");
-}
-
-/** Runs the step under `guard`, saves its snapshots, and waits until all nodes are back. */
-async function guard(step, { addresses, nodes }, bin, archive) {
+/** Runs the step under `guard`, and waits until all nodes are back. */
+async function runStep(step, name, cluster, bin, witness) {
+  const judge = witness.begin();
   let restarted;
   await writeCallback(join(bin, "step"), async () => {
-    restarted = restart(step, nodes);
+    restarted = restart(step, cluster.nodes);
     if (step.delayS === 0) await restarted;
   });
-  const directory = mkdtempSync(join(scratch, "guard-"));
-  const program = new Program([
-    ...["env", `PATH=${bin}${delimiter}${process.env.PATH}`, process.execPath, pathOf("../../../npm/dist/cli.js")],
-    ...["guard", "--bootstrap-server", addresses.join(), "--expect-restart", "--timeout", `${TIMEOUT_MS / 1000}s`],
-    ...["--output", directory, "--", "step"],
-  ]);
-  const exitCode = await program.exitCode;
-  console.log(textOf(program.log) + textOf(program.output));
+  const { recorded } = await guard(cluster, bin, `${name}.tar.gz`, ["--expect-restart", "--", "step"]);
   assert.ok(restarted, "the step has not run");
   await restarted;
-  await run(["tar", "czf", join(OUTPUT, archive), "-C", join(directory, readdirSync(directory)[0]), "."]);
-  const failures = program.log.filter(({ text }) => text.includes("no snapshot was written"));
-  return { exitCode, failedSnapshotsMs: failures.map(({ at }) => at) };
+  return { step, witness: await judge(), ...recorded };
 }
 
 async function restart({ nodes: ids, signal, downS, delayS }, nodes) {

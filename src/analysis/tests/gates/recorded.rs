@@ -78,6 +78,42 @@ fn a_drawn_step_on_real_kafka_passes_only_if_it_was_harmless() {
     }
 }
 
+/// A restart with the lines of a plan, while other teams work.
+#[derive(Deserialize)]
+struct StepInUse {
+    witness: Witness,
+    lines: Vec<Line>,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct Line {
+    archive: String,
+    #[serde(flatten)]
+    options: Options,
+    exit_code: u8,
+    way_on_exit_code: Option<u8>,
+}
+
+#[test]
+fn in_a_cluster_in_use_a_harmful_step_stops_and_a_harmless_one_has_a_way_on() {
+    let steps: Vec<StepInUse> =
+        serde_json::from_str(&read(&tests().join("cases/guard/steps/in-use.json"))).unwrap();
+    assert!(steps.iter().any(|step| step.witness.is_harmful));
+    for StepInUse { witness, lines } in steps {
+        for line in &lines {
+            let (outcome, _) = replay(&format!("steps/{}", line.archive), &line.options);
+            let label = format!("{}: {}", line.archive, guide::text(&outcome.answer));
+            assert_eq!(outcome.exit_code, line.exit_code, "{label}");
+            assert!(
+                witness.is_harmful || line.exit_code == 0 || line.way_on_exit_code == Some(0),
+                "{label}"
+            );
+        }
+        assert!(!witness.is_harmful || lines.iter().any(|line| line.exit_code == 1));
+    }
+}
+
 #[test]
 fn a_restart_that_is_expected_and_not_seen_is_no_pass() {
     let options = Options {

@@ -25,3 +25,21 @@ export function drawSteps(layout, seed, count) {
     };
   });
 }
+
+/**
+ * Every third step has the next of the `faults`, beside a routine that stops no gate, so that only the fault can.
+ * Each other step has the next of the `routines`, and may have a second one.
+ */
+export function drawStepsInUse(seed, count, routines, faults) {
+  const random = new Random(`in-use/${seed}`);
+  return Array.from({ length: count }, (_, index) => {
+    const [node, round] = [random.pick(POOLS.combined[0]), Math.floor(index / 3)];
+    if (index % 3 === 2)
+      return { node, fault: faults[round % faults.length], routines: [random.pick(["new-service", "deployment"])] };
+    return {
+      node,
+      fault: null,
+      routines: [...new Set([routines[(index - round) % routines.length], random.pick(routines)])],
+    };
+  });
+}

@@ -50,7 +50,8 @@ export class Witness {
         writePauseMs,
         refusedWrites: program.log.slice(firstLine).filter(({ text }) => text.includes("NOT_ENOUGH_REPLICAS")).length,
         failedWrites: keys.filter((key) => records[key].outcome === "failed").length,
-        unread: keys.filter((key) => records[key].outcome === "sent" && !read.has(key)).length,
+        unread: keys.filter((key) => records[key].topic === TOPIC && records[key].outcome === "sent" && !read.has(key))
+          .length,
       };
       const isHarmful =
         controllerPauseMs > CONTROLLER_PAUSE_MS_MAX ||
