@@ -2,7 +2,8 @@
 //!
 //! 1. A lower or missing offset is a loss, unless the partition is offline or the copy lacks that part.
 //! 2. A Kafka group that a copy omits has lost all its offsets. If its coordinator has changed since the previous copy,
-//!    the new one may still be loading, so the next copy decides.
+//!    the new one may still be loading, so the next copy decides. It also decides if the coordinator is not the preferred
+//!    leader: an election can move the group to a broker that has just crashed, and the failover moves it back.
 //! 3. A group that first appeared after the step began may be deleted again. That is a loss only if the group returns.
 //! 4. An offsets file that kaas cannot load is a loss if an earlier copy had offsets in it.
 
@@ -45,6 +46,8 @@ struct GroupOffsets {
     /// Whether the last copy shows an offset that the one before it did not.
     has_committed: bool,
     coordinator: Option<u32>,
+    /// Whether the last copy has no sign of the group.
+    is_absent: bool,
     /// Whether the last copy omits the group, and a failover may explain that.
     is_omitted: bool,
     /// True if the group first appeared after the step began, and has been deleted since.
@@ -220,10 +223,11 @@ impl OffsetHistory {
 impl GroupOffsets {
     /// Records what a copy shows of the group and of its known partitions.
     fn record_known(&mut self, reading: &Reading<'_>) {
-        let has_moved = self.coordinator != reading.coordinator;
-        let is_absent = reading.rest == Value::Absent && !self.partitions.is_empty();
-        self.is_omitted = is_absent && has_moved && !self.is_gone;
-        if is_absent && !has_moved {
+        let may_have_moved =
+            self.coordinator != reading.coordinator || reading.awaits_election && !self.is_absent;
+        self.is_absent = reading.rest == Value::Absent && !self.partitions.is_empty();
+        self.is_omitted = self.is_absent && may_have_moved && !self.is_gone;
+        if self.is_absent && !may_have_moved {
             self.is_gone = self.partitions.iter().all(|known| known.is_new_since_step);
             if !self.is_gone {
                 self.lose_all();

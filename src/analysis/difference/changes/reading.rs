@@ -26,6 +26,8 @@ pub struct Reading<'c> {
     /// The value of the partitions without a row.
     pub rest: Value,
     pub coordinator: Option<u32>,
+    /// Whether a preferred election would give the group another coordinator.
+    pub awaits_election: bool,
     pub is_streams: bool,
 }
 
@@ -123,12 +125,11 @@ impl<'c> TableReader<'c> {
                 };
                 Some(((&**topic, (*partition).into()), value))
             });
+        let partition = tables.offsets_partition(id);
         // No broker lists a group whose offsets partition is offline.
         let would_be_listed = || {
             tables.has_all_groups
-                && tables
-                    .offsets_partition(id)
-                    .is_none_or(|row| row.leader.is_some())
+                && partition.is_none_or(|row| row.leader.is_some())
                 && (!was_streams || self.extras.are_streams_listed)
         };
         Reading {
@@ -139,6 +140,8 @@ impl<'c> TableReader<'c> {
                 _ => Value::Unknown,
             },
             coordinator: tables.coordinator(id),
+            awaits_election: partition
+                .is_some_and(|row| row.leader.as_ref() != row.replicas.first()),
             is_streams: group.map_or(was_streams, Group::is_streams),
         }
     }

@@ -397,3 +397,12 @@ fn a_broker_that_keeps_crashing_fails_although_each_crash_makes_a_tool_fail() {
         "{text}"
     );
 }
+
+#[test]
+fn groups_that_moved_to_a_crashed_broker_and_back_have_lost_no_offsets() {
+    // Snapshot 19 omits the three groups whose preferred coordinator keeps crashing.
+    let (outcome, _) = replay("steps/in-use-3-restart.tar.gz", &Options::default());
+    let text = guide::text(&outcome.answer);
+    assert!(text.contains("broker 1 keeps going down"), "{text}");
+    assert!(restore(&outcome).is_empty(), "{text}");
+}

@@ -244,7 +244,14 @@ fn a_loss_before_the_step_keeps_it_from_running() {
 
 #[test]
 fn only_a_failover_explains_an_omitted_group() {
-    for (omitted, failover, exit_code) in [(20..21, 20, 0), (20..21, 25, 1), (20..26, 20, 1)] {
+    for (omitted, failover, exit_code) in [
+        (20..21, 20, 0),
+        (20..21, 25, 1),
+        (20..26, 20, 1),
+        // The group may have gone to its preferred coordinator and back.
+        (40..41, 20, 0),
+        (40..46, 20, 1),
+    ] {
         check_step(
             200,
             600,
