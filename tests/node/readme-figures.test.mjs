@@ -84,6 +84,15 @@ function drawnSteps() {
   return [steps.length, harmful, steps.length - harmful];
 }
 
+/** The harmful restarts, which must have stopped, and the harmless ones that stopped and that were run. */
+function restartsInUse() {
+  const steps = json("cases/guard/steps/in-use.json");
+  const stopped = steps.filter(({ lines }) => lines.some(({ exitCode }) => exitCode !== 0));
+  const harmful = steps.filter(({ witness }) => witness.isHarmful);
+  assert.ok(harmful.every((step) => stopped.includes(step)));
+  return [harmful.length, stopped.length - harmful.length, steps.length - harmful.length];
+}
+
 function reports() {
   const rows = table(evidence, "| Measure | Result |");
   const [[right, all]] = row(rows, "Right, of all excerpts");
@@ -100,7 +109,7 @@ function logSpeed() {
 }
 
 const later = stated(evidence, /later sample had \d+ .*? \d+ wrong/);
-const [vector, gate, drawn] = [vectors(), gates(), drawnSteps()];
+const [vector, gate, drawn, inUse] = [vectors(), gates(), drawnSteps(), restartsInUse()];
 const [development, heldOut, equal] = ["varying-development", "varying-held-out", "with-records"].map(deployments);
 const within = heldOut.filter(({ low, high, mean }) => low <= mean && mean <= high).length;
 const excess = Math.max(
@@ -116,7 +125,7 @@ test("each figure of the README is that of its source", () => {
     ["EVIDENCE.md#coordinators", [vector.passed, vector.all]],
     ["EVIDENCE.md#simulated-consumers", schedules()],
     ["EVIDENCE.md#rolling-deployments", [within, heldOut.length, excess]],
-    ["EVIDENCE.md#gates", [...gate, ...drawn]],
+    ["EVIDENCE.md#gates", [...gate, ...drawn, ...inUse]],
     ["EVIDENCE.md#bug-reports", [...reports(), ...later]],
     ["EVIDENCE.md#runbook", stated(evidence, /Of \d+ unseen titles of public questions, \d+ had/).reverse()],
     ["BENCHMARKS.md#logs", logSpeed()],
@@ -134,6 +143,7 @@ test("each figure in the summary of the evidence is that of its source", () => {
     ...gate,
     drawn[0],
     drawn[0],
+    ...inUse,
     rehearsals.length,
     ...reports().slice(0, 2).reverse(),
     later[1],
