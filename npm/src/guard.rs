@@ -2,7 +2,7 @@
 
 use std::num::NonZeroUsize;
 
-use orrery::analysis::difference::guard::{Action, Compared, Contents, Guard};
+use orrery::analysis::guard::{Action, Compared, Contents, Guard};
 use orrery::input::copy::Extras;
 use serde_json::json;
 use wasm_bindgen::prelude::*;

@@ -231,7 +231,7 @@ pub fn starts_as_json(start: &str) -> bool {
 /// Returns `[code, advice]` for each kind of finding.
 #[wasm_bindgen(js_name = tableFindingKinds)]
 pub fn table_finding_kinds() -> Result<JsValue, JsValue> {
-    let kinds = orrery::volume::catalog::named_table_kinds()
+    let kinds = orrery::analysis::registry::named_table_kinds()
         .into_iter()
         .map(|kind| (kind.name(), kind.advice.format(locale(), &[])));
     to_js(&kinds.collect::<Vec<_>>())

@@ -7,13 +7,19 @@
 pub mod answer;
 pub mod arguments;
 pub mod assignors;
-pub mod coverage;
+
 pub mod deployment;
 #[doc(hidden)]
+pub mod detectors;
+#[doc(hidden)]
 pub mod difference;
+#[doc(hidden)]
+pub mod evidence;
 pub mod explain;
 mod file_names;
 pub mod gate;
+#[doc(hidden)]
+pub mod guard;
 #[doc(hidden)]
 pub mod ignore;
 #[doc(hidden)]
@@ -22,9 +28,12 @@ pub mod offset_rows;
 pub mod overview;
 pub mod ownership;
 pub mod plan;
+pub mod problem;
 #[doc(hidden)]
 pub mod problems;
 pub mod redact;
+#[doc(hidden)]
+pub mod registry;
 mod released;
 pub mod tables;
 #[doc(hidden)]
@@ -35,7 +44,7 @@ pub mod wording;
 
 /// Two cluster states by broker: groups per coordinator before and after, and the causes of the moves.
 pub mod comparison {
-    pub use crate::difference::changes::sides::{
+    pub use crate::evidence::changes::sides::{
         BrokerComparison, BrokerStatus, Comparison, GroupComparison, Load, Location,
         OwnershipSource, Side,
     };

@@ -5,8 +5,8 @@ use strum::VariantArray;
 
 use crate::answer::{HarmKind, Step, System, steps_of};
 use crate::keys;
+use crate::registry::{named_kinds, named_table_kinds};
 use crate::volume::FindingKind;
-use crate::volume::catalog::{named_kinds, named_table_kinds};
 
 pub struct DeclaredProblem {
     /// What an answer prints in brackets.

@@ -1,6 +1,7 @@
 //! Building blocks for the sentences and commands of several crates.
 
 use orrery_model::base::duration;
+use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Key, Message, needs_escaping};
 
 /// The message with the argument `count`, or `None` unless the count is positive.
@@ -67,4 +68,10 @@ pub fn shell_word(prefix: &str, text: &str) -> String {
         }
     }
     word + "'"
+}
+
+/// Lists the first few group ids in quotes. `None` without an id.
+pub(crate) fn listed_groups(ids: impl IntoIterator<Item = impl AsRef<str>>) -> Option<String> {
+    let list = listed(ids.into_iter().map(|id| quoted(id.as_ref())));
+    (!list.is_empty()).then_some(list)
 }

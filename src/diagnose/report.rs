@@ -1,6 +1,6 @@
 //! The result of a diagnosis.
 
-use orrery_analysis::coverage::Coverage;
+use orrery_analysis::evidence::coverage::Coverage;
 use orrery_model::base::messages::Message;
 use orrery_model::localize_fields;
 use serde::{Serialize, Serializer};

@@ -4,9 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_analysis::answer::{Answer, Target};
 use orrery_analysis::ignore::Ignore;
+use orrery_analysis::registry;
 use orrery_analysis::tables::{self, Unchecked};
 use orrery_analysis::volume::report::{Analysis, Options, Status};
-use orrery_analysis::volume::{self, Severity, Volume, catalog};
+use orrery_analysis::volume::{self, Severity, Volume};
 use orrery_input::copy::Extras;
 use orrery_input::tables::{Location, TableError, Tables};
 use orrery_model::base::messages::Message;
@@ -57,12 +58,12 @@ impl VolumeState {
             .map(|group| &group.group_id)
             .collect();
         for finding in report.findings.iter().filter(|finding| {
-            finding.kind.suspects_freeze() || finding.kind == catalog::ENTRY_NAMES_DEAD_BROKER
+            finding.kind.suspects_freeze() || finding.kind == registry::ENTRY_NAMES_DEAD_BROKER
         }) {
             let place = (finding.code(), finding.at.map_or(1, |at| at.line));
             // A broker that is not Ready also stops groups that it does not coordinate.
             let is_coordinated = |id: &&String| {
-                finding.kind != catalog::BROKER_NOT_READY || on_unready_brokers.contains(id)
+                finding.kind != registry::BROKER_NOT_READY || on_unready_brokers.contains(id)
             };
             let groups = finding.groups.iter().filter(is_coordinated);
             outages.extend(groups.map(|group| (group.clone(), place)));
@@ -174,8 +175,8 @@ impl<'a> Snapshots<'a> {
     fn table_outages(&self) -> impl Iterator<Item = &volume::Finding> {
         self.findings.iter().filter(|found| {
             [
-                catalog::OFFSETS_PARTITION_OFFLINE,
-                catalog::OFFSETS_BELOW_MIN_ISR,
+                registry::OFFSETS_PARTITION_OFFLINE,
+                registry::OFFSETS_BELOW_MIN_ISR,
             ]
             .contains(&found.kind.released())
         })
@@ -267,9 +268,9 @@ impl<'a> Snapshots<'a> {
         let analyze =
             |tables| tables::Analysis::of_copy(tables, &self.extras, &mut Ignore::default());
         let kinds = [
-            catalog::PARTITION_OFFLINE,
-            catalog::BELOW_MIN_ISR,
-            catalog::UNDER_REPLICATED,
+            registry::PARTITION_OFFLINE,
+            registry::BELOW_MIN_ISR,
+            registry::UNDER_REPLICATED,
         ];
         let findings = degraded.flat_map(|tables| analyze(tables).report.findings);
         findings
@@ -328,7 +329,7 @@ fn table_outage<'t>(
     let topic = tables.offsets_topic.as_ref()?;
     let index = partition.or(found.partitions().first().copied())?;
     let row = topic.partitions.iter().find(|row| row.index == index)?;
-    let (summary, detail) = if found.kind.released() == catalog::OFFSETS_BELOW_MIN_ISR {
+    let (summary, detail) = if found.kind.released() == registry::OFFSETS_BELOW_MIN_ISR {
         (keys::TABLE_BELOW_MIN_ISR, Some(Detail::BelowMinIsr))
     } else {
         (keys::TABLE_OFFLINE, None)

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use orrery_analysis::coverage::{Conclusion, Coverage};
+use orrery_analysis::evidence::coverage::{Conclusion, Coverage};
 use orrery_input::log::{Program, Signal, Store};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;

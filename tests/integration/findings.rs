@@ -5,8 +5,8 @@
 use std::collections::BTreeSet;
 
 use orrery::analysis::answer::{Target, sections, then};
+use orrery::analysis::registry::named_kinds;
 use orrery::base::messages::{Catalogue, Key, Locale};
-use orrery::volume::catalog::named_kinds;
 use orrery::volume::{Severity, command_legend};
 use orrery_testing::generated_page;
 

@@ -16,9 +16,9 @@
 //! `meaning/worse/mod.rs`. The conditions other than `worse` are in `meaning/checks.rs`.
 
 pub(crate) mod advice;
-pub(crate) mod changes;
-pub mod guard;
-pub(crate) mod meaning;
+mod checks;
+pub(crate) mod conditions;
+mod judgement;
 pub mod overview;
 mod restore;
 mod tables;
@@ -27,16 +27,17 @@ mod volumes;
 use orrery_input::copy::Extras;
 use orrery_model::base::messages::Message;
 
-pub use self::changes::history::OffsetHistory;
-pub use self::changes::offsets::{OffsetChange, OffsetDiff};
-use self::meaning::conditions::TrendConditions;
-pub use self::meaning::judgement::Judgement;
-pub use self::meaning::worse::{ProblemReport, Status};
+use self::conditions::TrendConditions;
+use crate::answer::Target;
+use crate::ignore::Ignore;
+
+pub use self::judgement::Judgement;
 pub use self::restore::Restore;
 pub use self::tables::ComparedTables;
 pub use self::volumes::ComparedVolumes;
-use crate::answer::Target;
-use crate::ignore::Ignore;
+pub use crate::detectors::changes::{ProblemReport, Status};
+pub use crate::evidence::changes::history::OffsetHistory;
+pub use crate::evidence::changes::offsets::{OffsetChange, OffsetDiff};
 
 /// The copies that are compared: volumes, or sets of tables.
 pub struct Inputs<'a, T> {

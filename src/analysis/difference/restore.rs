@@ -11,12 +11,12 @@ use orrery_model::base::hash::fnv1a_32;
 use orrery_model::base::messages::Locale;
 use serde::Serialize;
 
-use super::changes::offsets::{LOST, OffsetChange, OffsetDiff, RESET};
-use super::changes::topics::{LostTopics, deleted_in_kaas};
-use super::meaning::worse::Regressions;
-use super::meaning::worse::problem::Status;
 use super::{Inputs, Judgement, OffsetHistory};
 use crate::answer::{SECRET_LINES, Shell, Target, Variable, exec_function, word};
+use crate::detectors::changes::Regressions;
+use crate::detectors::changes::problem::Status;
+use crate::evidence::changes::offsets::{LOST, OffsetChange, OffsetDiff, RESET};
+use crate::evidence::changes::topics::{LostTopics, deleted_in_kaas};
 use crate::ignore::{Field, Ignore, Subject};
 
 pub(crate) const SCRIPT: &str = "restore.sh";

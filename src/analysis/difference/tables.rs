@@ -5,17 +5,16 @@ use orrery_input::tables::Tables;
 use orrery_model::base::messages::Message;
 
 use super::advice::harms::Incident;
-use super::changes::tables::TableChanges;
-use super::changes::topics::require_same_cluster;
-use super::meaning::TableFacts;
-use super::meaning::trend::GroupLag;
-use super::meaning::worse::{Consumption, Regressions};
 use super::{Inputs, Judgement, OffsetDiff, OffsetHistory, Request, Restore, advice};
 use crate::answer::Answer;
+use crate::detectors::changes::{Consumption, Regressions, TableFacts};
+use crate::detectors::kafka::replication;
+use crate::evidence::changes::tables::TableChanges;
+use crate::evidence::changes::topics::require_same_cluster;
+use crate::evidence::changes::trend::GroupLag;
+use crate::evidence::replicas::Replicas;
 use crate::ignore::Ignore;
 use crate::keys;
-use crate::tables::replicas::Replicas;
-use crate::tables::replication;
 
 /// The comparison of two sets of tables, without what is exempt.
 pub struct ComparedTables {

@@ -6,12 +6,12 @@ use orrery_input::volume::Volume;
 use orrery_model::base::time::WallTime;
 
 use super::advice::harms::Incident;
-use super::changes::reading::unread_files;
-use super::changes::volumes::{LazyDiff, is_older};
-use super::meaning::checks::Checked;
-use super::meaning::worse::Regressions;
+use super::checks::Checked;
 use super::{Inputs, Judgement, OffsetDiff, OffsetHistory, Request, Restore, advice};
 use crate::answer::Answer;
+use crate::detectors::changes::Regressions;
+use crate::evidence::changes::reading::unread_files;
+use crate::evidence::changes::volumes::{LazyDiff, is_older};
 use crate::redact::Redaction;
 
 /// The comparison of two volumes, without what is exempt.

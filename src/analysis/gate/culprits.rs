@@ -5,11 +5,12 @@ use orrery_input::volume::Volume;
 
 use super::lag::may_exceed;
 use super::{Decision, Objection};
+use crate::evidence::LAG_MIN;
 use crate::ignore::{LAG, Subject};
-use crate::tables::{self, LAG_MIN};
 use crate::verdict::Line;
 use crate::volume::report::{LazyReport, Verdict};
-use crate::volume::{Finding, FindingKind, Severity, catalog};
+use crate::volume::{Finding, FindingKind, Severity};
+use crate::{registry, tables};
 
 impl Decision {
     /// The subjects to exempt. There are none unless conditions were given and have not passed.
@@ -57,7 +58,7 @@ impl Decision {
 
     fn fails_on(&self, kind: &FindingKind) -> bool {
         let is_unhealthy =
-            kind.severity != Severity::Info || kind == catalog::BROKER_WITHOUT_RECENT_COMMITS;
+            kind.severity != Severity::Info || kind == registry::BROKER_WITHOUT_RECENT_COMMITS;
         self.conditions
             .severity()
             .is_some_and(|lowest| kind.severity <= lowest)

@@ -15,14 +15,15 @@ use orrery_model::base::messages::Message;
 use orrery_model::localize_fields;
 use serde::Serialize;
 
-#[doc(hidden)]
-pub use self::decision::Decision;
-pub(crate) use self::objection::Objection;
-use super::coverage::{Conclusion, Coverage};
 use super::tables;
 use super::volume::report::Report;
 use super::volume::{Severity, Volume};
+use crate::evidence::coverage::{Conclusion, Coverage};
 use crate::keys;
+
+#[doc(hidden)]
+pub use self::decision::Decision;
+pub(crate) use self::objection::Objection;
 
 /// What makes an analysis fail. By default, an error does, and so does any harm that needs action now.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::tables::replicas::{Partition, Replicas};
+use crate::evidence::replicas::{Partition, Replicas};
+use crate::problem::facts::MarkerType;
 use crate::volume::Finding;
-use crate::volume::findings::facts::MarkerType;
 
 /// Something that waits for a broker.
 #[derive(Clone, Debug, PartialEq, Eq)]

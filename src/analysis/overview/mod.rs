@@ -11,14 +11,17 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::{first_few, natural_key, shown};
 use orrery_model::kaas::assignment::Health;
 
-pub use self::blockage::Blockage;
-pub use self::effect::Effect;
 use crate::answer::{HarmKind, Tone, Urgency};
+use crate::evidence::LAG_MIN;
 use crate::ignore::Subject;
 use crate::keys;
-use crate::tables::{Analysis, LAG_MIN};
+use crate::registry::Id;
+use crate::tables::Analysis;
 use crate::volume::report::{GroupReport, Report};
-use crate::volume::{Finding, Severity, catalog::Id};
+use crate::volume::{Finding, Severity};
+
+pub use self::blockage::Blockage;
+pub use self::effect::Effect;
 
 const NAMES_MAX: usize = 3;
 

@@ -9,7 +9,7 @@ use serde::Serialize;
 use super::facts::Partitions;
 use super::gate::coverage;
 use super::{Change, Plan};
-use crate::coverage::{Conclusion, Coverage};
+use crate::evidence::coverage::{Conclusion, Coverage};
 use crate::keys;
 
 /// Whether a restart can go ahead.

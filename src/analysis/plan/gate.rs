@@ -11,7 +11,7 @@ use strum::{AsRefStr, EnumString, VariantNames};
 
 use super::facts::Warning;
 use super::{Plan, PlanOptions};
-use crate::coverage::{Conclusion, Coverage};
+use crate::evidence::coverage::{Conclusion, Coverage};
 use crate::keys;
 
 /// A quantity of a plan.

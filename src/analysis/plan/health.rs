@@ -5,8 +5,9 @@ use orrery_model::base::cast::u32_of;
 
 use super::decision::{Uncertainty, Veto};
 use super::facts::Warning;
+use crate::registry;
 use crate::volume::report::{LazyReport, Options, Totals};
-use crate::volume::{FindingKind, Severity, catalog};
+use crate::volume::{FindingKind, Severity};
 
 /// What is wrong with a volume before the first step. The default is a volume without findings.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -48,7 +49,7 @@ impl VolumeHealth {
         // The report may lack findings that are exempt.
         let refused = kinds
             .iter()
-            .find(|summary| summary.kind == catalog::OFFSETS_FILE_REFUSED);
+            .find(|summary| summary.kind == registry::OFFSETS_FILE_REFUSED);
         let health = Self::of_kinds(volume, &analyzed.report.totals, &found);
         Self {
             corrupt_groups: health
@@ -63,13 +64,13 @@ impl VolumeHealth {
         kind.severity == Severity::Error
             || kind.holds_restart()
             || kind.suspects_freeze()
-            || kind == catalog::BROKER_WITHOUT_RECENT_COMMITS
+            || kind == registry::BROKER_WITHOUT_RECENT_COMMITS
     }
 
     /// Uses the totals and the finding codes of an existing report.
     #[must_use]
     pub fn of_analyzed(volume: &Volume, totals: &Totals, codes: &[&str]) -> Self {
-        let mut found = catalog::kinds().to_vec();
+        let mut found = registry::kinds().to_vec();
         found.retain(|kind| codes.contains(&kind.code()));
         Self::of_kinds(volume, totals, &found)
     }
@@ -82,12 +83,12 @@ impl VolumeHealth {
         let corrupt =
             files.filter(|file| matches!(file.content, Content::Refused(_) | Content::Empty));
         let has = |kind: &FindingKind| found.contains(&kind);
-        let mut kinds = catalog::named_kinds().into_iter().filter(|kind| has(kind));
+        let mut kinds = registry::named_kinds().into_iter().filter(|kind| has(kind));
         Self {
             errors: totals.errors,
             warnings: totals.warnings,
             corrupt_groups: u32_of(corrupt.count()),
-            has_old_offsets: has(catalog::OFFSETS_IN_OLD_SHAPE),
+            has_old_offsets: has(registry::OFFSETS_IN_OLD_SHAPE),
             hold: kinds
                 .clone()
                 .find(|kind| kind.holds_restart() && !kind.suspects_freeze()),
@@ -97,12 +98,12 @@ impl VolumeHealth {
                 .min_by_key(|kind| kind.rank()),
             reuses_producer_ids: kinds.any(FindingKind::reuses_producer_ids),
             frozen: [
-                catalog::BROKER_NOT_READY,
-                catalog::BROKER_STOPPED_COMMITTING,
+                registry::BROKER_NOT_READY,
+                registry::BROKER_STOPPED_COMMITTING,
             ]
             .into_iter()
             .find(|kind| found.contains(kind)),
-            has_inactive_broker: has(catalog::BROKER_WITHOUT_RECENT_COMMITS),
+            has_inactive_broker: has(registry::BROKER_WITHOUT_RECENT_COMMITS),
             accepts_outage: false,
             has_stateful_set: false,
             is_rolling_out: false,

@@ -12,9 +12,11 @@ use orrery_model::sim::Simulation;
 
 use super::VolumeHealth;
 use super::facts::Warning;
+use crate::detectors::kaas::activity::frozen_brokers;
+use crate::evidence::clock::Clock;
 use crate::ignore::{BROKER_NOT_BACK, Field, Ignore, ROLLOUT_UNFINISHED, Subject};
 use crate::offset_rows::offset_rows;
-use crate::volume::{Clock, frozen_brokers, worst_problem};
+use crate::problem::worst_problem;
 
 /// An assignment and what is known about its groups.
 #[derive(Clone, Debug)]

@@ -14,12 +14,14 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::pseudonyms::Pseudonyms;
 use orrery_model::kaas::movement::{Handover, Move};
 
-pub use self::assigned::redact_assignments;
-pub use self::text::hide_names;
 use crate::arguments::ArgumentError;
+use crate::problem::Precondition;
 use crate::verdict::Redact;
 use crate::volume::report::{GroupReport, LazyReport, Report};
-use crate::volume::{Finding, Precondition, Volume};
+use crate::volume::{Finding, Volume};
+
+pub use self::assigned::redact_assignments;
+pub use self::text::hide_names;
 
 /// A consistent mapping from names to pseudonyms such as `group-1`, `topic-3` and `broker-2`.
 #[derive(Default)]

@@ -11,7 +11,8 @@ use orrery_model::base::json;
 use orrery_model::base::messages::{Arg, Message};
 
 use super::{HIDDEN, Redaction};
-use crate::volume::{LAYOUT, NO_BROKER};
+use crate::problem::NO_BROKER;
+use crate::volume::LAYOUT;
 
 impl Redaction {
     pub(crate) fn message(&self, message: &mut Message) {

@@ -4,8 +4,9 @@ use orrery_model::base::json::JsonError;
 use orrery_model::base::messages::{Localize, Message};
 
 use crate::keys;
-use crate::volume::catalog::Id;
-use crate::volume::{Finding, NO_BROKER};
+use crate::problem::NO_BROKER;
+use crate::registry::Id;
+use crate::volume::Finding;
 
 /// Whether the text that was refused begins with a byte order mark.
 pub(crate) fn is_byte_order_mark(error: &JsonError) -> bool {

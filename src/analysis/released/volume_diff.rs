@@ -6,8 +6,8 @@ use orrery_input::volume::Volume;
 use orrery_model::kaas::movement::Move;
 use serde::Serialize;
 
-use crate::difference::changes::volumes::LazyDiff;
-use crate::difference::changes::{DiffGaps, DiffTotals};
+use crate::evidence::changes::volumes::LazyDiff;
+use crate::evidence::changes::{DiffGaps, DiffTotals};
 use crate::redact::Redaction;
 
 /// The differences between two volumes.

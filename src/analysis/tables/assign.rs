@@ -10,8 +10,9 @@ use orrery_model::base::limits::{PARTITIONS_MAX, within};
 use orrery_model::base::messages::Message;
 
 use super::explain::unknown_group;
-use super::{listed, unread};
+use crate::evidence::lacking_tables::unread;
 use crate::keys;
+use crate::wording::listed;
 
 /// The result of [`assignor_input`].
 #[derive(Clone, Debug, PartialEq, Eq)]

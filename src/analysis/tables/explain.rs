@@ -11,11 +11,13 @@ use orrery_model::localize_fields;
 use orrery_model::protocol::api::offsets_topic::partition_for;
 use serde::Serialize;
 
-use super::checks::findings_at;
-use super::{GroupReport, Lag, listed, unread};
+use super::{GroupReport, Lag};
 use crate::answer::Command;
+use crate::detectors::kafka::checks::findings_at;
+use crate::evidence::lacking_tables::unread;
 use crate::keys;
 use crate::volume::Finding;
+use crate::wording::listed;
 
 /// The result of [`explain`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

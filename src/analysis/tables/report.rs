@@ -8,13 +8,15 @@ use orrery_model::base::cast::u32_of;
 use orrery_model::localize_fields;
 use serde::Serialize;
 
-use super::checks::{remaining, tally};
-use super::lag::Lag;
-use super::replicas::Replicas;
 use super::verdict::assess;
-use super::{controllers, replication, unseen};
+use crate::detectors::kafka::checks::remaining;
+use crate::detectors::kafka::lag::Lag;
+use crate::detectors::kafka::{controllers, replication, settings};
+use crate::evidence::replicas::Replicas;
+use crate::evidence::tally;
 use crate::ignore::Ignore;
 use crate::released::verdict::Verdict;
+use crate::tables::unseen;
 use crate::verdict::{Assessment, Draft, Sample};
 use crate::volume::{Finding, Severity};
 
@@ -132,7 +134,7 @@ impl<'t> Analysis<'t> {
         let replicas = Replicas::of(tables, extras);
         findings.extend(replication::of_topics(&judged, &replicas, ignore));
         findings.extend(controllers::findings(extras, ignore));
-        findings.extend(super::settings::findings(&judged, extras, ignore));
+        findings.extend(settings::findings(&judged, extras, ignore));
         findings.sort_by_cached_key(|finding| finding.kind.rank().0);
         let judged = ignore.without_lag(judged);
         let count = |severity| {

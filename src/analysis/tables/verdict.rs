@@ -6,11 +6,14 @@ use orrery_model::base::cast::u32_of;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 
-use super::lag::{LAG_MIN, Lag, most_lagging, without_commits};
-use super::{Totals, unchecked};
-use crate::coverage::Conclusion;
+use super::Totals;
+use crate::detectors::kafka::lag::{Lag, most_lagging, without_commits};
+use crate::evidence::LAG_MIN;
+use crate::evidence::coverage::Conclusion;
+use crate::evidence::lacking_tables::unchecked;
+use crate::problem::worst_problem;
 use crate::verdict::{Assessment, GroupNames, Headline, Line, Status, coverage};
-use crate::volume::{Finding, worst_problem};
+use crate::volume::Finding;
 
 /// Longer than the longest usual commit interval, which is the minute of Kafka Connect.
 const STALL_MS_MIN: u64 = 75_000;

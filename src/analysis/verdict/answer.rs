@@ -7,9 +7,10 @@ use super::{Assessment, Headline, Line, SAMPLE_MAX, Sample, Status, Unchecked, h
 use crate::answer::{
     Answer, Harm, HarmKind, Remedy, Step, Tone, Urgency, in_order_of_repair, sentence, then, value,
 };
-use crate::keys;
 use crate::overview::Effect;
-use crate::volume::{Finding, Precondition, Severity, catalog};
+use crate::problem::Precondition;
+use crate::volume::{Finding, Severity};
+use crate::{keys, registry};
 
 /// An answer, and the finding that it describes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -73,7 +74,7 @@ impl<'a> Draft<'a> {
     ) -> Self {
         let is_described = |finding: &&Finding| match assessment.headline.harm() {
             None if assessment.headline == Headline::InactiveBroker => {
-                finding.kind == catalog::BROKER_WITHOUT_RECENT_COMMITS
+                finding.kind == registry::BROKER_WITHOUT_RECENT_COMMITS
             }
             harm => harm.is_some() && finding.harm() == harm,
         };

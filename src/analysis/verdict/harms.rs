@@ -12,8 +12,8 @@ use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 use super::{Assessment, Headline, Line, NAMES_MAX, Outage, Redact, SAMPLE_MAX, problem};
 use crate::answer::{Harm, HarmKind, Remedy, Tone, then};
 use crate::ignore::Field;
-use crate::keys;
-use crate::volume::{Finding, FindingKind, Severity, catalog};
+use crate::volume::{Finding, FindingKind, Severity};
+use crate::{keys, registry};
 
 /// The log that the controllers of Kafka replicate.
 const METADATA_TOPIC: &str = "__cluster_metadata";
@@ -141,14 +141,14 @@ fn names(findings: &[&Finding], count: u32) -> Option<Message> {
 
 /// The names of what the finding affects. The file name is used only if there is no other name.
 fn affected(finding: &Finding) -> Vec<(Noun, String)> {
-    if finding.kind == catalog::CONTROLLER_BEHIND {
+    if finding.kind == registry::CONTROLLER_BEHIND {
         let ids = finding
             .parts
             .iter()
             .filter_map(|part| part.get(Field::Broker));
         return ids.map(|id| (Noun::Controller, id.to_owned())).collect();
     }
-    if finding.kind == catalog::QUORUM_LOST {
+    if finding.kind == registry::QUORUM_LOST {
         return vec![(Noun::Topic, METADATA_TOPIC.to_owned())];
     }
     let mut names = Vec::from_iter(finding.groups.iter().map(|id| (Noun::Group, quoted(id))));
@@ -221,7 +221,7 @@ fn down(
     }
     let running = samples
         .iter()
-        .filter(|own| own.kind == catalog::BROKER_LISTED_DEAD)
+        .filter(|own| own.kind == registry::BROKER_LISTED_DEAD)
         .flat_map(|own| &own.findings);
     ids.retain(|id| !running.clone().any(|own| own.broker() == Some(id)));
     let names = BTreeSet::from_iter(ids.iter().map(|id| shown(id)));

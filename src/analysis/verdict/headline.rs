@@ -5,7 +5,7 @@ use orrery_model::base::messages::{Key, Message};
 use super::{Assessment, GroupNames};
 use crate::answer::HarmKind;
 use crate::keys;
-use crate::volume::WorstProblem;
+use crate::problem::WorstProblem;
 use crate::wording::age;
 
 /// The most important fact of an analysis. A volume's headline has no names, so it is not redacted.

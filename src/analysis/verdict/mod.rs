@@ -10,7 +10,6 @@ mod problem;
 mod rollback;
 mod summary;
 mod tables;
-mod unchecked;
 
 use orrery_model::base::messages::Message;
 use serde::Serialize;
@@ -22,8 +21,8 @@ pub(crate) use self::problem::{NAMES_MAX, SAMPLE_MAX, listing};
 pub(crate) use self::rollback::WaitingUpgrade;
 pub(crate) use self::summary::{Line, Outage};
 pub use self::tables::Table;
-pub use self::unchecked::{GroupData, GroupNames, Unchecked};
-use crate::coverage::Coverage;
+use crate::evidence::coverage::Coverage;
+pub use crate::evidence::unchecked::{GroupData, GroupNames, Unchecked};
 use crate::keys;
 
 /// What an analysis concludes from its findings and from the gaps in its input.

@@ -9,7 +9,8 @@ use orrery_model::base::names::first_few;
 
 use crate::answer::{Remedy, Step, then};
 use crate::keys;
-use crate::volume::{Finding, catalog::Id};
+use crate::registry::Id;
+use crate::volume::Finding;
 
 /// An answer reads this many findings of each kind.
 pub(crate) const SAMPLE_MAX: usize = 50;

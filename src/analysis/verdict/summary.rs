@@ -5,8 +5,8 @@ use orrery_input::tables::Location;
 use orrery_model::base::messages::Message;
 
 use crate::keys;
+use crate::problem::Precondition;
 use crate::tables::Lag;
-use crate::volume::Precondition;
 
 /// One line of a summary. The variants for a volume come first, then those for admin tables.
 pub(crate) enum Line {

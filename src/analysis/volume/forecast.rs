@@ -15,11 +15,11 @@ use orrery_model::protocol::rules::Rules;
 
 use super::Finding;
 use crate::answer::{MOVED_NAMED_MAX, Step, name_moved_groups};
+use crate::detectors::kaas::counts::distinct_brokers;
+use crate::evidence::groups::Group;
 use crate::keys;
 use crate::overview::Effect;
 use crate::verdict::{Redact, SAMPLE_MAX, listing};
-use crate::volume::counts::distinct_brokers;
-use crate::volume::groups::Group;
 use crate::volume::report::LazyReport;
 
 /// Returns the moves that the next recompute causes for a range of groups, in id order. Groups are
@@ -82,13 +82,13 @@ impl RecomputeForecast {
 }
 
 /// Whether a recompute assigns other brokers to hashes, because it drops a repeated broker.
-pub(super) fn rehashes(view: &View) -> bool {
+pub(crate) fn rehashes(view: &View) -> bool {
     distinct_brokers(view).len() < view.assignment().brokers.len()
 }
 
 /// Whether a recompute can move a group away from a coordinator that serves it. `pins` are the
 /// brokers of its first and its last entry.
-pub(super) fn can_displace(view: &View, pins: Option<[&str; 2]>, rehashes: bool) -> bool {
+pub(crate) fn can_displace(view: &View, pins: Option<[&str; 2]>, rehashes: bool) -> bool {
     let Some([first, last]) = pins else {
         return rehashes;
     };

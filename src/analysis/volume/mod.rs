@@ -4,13 +4,8 @@
 //! and [`diff::diff`] compares two snapshots. The input types are re-exported from
 //! [`orrery_input`].
 
-mod clock;
-mod counts;
-pub(crate) mod findings;
-mod forecast;
-mod groups;
+pub(crate) mod forecast;
 pub mod report;
-mod slots;
 
 pub use orrery_input::Repair;
 pub use orrery_input::policy::{LAYOUT, Layout, is_at_top, is_secret, may_open};
@@ -19,24 +14,19 @@ pub use orrery_input::volume::{
     Reader, SlotFile, Stray, StrayKind, Volume,
 };
 
+pub use crate::detectors::kaas::assignment::{lint, lint_under};
+pub use crate::detectors::kaas::list::KindSummary;
+pub use crate::problem::Finding;
+pub use crate::registry::{Kind as FindingKind, Severity, kinds as finding_kinds};
 pub use crate::released::commands::command_legend;
 pub use crate::wording::shell_word;
-pub(crate) use clock::{COMMIT_MS_MAX, Clock, PRECISION_MS};
-pub use findings::{
-    Finding, Kind as FindingKind, KindSummary, Severity, kinds as finding_kinds, lint,
-};
-pub(crate) use findings::{
-    NO_BROKER, Precondition, Skew, WorstProblem, frozen_brokers, worst_problem,
-};
-#[doc(hidden)]
-pub use findings::{catalog, lint_under};
 pub use forecast::{RecomputeForecast, next_recompute};
 
 /// Compares two volumes: which groups change coordinator, and why.
 pub mod diff {
-    pub use crate::difference::changes::volumes::LazyDiff;
+    pub use crate::evidence::changes::volumes::LazyDiff;
     #[doc(hidden)]
-    pub use crate::difference::changes::volumes::is_older;
-    pub use crate::difference::changes::{DiffGaps, DiffTotals};
+    pub use crate::evidence::changes::volumes::is_older;
+    pub use crate::evidence::changes::{DiffGaps, DiffTotals};
     pub use crate::released::volume_diff::{Diff, diff};
 }

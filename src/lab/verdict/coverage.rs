@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
 
-use orrery_analysis::coverage::Coverage;
+use orrery_analysis::evidence::coverage::Coverage;
 use orrery_model::base::duration::tenths;
 use orrery_model::base::json::{quoted, shortened};
 use orrery_model::base::messages::{Key, Message};

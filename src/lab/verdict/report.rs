@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::coverage::{Conclusion, Coverage};
+use orrery_analysis::evidence::coverage::{Conclusion, Coverage};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::duration::tenths;
 use orrery_model::base::json::{quoted, shortened};

@@ -1,7 +1,7 @@
 //! The differences of a design in words, and the answer and the gate that follow from them.
 
 use orrery_analysis::answer::{Answer, Tone, sentence};
-use orrery_analysis::coverage::Coverage;
+use orrery_analysis::evidence::coverage::Coverage;
 use orrery_analysis::gate::Gate;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;

@@ -3,8 +3,8 @@
 use orrery_model::base::messages::Message;
 
 use crate::answer::{Answer, Tone};
-use crate::difference::meaning::checks::{Checked, Doubt, Failure};
-use crate::difference::meaning::conditions::Condition;
+use crate::difference::checks::{Checked, Doubt, Failure};
+use crate::difference::conditions::Condition;
 use crate::gate::GateStatus;
 use crate::keys;
 

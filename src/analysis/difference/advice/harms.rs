@@ -10,16 +10,16 @@ use crate::answer::{
     Action, Answer, Command, EDITS_MAX, Harm, HarmKind, Known, Remedy, Step, System, Tone,
     in_order_of_repair, shared, then,
 };
+use crate::detectors::changes::Regressions;
+use crate::detectors::changes::halted::Halted;
+use crate::detectors::changes::problem::{Fault, LogDamage, Problem, Skip, Status};
 use crate::difference::Restore;
-use crate::difference::changes::offsets::{OffsetChange, OffsetDiff};
-use crate::difference::meaning::worse::Regressions;
-use crate::difference::meaning::worse::halted::Halted;
-use crate::difference::meaning::worse::problem::{Fault, LogDamage, Problem, Skip, Status};
 use crate::difference::restore::Obstacle;
+use crate::evidence::changes::offsets::{OffsetChange, OffsetDiff};
 use crate::ignore::{Field, Subject};
-use crate::keys;
-use crate::volume::{Severity, catalog};
+use crate::volume::Severity;
 use crate::wording::listed;
+use crate::{keys, registry};
 
 /// What the harms of a comparison are made from.
 pub struct Incident<'a> {
@@ -110,7 +110,7 @@ impl Incident<'_> {
                     && subject.place() == Some((&row.topic, row.partition))
             })
         };
-        matches!(&problem.fault, Fault::Finding(finding) if finding.kind == catalog::OFFSET_BEYOND_END)
+        matches!(&problem.fault, Fault::Finding(finding) if finding.kind == registry::OFFSET_BEYOND_END)
             && problem.subjects.iter().all(is_left_out)
     }
 
@@ -293,8 +293,8 @@ pub(super) fn steps(problem: &Problem) -> Vec<Step> {
             damage: LogDamage::Recreated,
             ..
         } => return known.steps(shared::RESEND_RECORDS),
-        Fault::QuorumInterrupted { .. } => return catalog::CONTROLLER_BEHIND.step_templates(),
-        Fault::Differs(_) => return catalog::DANGEROUS_SETTING.step_templates(),
+        Fault::QuorumInterrupted { .. } => return registry::CONTROLLER_BEHIND.step_templates(),
+        Fault::Differs(_) => return registry::DANGEROUS_SETTING.step_templates(),
         Fault::Gap(_) => return only(Remedy::CheckGap),
         Fault::Halted(Halted {
             broker: Some(id), ..

@@ -12,12 +12,12 @@ pub mod worse;
 
 use self::harms::Incident;
 use super::Request;
-use super::meaning::checks::Checked;
-use super::meaning::judgement::Judgement;
-use super::meaning::worse::Status;
-use super::meaning::worse::problem::{Fault, Problem};
+use super::checks::Checked;
+use super::judgement::Judgement;
 use crate::answer::{Answer, GateStatus, Side, Tone, Urgency, Worse, then};
-use crate::coverage::Conclusion;
+use crate::detectors::changes::Status;
+use crate::detectors::changes::problem::{Fault, Problem};
+use crate::evidence::coverage::Conclusion;
 use crate::ignore::Ignore;
 use crate::keys;
 use crate::volume::Severity;

@@ -4,7 +4,7 @@ use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 
 use crate::answer::{Answer, Side, Tone, Worse};
-use crate::difference::changes::volumes::LazyDiff;
+use crate::evidence::changes::volumes::LazyDiff;
 use crate::keys;
 use crate::redact::Redaction;
 use crate::released::moves::causes;

@@ -4,10 +4,10 @@ use orrery_model::base::cast::{u32_of, u64_of};
 use orrery_model::base::messages::{Key, Message};
 
 use crate::answer::{Amount, Answer, Metric, Side, Step, Tone, Worse};
-use crate::difference::changes::offsets::{OffsetChange, OffsetDiff, groups_of};
-use crate::difference::meaning::checks::Doubt;
-use crate::difference::meaning::conditions::Condition;
-use crate::difference::meaning::trend::Trend;
+use crate::difference::checks::Doubt;
+use crate::difference::conditions::Condition;
+use crate::evidence::changes::offsets::{OffsetChange, OffsetDiff, groups_of};
+use crate::evidence::changes::trend::Trend;
 use crate::keys;
 
 /// The answer, and the condition that its conclusion describes. `None` if every offset was kept.

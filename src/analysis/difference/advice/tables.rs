@@ -5,11 +5,11 @@ use orrery_model::base::messages::Message;
 use super::trend::{self, Note};
 use super::{gated, offsets};
 use crate::answer::{Answer, Harm, HarmKind, Known, Step, Tone};
-use crate::difference::changes::offsets::OffsetDiff;
-use crate::difference::changes::tables::TableChanges;
-use crate::difference::meaning::checks::{Checked, Doubt};
-use crate::difference::meaning::conditions::Condition;
-use crate::difference::meaning::trend::{GroupLag, Trend};
+use crate::difference::checks::{Checked, Doubt};
+use crate::difference::conditions::Condition;
+use crate::evidence::changes::offsets::OffsetDiff;
+use crate::evidence::changes::tables::TableChanges;
+use crate::evidence::changes::trend::{GroupLag, Trend};
 use crate::keys;
 
 /// `groups` has the worst trend first.

@@ -4,9 +4,9 @@ use orrery_model::base::cast::u32_of;
 use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 
-use crate::difference::changes::DiffTotals;
-use crate::difference::meaning::checks::Doubt;
-use crate::difference::meaning::trend::{Case, GroupLag, Trend};
+use crate::difference::checks::Doubt;
+use crate::evidence::changes::DiffTotals;
+use crate::evidence::changes::trend::{Case, GroupLag, Trend};
 use crate::keys;
 
 /// The trend of the first group, which is the worst, and how many groups have it.

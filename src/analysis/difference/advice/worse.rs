@@ -9,13 +9,14 @@ use orrery_model::base::names::first_few;
 
 use super::harms;
 use crate::answer::{Amount, Answer, Metric, Remedy, Tone, then};
-use crate::difference::changes::differences::{Rank, Routine};
-use crate::difference::meaning::worse::Regressions;
-use crate::difference::meaning::worse::problem::{Fault, Problem, Status};
+use crate::detectors::changes::Regressions;
+use crate::detectors::changes::problem::{Fault, Problem, Status};
+use crate::evidence::changes::differences::{Rank, Routine};
 use crate::ignore::{self, Ignore, NAMES_SHOWN, by_partition};
 use crate::keys;
+use crate::problem::worst_problem;
 use crate::verdict::listing;
-use crate::volume::{Finding, worst_problem};
+use crate::volume::Finding;
 use crate::wording::listed;
 
 /// An answer describes at most this many changes.

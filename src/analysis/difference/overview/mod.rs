@@ -11,19 +11,20 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::time::WallTime;
 use orrery_model::kaas::movement::Move;
 
-pub use self::pair::{Copies, Pair};
-pub use self::panels::{Cell, Measure, Panel, Row, State};
 use super::advice::harms::most_urgent;
-use super::meaning::conditions::TrendConditions;
-use super::meaning::worse::problem::Fault;
-use super::meaning::worse::{Regressions, Status};
+use super::conditions::TrendConditions;
 use super::{ComparedTables, ComparedVolumes, Inputs, OffsetDiff, Request, Restore};
 use crate::answer::{Answer, GateStatus, Harm, Target, Tone, Urgency};
+use crate::detectors::changes::problem::Fault;
+use crate::detectors::changes::{Regressions, Status};
+use crate::evidence::replicas::Replicas;
 use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
 use crate::overview::{Blockage, Diagnosed};
-use crate::tables::replicas::Replicas;
 use crate::wording::counted;
+
+pub use self::pair::{Copies, Pair};
+pub use self::panels::{Cell, Measure, Panel, Row, State};
 
 const PANELS_MAX: usize = 2;
 

@@ -6,11 +6,11 @@ use orrery_input::volume::Volume;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::WallTime;
 
-use crate::difference::changes::tables::TableChanges;
-use crate::difference::changes::topics::require_same_cluster;
-use crate::difference::changes::volumes::is_older;
+use crate::evidence::changes::tables::TableChanges;
+use crate::evidence::changes::topics::require_same_cluster;
+use crate::evidence::changes::volumes::is_older;
+use crate::evidence::clock::Clock;
 use crate::keys;
-use crate::volume::Clock;
 
 #[derive(Clone, Copy)]
 pub enum Copies<'a> {

@@ -11,12 +11,12 @@ use orrery_model::kaas::assignment::Health;
 
 use super::Copies;
 use crate::answer::Tone;
-use crate::difference::changes::progress::WAITING_MIN;
-use crate::difference::meaning::worse::problem::{Fault, Problem};
-use crate::difference::meaning::worse::{Regressions, Status};
+use crate::detectors::changes::problem::{Fault, Problem};
+use crate::detectors::changes::{Regressions, Status};
 use crate::difference::restore::{in_tables, in_volumes, paired};
 use crate::difference::{OffsetDiff, Restore};
-use crate::tables::tally;
+use crate::evidence::changes::progress::WAITING_MIN;
+use crate::evidence::tally;
 use crate::volume::report::{group_ids, view_of};
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -70,7 +70,7 @@ pub enum State {
     OutOfSync,
 }
 
-pub(super) struct Source<'a> {
+pub(crate) struct Source<'a> {
     pub copies: Copies<'a>,
     pub worse: &'a Regressions,
     pub offsets: &'a OffsetDiff,

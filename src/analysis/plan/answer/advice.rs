@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use orrery_model::base::cast::u32_of;
 
 use crate::answer::{BrokerAction, Election, Remedy, System};
+use crate::detectors::kafka::controllers;
 use crate::ignore::{BROKER_NOT_BACK, Field, Subject};
 use crate::plan::action::StepKind;
 use crate::plan::facts::{Facts, Warning};
 use crate::plan::{Load, Plan};
-use crate::tables::controllers;
 
 /// How the brokers of a plan are restarted.
 pub(in crate::plan) enum Method {

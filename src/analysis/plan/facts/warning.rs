@@ -8,8 +8,8 @@ use super::Partitions;
 use crate::answer::sentence;
 use crate::keys;
 use crate::plan::Plan;
+use crate::problem::WorstProblem;
 use crate::verdict::Unchecked;
-use crate::volume::WorstProblem;
 use crate::wording::listed;
 
 /// A variant that holds a name needs a case in `plan/redaction.rs`.

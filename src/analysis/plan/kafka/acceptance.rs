@@ -7,11 +7,11 @@ use super::availability::{self, FailureSeverity};
 use super::leadership::Leadership;
 use super::quorum::QuorumLoss;
 use crate::answer::HarmKind;
+use crate::detectors::kafka::replication;
+use crate::evidence::replicas::{Replicas, missing};
 use crate::ignore::{Field, Ignore, Subject, by_partition};
-use crate::tables::replicas::{Replicas, missing};
-use crate::tables::replication;
+use crate::registry::QUORUM_LOST;
 use crate::volume::Finding;
-use crate::volume::catalog::QUORUM_LOST;
 
 /// These two codes accept only an outage that no restart avoids. The codes of the outages would hide others from `guard`.
 pub(super) const TOO_FEW_CONTROLLERS: &str = "too-few-controllers";

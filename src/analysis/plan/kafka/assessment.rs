@@ -9,6 +9,7 @@ use super::availability::{Cause, FailureSeverity, Unavailable};
 use super::quorum::{QuorumLoss, VotersLeft};
 use super::{Action, KafkaPlanner, Prediction};
 use crate::answer::{Election, Harm, HarmKind, Remedy, System, Tone, sentence, then};
+use crate::evidence::replicas::{Partition, State};
 use crate::ignore::{Field, Subject};
 use crate::keys;
 use crate::plan::answer::{
@@ -16,10 +17,9 @@ use crate::plan::answer::{
 };
 use crate::plan::decision::Outage;
 use crate::plan::facts::Facts;
-use crate::tables::replicas::{Partition, State};
+use crate::registry::{OFFSETS_TOO_FEW_REPLICAS, QUORUM_LOST};
 use crate::verdict::{Sample, found, listing};
 use crate::volume::FindingKind;
-use crate::volume::catalog::{OFFSETS_TOO_FEW_REPLICAS, QUORUM_LOST};
 use crate::wording::{counted, listed, listed_partitions};
 
 /// The conclusion names this many topics.

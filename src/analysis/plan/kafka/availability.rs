@@ -8,7 +8,7 @@ use serde::Serialize;
 
 use super::leadership::Leadership;
 use super::steps::Step;
-use crate::tables::replicas::{Replicas, State, missing};
+use crate::evidence::replicas::{Replicas, State, missing};
 
 /// How a failure bears on the decision, mildest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

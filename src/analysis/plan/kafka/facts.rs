@@ -8,12 +8,12 @@ use super::availability::FailureSeverity;
 use super::quorum::QuorumLoss;
 use super::steps::Step;
 use super::{KafkaPlanner, Prediction};
+use crate::evidence::lacking_tables::unread_parts;
 use crate::ignore::Field;
 use crate::plan::decision::{Objections, Outage, Uncertainty, Veto};
 use crate::plan::facts::{Assumption, Effect, Facts, Partitions, System, Warning};
 use crate::plan::gate::Check;
 use crate::plan::{Consumers, Limit, Metric, PlanOptions};
-use crate::tables::unread_parts;
 use crate::verdict::Unchecked;
 
 impl KafkaPlanner<'_> {

@@ -7,7 +7,7 @@ use orrery_input::tables::{OffsetsPartition, Tables};
 use orrery_model::base::cast::usize_of;
 use orrery_model::kafka::isr::ReplicaSets;
 
-use crate::tables::replicas::Replicas;
+use crate::evidence::replicas::Replicas;
 
 /// What a step does to its brokers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -23,10 +23,8 @@ use orrery_model::kafka::rules;
 use orrery_model::protocol::rules::RuleId;
 use orrery_model::sim::{Progress, Uninterrupted, complete};
 
-pub use self::availability::Unavailable;
 use self::availability::{Cause, FailureSeverity};
 use self::failover::Estimates;
-pub(super) use self::leadership::Action;
 use self::leadership::Leadership;
 use self::quorum::QuorumLoss;
 use self::steps::Step;
@@ -38,12 +36,17 @@ use super::{
 };
 use crate::answer::Answer;
 use crate::arguments::ArgumentError;
+use crate::detectors::kafka::{controllers, replication};
+use crate::evidence::controllers::Controllers;
+use crate::evidence::replicas::{Replicas, readers};
+use crate::evidence::tally;
 use crate::ignore::{Ignore, Subject};
 use crate::keys;
-use crate::tables::controllers::{self, Controllers};
-use crate::tables::replicas::{Replicas, readers};
-use crate::tables::{replication, tally, unseen};
+use crate::tables::unseen;
 use crate::volume::Finding;
+
+pub use self::availability::Unavailable;
+pub(super) use self::leadership::Action;
 
 /// Valid changes of a described Kafka cluster.
 pub struct KafkaPlanner<'t> {

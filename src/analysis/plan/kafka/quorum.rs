@@ -8,8 +8,8 @@ use orrery_model::base::messages::Message;
 use super::leadership::Action;
 use super::steps::Step;
 use crate::answer::{Harm, HarmKind, Remedy, System, Tone, sentence};
+use crate::evidence::controllers::Controllers;
 use crate::keys;
-use crate::tables::controllers::Controllers;
 use crate::wording::listed;
 
 /// The first stop of a node after which no majority of the controllers is caught up.

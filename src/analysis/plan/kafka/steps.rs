@@ -11,7 +11,7 @@ use crate::keys;
 use crate::plan::action::StepKind;
 use crate::plan::play::check_step_count;
 use crate::plan::{BrokerSelection, Change, ShutdownMode};
-use crate::tables::listed;
+use crate::wording::listed;
 
 pub(super) struct Step {
     pub action: Action,

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use orrery_analysis::answer::Command;
-use orrery_analysis::difference::guard::{Action, Contents, Guard, GuardResult};
+use orrery_analysis::guard::{Action, Contents, Guard, GuardResult};
 use orrery_analysis::ignore::Ignore;
 use orrery_input::copy::Extras;
 use orrery_input::tables::{OffsetsPartition, Tables};

@@ -9,12 +9,13 @@ use orrery_model::kaas::ownership::View;
 use super::sections::{broker_reports, totals, transaction_reports};
 use super::verdict::assess;
 use super::{LazyReport, Options, Report, Verdict, view_of};
+use crate::detectors::kaas::counts::GroupCounts;
+use crate::detectors::kaas::list::{FindingList, Source};
+use crate::detectors::kaas::scanner::Scanner;
+use crate::evidence::clock::Clock;
+use crate::evidence::groups::GroupRef;
+use crate::evidence::slots::SlotCount;
 use crate::ignore::Ignore;
-use crate::volume::clock::Clock;
-use crate::volume::counts::GroupCounts;
-use crate::volume::findings::{FindingList, Scanner, Source};
-use crate::volume::groups::GroupRef;
-use crate::volume::slots::SlotCount;
 
 /// An incremental [`analyze`](super::analyze). Between steps the caller can render progress or cancel.
 ///

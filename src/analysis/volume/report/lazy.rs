@@ -11,12 +11,12 @@ use orrery_model::kaas::ownership::View;
 use super::sections::group_report;
 use super::{Analysis, GroupReport, Options, Report};
 use crate::answer::name_moved_groups;
+use crate::detectors::kaas::list::{FindingList, Source};
+use crate::evidence::groups::GroupRef;
 use crate::ignore::Ignore;
+use crate::registry;
 use crate::verdict::{Assessment, Draft, Redact, SAMPLE_MAX, Sample};
-use crate::volume::RecomputeForecast;
-use crate::volume::findings::{FindingList, Source};
-use crate::volume::groups::GroupRef;
-use crate::volume::{Finding, FindingKind, KindSummary, catalog};
+use crate::volume::{Finding, FindingKind, KindSummary, RecomputeForecast};
 
 /// A report that builds groups and findings on demand, because together they need far more memory
 /// than the volume. Pass the analyzed volume to every method.
@@ -71,7 +71,7 @@ impl LazyReport {
         let mut kinds = self.findings_by_kind(SAMPLE_MAX);
         // One note can be the conclusion.
         kinds.retain(|summary| {
-            summary.kind.harm.is_some() || summary.kind == catalog::BROKER_WITHOUT_RECENT_COMMITS
+            summary.kind.harm.is_some() || summary.kind == registry::BROKER_WITHOUT_RECENT_COMMITS
         });
         let samples = Vec::from_iter(kinds.into_iter().map(|summary| Sample {
             kind: summary.kind,

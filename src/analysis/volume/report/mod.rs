@@ -11,21 +11,21 @@ use orrery_input::volume::Volume;
 use orrery_model::base::json;
 use orrery_model::base::time::WallTime;
 use orrery_model::kaas::assignment::Health;
-use orrery_model::kaas::ownership::{Tier, View};
+use orrery_model::kaas::ownership::Tier;
 use orrery_model::localize_fields;
-use orrery_model::protocol::rules::Rules;
 use serde::Serialize;
+
+use crate::problem::Finding;
 
 pub use self::incremental::Analysis;
 pub use self::lazy::LazyReport;
 pub(crate) use self::sections::file_report;
+pub use crate::evidence::{group_ids, view_of};
 pub use crate::released::verdict::Verdict;
 #[doc(hidden)]
 pub use crate::verdict::ReportAnswer;
 #[doc(inline)]
 pub use crate::verdict::Status;
-use crate::volume::findings::Finding;
-use crate::volume::groups::GroupRef;
 
 /// Facts that a volume does not store. Each is inferred if it is not given.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -212,19 +212,4 @@ pub fn analyze(volume: &Volume) -> Report {
 #[must_use]
 pub fn analyze_with(volume: &Volume, options: Options) -> Report {
     LazyReport::of(volume, options).into_report(volume)
-}
-
-/// The routing view of the accepted assignment under the default rules.
-#[must_use]
-pub fn view_of(volume: &Volume) -> Option<View> {
-    volume
-        .accepted()
-        .map(|assignment| View::new(assignment.clone(), &Rules::default()))
-}
-
-/// Ids of all groups with an entry or a file, sorted by their bytes, each once.
-#[must_use]
-pub fn group_ids(volume: &Volume) -> Vec<&str> {
-    let groups = GroupRef::all(volume).into_iter();
-    groups.map(|group| group.resolve(volume).id).collect()
 }

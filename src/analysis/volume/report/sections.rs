@@ -9,10 +9,11 @@ use orrery_model::kaas::ownership::{Tier, View};
 use orrery_model::protocol::rules::Divisor;
 
 use super::{BrokerReport, FileReport, GroupReport, OffsetReport, Totals, TransactionReport};
-use crate::volume::counts::GroupCounts;
-use crate::volume::findings::{FindingList, Severity};
-use crate::volume::groups::Group;
-use crate::volume::slots::SlotCount;
+use crate::detectors::kaas::counts::GroupCounts;
+use crate::detectors::kaas::list::FindingList;
+use crate::evidence::groups::Group;
+use crate::evidence::slots::SlotCount;
+use crate::volume::Severity;
 
 pub(super) fn group_report(
     view: Option<&View>,

@@ -8,14 +8,14 @@ use orrery_model::kaas::ownership::View;
 use orrery_model::protocol::api::node_id;
 
 use super::Totals;
-use crate::coverage::Conclusion;
+use crate::detectors::kaas::counts::distinct_brokers;
+use crate::detectors::kaas::list::FindingList;
+use crate::evidence::clock::Clock;
+use crate::evidence::coverage::Conclusion;
 use crate::keys;
 use crate::verdict::{
     Assessment, Headline, Line, Outage, Status, Unchecked, WaitingUpgrade, coverage,
 };
-use crate::volume::clock::Clock;
-use crate::volume::counts::distinct_brokers;
-use crate::volume::findings::FindingList;
 use crate::wording::counted;
 
 pub(super) fn assess(

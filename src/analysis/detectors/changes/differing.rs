@@ -1,0 +1,75 @@
+//! Judges the differences that a restart does not explain.
+
+use std::collections::BTreeSet;
+
+use orrery_input::copy::Extras;
+use orrery_input::tables::Tables;
+use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
+
+use super::problem::{Fault, Problem, Status};
+use crate::evidence::LAG_MIN;
+use crate::evidence::changes::differences::{Cause, Difference, Rank};
+use crate::evidence::changes::progress::MARKER_LAG;
+use crate::ignore::{Field, Ignore};
+
+/// One problem for each cause. A dangerous setting fails the gate if it `does_harm`.
+pub fn problems(
+    differences: Vec<Difference>,
+    does_harm: impl Fn(&Cause) -> bool,
+    ignore: &mut Ignore,
+) -> Vec<Problem> {
+    let mut problems = Vec::new();
+    for cause in Cause::all(differences) {
+        let status = match cause.first.rank() == Rank::Danger && does_harm(&cause) {
+            true => Status::Worse,
+            false => Status::Changed,
+        };
+        let open = cause
+            .differences()
+            .filter(|one| !ignore.exempt(&one.subject()));
+        let open = Cause::all(open.cloned().collect());
+        problems.extend(open.map(|cause| Problem::new(status, Fault::Differs(cause))));
+    }
+    problems
+}
+
+/// Whether the setting makes Kafka delete records sooner in a topic in which a group has a backlog.
+pub fn threatens_backlog(cause: &Cause, tables: [&Tables; 2]) -> bool {
+    let deletes = |one: &&Difference| {
+        matches!(
+            one.former_setting(),
+            Some(("retention.ms" | "retention.bytes" | "cleanup.policy", _))
+        )
+    };
+    let subjects = Vec::from_iter(cause.differences().filter(deletes).map(Difference::subject));
+    let topics = BTreeSet::from_iter(subjects.iter().filter_map(|one| one.get(Field::Topic)));
+    let mut groups = tables.into_iter().flat_map(|tables| tables.groups.values());
+    groups.any(|group| {
+        // A running group reads a few records long before they expire.
+        let least = if group.is_stopped() {
+            MARKER_LAG + 1
+        } else {
+            LAG_MIN
+        };
+        let mut behind = group.offsets.iter().filter(|row| row.lag >= Some(least));
+        behind.any(|row| {
+            row.partition
+                .as_ref()
+                .is_some_and(|(topic, _)| topics.contains(&**topic))
+        })
+    })
+}
+
+/// Whether the next step would spread the setting.
+///
+/// Kafka describes a topic with the defaults of the broker that answers. So a default has changed if most topics show that, or if
+/// `__consumer_offsets` shows it with another topic, because an application's team does not configure that one.
+pub fn is_of_broker(cause: &Cause, [old, new]: [&Extras; 2]) -> bool {
+    let topics = old
+        .topics
+        .keys()
+        .filter(|name| new.topics.contains_key(*name));
+    let changed = cause.differences().count();
+    let is_of_offsets = |one: &Difference| one.subject().get(Field::Topic) == Some(OFFSETS_TOPIC);
+    changed > 1 && (2 * changed > topics.count() + 1 || cause.differences().any(is_of_offsets))
+}

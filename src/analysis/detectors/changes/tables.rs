@@ -1,0 +1,270 @@
+//! What a step has made worse in Apache Kafka.
+
+use std::collections::BTreeSet;
+
+use orrery_input::tables::Group;
+use orrery_model::base::duration;
+use orrery_model::base::messages::Message;
+
+use super::problem::{Fault, Problem, Status};
+use super::standstill::{self, Positions};
+use super::{
+    Consumption, Regressions, added, brokers, differing, findings, interruptions, layout, logs,
+    replicas, traffic,
+};
+use crate::answer::sentence;
+use crate::detectors::changes::TableFacts;
+use crate::evidence::changes::differences;
+use crate::evidence::changes::progress::COMMIT_MS_MAX;
+use crate::evidence::changes::reading::{cut_group, is_uncut};
+use crate::evidence::lacking_tables::unchecked;
+use crate::evidence::replicas::{Replicas, missing};
+use crate::evidence::unseen;
+use crate::ignore::Ignore;
+use crate::keys;
+use crate::tables::{GroupData, Unchecked};
+use crate::wording::{counted, listed_groups};
+
+impl Regressions {
+    /// `consumption` has an item for each of the groups in `facts`.
+    pub fn of_tables(
+        facts: TableFacts<'_>,
+        consumption: impl Iterator<Item = Consumption>,
+        ignore: &mut Ignore,
+    ) -> Self {
+        let changes = facts.changes;
+        let mut worse = Self::default();
+        worse.coverage.read =
+            vec![Message::new(keys::COVERAGE_GROUPS).with("count", changes.totals.groups)];
+        worse.coverage.missing = changes.gaps.labelled();
+        if changes.reversed {
+            let reversed = sentence(keys::TABLES_DIFF_REVERSED.into());
+            worse.coverage.missing.push(reversed);
+            return worse;
+        }
+        worse.add_unchecked(facts);
+        worse.add_unseen(facts);
+        worse.check_interval(facts);
+
+        let ([before, after], [old_extras, new_extras]) = (facts.whole, facts.extras);
+        let both @ [first, last] = [
+            &Replicas::of(before, old_extras),
+            &Replicas::of(after, new_extras),
+        ];
+        let mut lagging = last.partitions.iter().flat_map(|one| missing(&one.row));
+        worse.is_in_sync = facts.shows_all_topics() && lagging.next().is_none();
+        let (brokers, followers) = brokers::of_tables(facts.judged, both, facts.shows_all_topics());
+        let absent = brokers
+            .iter()
+            .filter_map(|problem| problem.fault.kafka_broker());
+        let interruptions =
+            interruptions::problems(facts, both, followers.iter().copied().chain(absent));
+        worse.followers = followers;
+        let replicas = replicas::problems(facts, both, &brokers, ignore);
+        let mut findings = findings::of_tables(facts, &brokers);
+        findings::excuse(&mut findings, facts.former_findings);
+        if let Some(earlier) = facts.earlier.filter(|_| !facts.is_guarded) {
+            let only_earlier = TableFacts {
+                whole: [earlier; 2],
+                judged: [earlier; 2],
+                ..facts
+            };
+            let former = findings::of_tables(only_earlier, &[]);
+            findings::excuse(
+                &mut findings,
+                &findings::lasting_subjects(&former).collect(),
+            );
+        }
+        let reported = findings::lagging_groups(&findings);
+        let (mut progress, mut finished) = (Vec::new(), Vec::new());
+        for (group, consumption) in facts.groups.iter().zip(consumption) {
+            if consumption.has_finished {
+                finished.push(&group.id);
+            }
+            for lagging in consumption.lagging {
+                // A backlog that a finding reports is not listed a second time.
+                let status = lagging.case.status();
+                if status != Status::Known || !reported.contains(group.id.as_str()) {
+                    progress.push(Problem::new(status, Fault::Lagging(lagging)));
+                }
+            }
+        }
+        if let Some(groups) = listed_groups(finished) {
+            let limit = Message::new(keys::WORSE_FINISHED).with("items", groups);
+            worse.limits.push(limit);
+        }
+        worse.problems.extend(logs::lost_topics(facts, ignore));
+        let differences = differences::tables::between(facts.whole, facts.extras, &first.brokers);
+        let problems = findings::of_topics(facts, both, ignore)
+            .into_iter()
+            .chain(layout::grown_offsets_topic(facts.judged))
+            .chain(interruptions)
+            .chain(brokers)
+            .chain(findings::of_controllers(facts, ignore))
+            .chain(replicas)
+            .chain(layout::removed_voters(facts.extras))
+            .chain(differing::problems(
+                differences::with_undone(differences, &facts.interruptions.settings),
+                |cause| {
+                    differing::is_of_broker(cause, facts.extras)
+                        || differing::threatens_backlog(cause, facts.judged)
+                },
+                ignore,
+            ))
+            .chain(added::unread_in_tables(facts.judged))
+            .chain(added::in_tables(facts.judged))
+            .chain(facts.earlier.into_iter().flat_map(|earlier| {
+                let [before, after] = facts.judged;
+                standstill::problems(
+                    [earlier, before, after]
+                        .map(Positions::of_tables)
+                        .each_ref(),
+                )
+            }))
+            .chain(traffic::problems(facts))
+            .chain(logs::problems(facts, last))
+            .chain(logs::deleted_records(facts))
+            .chain(findings::around(findings, progress))
+            .chain(replicas::reduced(
+                both,
+                facts.whole.iter().any(|tables| tables.is_redacted),
+            ))
+            .chain(doubts(facts));
+        worse.add_problems(facts.offsets, problems, ignore);
+        worse
+    }
+
+    /// Records the checks that cannot run on the second copy. A check counts as missing input if it could run on the
+    /// first copy, and otherwise only as a limit of the result. Missing rows of a group are always a limit.
+    fn add_unchecked(&mut self, facts: TableFacts<'_>) {
+        let ([old, new], [_, after], [_, extras]) =
+            (facts.judged.map(unchecked), facts.whole, facts.extras);
+        for check in new {
+            // Unread lines are among the gaps already, and a missing topic is `Fault::BrokersUnknown`.
+            if check.is_unread() || matches!(check, Unchecked::Topic) {
+                continue;
+            }
+            // `copy` reads the offsets of all groups. Its other tables lack the groups that came or went in between.
+            if is_uncut(after, extras)
+                && matches!(
+                    check,
+                    Unchecked::Groups {
+                        lack: GroupData::State | GroupData::Members | GroupData::Offsets,
+                        ..
+                    }
+                )
+            {
+                continue;
+            }
+            // A new group may have no rows yet. One that had rows is named as not compared.
+            let lacks_rows = matches!(
+                check,
+                Unchecked::Groups {
+                    lack: GroupData::Members | GroupData::Offsets | GroupData::Streams,
+                    ..
+                }
+            );
+            if lacks_rows || old.iter().any(|earlier| earlier.has_same_cause(&check)) {
+                self.limits.push(check.message());
+            } else {
+                self.coverage.missing.push(check.message());
+            }
+        }
+    }
+
+    /// Like [`Self::add_unchecked`], for what the tables of groups and of `__consumer_offsets` never show.
+    fn add_unseen(&mut self, facts: TableFacts<'_>) {
+        let ([old, new], [_, after]) = (facts.extras, facts.whole);
+        self.unseen = unseen::all(after, new);
+        self.unseen.extend(logs::unseen_deletions(facts));
+        if old.quorum.is_some() {
+            self.coverage.missing.extend(unseen::controllers(new));
+        }
+        if let Some(quorum) = &new.quorum {
+            self.coverage
+                .read
+                .extend(counted(keys::COVERAGE_CONTROLLERS, quorum.voters.len()));
+        }
+        let unseen = |what: &str| Message::new(keys::WORSE_UNSEEN).with("what", what);
+        // `copy` lists the Streams groups wherever Kafka has the tool for that.
+        match (
+            facts.shows_all_topics(),
+            new.are_streams_listed || new.time.is_some(),
+        ) {
+            (false, _) if old.under_replicated.is_some() => {
+                self.coverage.missing.push(unseen("replicas"))
+            }
+            (false, false) => self.limits.push(unseen("both")),
+            (false, true) => self.limits.push(unseen("replicas")),
+            (true, false) => self.limits.push(unseen("streams")),
+            (true, true) => {}
+        }
+    }
+
+    fn check_interval(&mut self, facts: TableFacts<'_>) {
+        let [old_time, new_time] = facts.judged.map(|tables| {
+            let groups = tables.groups.values();
+            groups.filter_map(|group| group.time_ms).max()
+        });
+        match facts.groups.iter().find_map(|group| group.interval_ms) {
+            None if old_time.is_some() && old_time == new_time => {
+                self.coverage.missing.push(keys::WORSE_SAME_TIME.into());
+            }
+            None if facts
+                .groups
+                .iter()
+                .filter_map(|group| group.total)
+                .map(|total| total.consumed != 0 || total.produced != 0)
+                .max()
+                == Some(false) =>
+            {
+                self.limits.push(keys::TABLES_DIFF_SAME.into());
+            }
+            Some(ms) if ms < COMMIT_MS_MAX && !facts.is_guarded => {
+                self.is_too_early = true;
+                let time = vec![duration::approximate(ms)];
+                self.limits
+                    .push(Message::new(keys::WORSE_SHORT_INTERVAL).with("time", time));
+            }
+            _ => {}
+        }
+    }
+}
+
+/// The groups and brokers that the tables do not allow to be compared.
+fn doubts(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
+    let [old_extras, new_extras] = facts.extras;
+    let ([before, after], [judged_before, _]) = (facts.whole, facts.judged);
+    let mut groups = BTreeSet::from_iter(facts.offsets.not_compared.iter().cloned());
+    // Without a list, a group that seems new may only be missing from the first table.
+    for id in &facts.changes.only_after {
+        let group = after.groups.get(id);
+        if !before.has_all_groups && group.is_some_and(|group| !group.offsets.is_empty()) {
+            groups.insert(id.as_str().into());
+        }
+    }
+    if let Some(id) = cut_group(before, after)
+        && !is_uncut(before, old_extras)
+        && judged_before.groups.contains_key(id)
+    {
+        groups.insert(id.as_str().into());
+    }
+    groups.retain(|id| !old_extras.streams_without_offsets.contains(&**id));
+    let groups = groups.into_iter().map(move |id| {
+        let has_stopped = after.groups.get(&*id).is_some_and(Group::is_stopped)
+            && before
+                .groups
+                .get(&*id)
+                .is_some_and(|group| !group.is_stopped());
+        if has_stopped && new_extras.streams_without_offsets.contains(&*id) {
+            return Problem::new(Status::Worse, Fault::StreamsStopped(id));
+        }
+        Problem::new(Status::Unknown, Fault::NotCompared(id))
+    });
+    // Kafka creates `__consumer_offsets` for its first group.
+    let is_unused = before.groups.is_empty() && before.has_all_groups && facts.shows_all_topics();
+    let lacks_topic = !is_unused
+        && (before.offsets_topic.is_none()
+            || after.offsets_topic.is_none() && !new_extras.has_all_topics);
+    groups.chain(lacks_topic.then(|| Problem::new(Status::Unknown, Fault::BrokersUnknown)))
+}

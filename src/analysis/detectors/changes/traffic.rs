@@ -1,0 +1,88 @@
+//! Compares the pace of writes and reads with that before the step. Traffic varies, so none of this proves harm.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::problem::{BACKLOG_VANISHED, Problem, Skip};
+use crate::detectors::changes::TableFacts;
+use crate::evidence::LAG_MIN;
+use crate::evidence::changes::deletions::Proof;
+use crate::evidence::changes::progress::{COMMIT_MS_MAX, Flow, GroupPair, WAITING_MIN};
+use crate::keys;
+use crate::wording::{listed, listed_groups};
+
+/// Writes have stopped if they fall by this factor. Some still arrive between the first copy and the step.
+const DROP: u64 = 5;
+/// A group with a backlog reads as fast as it can, so it is unlikely to get this much faster.
+const JUMP: u64 = 10;
+
+pub fn problems(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
+    let [before, after] = facts.judged;
+    let pairs = after.groups.iter().filter_map(|(id, group)| {
+        let former = GroupPair::since(facts.earlier?, id, before.groups.get(id)?)?;
+        Some((former, GroupPair::since(before, id, group)?))
+    });
+    let (mut quiet, mut jumped) = (BTreeSet::new(), BTreeSet::new());
+    for (former, pair) in pairs {
+        let ms = pair.interval_ms.unwrap_or_default();
+        let at_former_pace =
+            |count: u64, ms| count.saturating_mul(ms) / former.interval_ms.unwrap_or(1);
+        let flows = by_topic(&pair);
+        for (topic, old) in by_topic(&former) {
+            let Some(new) = flows.get(topic) else {
+                continue;
+            };
+            let expected = at_former_pace(old.produced, ms);
+            if old.produced >= WAITING_MIN && expected >= LAG_MIN && new.produced < expected / DROP
+            {
+                quiet.insert(topic);
+            }
+            let readable = at_former_pace(old.consumed, ms + COMMIT_MS_MAX).max(LAG_MIN);
+            let vanished = old.before.min(new.before).saturating_sub(new.after);
+            if old.consumed > 0 && vanished / JUMP > readable {
+                jumped.insert(pair.id);
+            }
+        }
+    }
+    // A deletion explains the jump, and is a problem of its own.
+    for ((group, _), ..) in facts
+        .deletions
+        .unread()
+        .filter(|(_, proof, _)| *proof != Proof::Old)
+    {
+        jumped.remove(&**group);
+    }
+    let jumps = Problem::maybe_skipped(Skip::Jump, jumped.into_iter());
+    let drops = Problem::change("writes-stopped", keys::WORSE_WRITES, Some(listed(quiet)));
+    let idle = Problem::change(
+        BACKLOG_VANISHED,
+        keys::WORSE_JUMPED_IDLE,
+        listed_groups(jumped_without_members(facts)),
+    );
+    jumps.into_iter().chain(idle).chain(drops)
+}
+
+/// A job that assigns its own partitions has no members either, but the earlier copy shows it reading.
+fn jumped_without_members(facts: TableFacts<'_>) -> impl Iterator<Item = &String> {
+    let [before, after] = facts.judged;
+    after.groups.iter().filter_map(move |(id, new)| {
+        let old = before
+            .groups
+            .get(id)
+            .filter(|old| old.is_stopped() && new.is_stopped())?;
+        let former = facts
+            .earlier
+            .and_then(|earlier| GroupPair::since(earlier, id, old)?.total);
+        let total = GroupPair::new(id, [old, new], None).total?;
+        let has_vanished = total.before >= LAG_MIN && total.after < total.before / JUMP;
+        (has_vanished && former.is_none_or(|former| former.consumed == 0)).then_some(id)
+    })
+}
+
+fn by_topic<'g>(pair: &GroupPair<'g>) -> BTreeMap<&'g str, Flow> {
+    let mut flows = BTreeMap::<_, Flow>::new();
+    for change in &pair.changes {
+        let flow = flows.entry(&**change.topic).or_default();
+        *flow = [*flow, change.flow()].into_iter().sum();
+    }
+    flows
+}

@@ -1,0 +1,288 @@
+//! What a step has made worse in kaas.
+
+use std::collections::BTreeSet;
+
+use orrery_input::copy::Extras;
+use orrery_input::volume::{Content, Volume};
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::WallTime;
+
+use super::problem::{Fault, Problem, Status};
+use super::sentences::groups_phrase;
+use super::silence::{has_advanced, silent_brokers};
+use super::standstill::{self, Positions};
+use super::{
+    Regressions, added, brokers, differing, findings, halted, interruptions, layout, logs,
+};
+use crate::answer::{System, sentence};
+use crate::difference::{Inputs, OffsetHistory, Request};
+use crate::evidence::changes::differences;
+use crate::evidence::changes::offsets::OffsetDiff;
+use crate::evidence::changes::topics::deleted_in_kaas;
+use crate::evidence::changes::volumes::{LazyDiff, has_gone_back, is_older};
+use crate::evidence::clock::Clock;
+use crate::ignore::{Ignore, Subject};
+use crate::keys;
+use crate::verdict::WaitingUpgrade;
+use crate::volume::FindingKind;
+use crate::volume::report::{LazyReport, Options};
+use crate::wording::{listed, listed_groups};
+
+impl Regressions {
+    /// `offsets` is `None` if the volumes are in the wrong order. `now` is the time of the second.
+    pub fn of_volumes(
+        inputs: Inputs<'_, Volume>,
+        diff: &LazyDiff,
+        offsets: Option<&OffsetDiff>,
+        history: &OffsetHistory,
+        now: Option<WallTime>,
+        request: &mut Request,
+    ) -> Self {
+        let ([before, after], [then, copied]) =
+            (inputs.pair, inputs.extras.map(|extras| extras.time));
+        let (counters, is_redacted) = (&history.counters, request.is_redacted);
+        let (now, ignore) = (now.or(copied), &mut request.ignore);
+        let mut worse = Self::default();
+        worse.coverage.missing = diff.gaps.labelled();
+        let Some(offsets) = offsets else {
+            let reversed = sentence(keys::OFFSETS_DIFF_REVERSED.into());
+            worse.coverage.missing.push(reversed);
+            return worse;
+        };
+        if inputs
+            .earlier
+            .is_some_and(|(earlier, _)| earlier.accepted().is_none() || is_older(before, earlier))
+        {
+            worse.coverage.missing.push(keys::WORSE_NOT_EARLIER.into());
+        }
+        if inputs.history.is_none() && is_same(before, after) {
+            // An idle cluster writes nothing, so only manifests can prove that these are one copy.
+            let list = if then.is_some() && copied == then {
+                &mut worse.coverage.missing
+            } else {
+                &mut worse.limits
+            };
+            list.push(keys::WORSE_SAME_FILES.into());
+        }
+        if diff.lacks_offsets_files && then.is_none() {
+            worse.coverage.missing.push(keys::GATE_NO_OFFSETS.into());
+        }
+        if diff.is_offsets_only {
+            worse.coverage.missing.push(keys::DIFF_OFFSETS_ONLY.into());
+        } else if matches!(diff.views, [None, None]) {
+            worse
+                .coverage
+                .missing
+                .push(keys::VERDICT_NO_ASSIGNMENT.into());
+        }
+
+        worse.check_rollout(inputs.extras, ignore);
+
+        let options = |now| Options {
+            now,
+            ..Options::default()
+        };
+        let ([old_extras, new_extras], none) = (inputs.extras, &mut Ignore::default());
+        let report = LazyReport::of_copy(after, new_extras, options(now), none);
+        let mut findings = findings::of_volumes([
+            (
+                before,
+                &LazyReport::of_copy(before, old_extras, options(then), none),
+            ),
+            (after, &report),
+        ]);
+        findings::excuse(&mut findings, &history.former_findings);
+        if let Some((earlier, extras)) = inputs.earlier.filter(|_| inputs.history.is_none()) {
+            let report = LazyReport::of_copy(earlier, extras, options(extras.time), none);
+            let former = findings::of_volumes([(earlier, &report); 2]);
+            findings::excuse(
+                &mut findings,
+                &findings::lasting_subjects(&former).collect(),
+            );
+        }
+        let groups = Message::new(keys::COVERAGE_GROUPS).with("count", report.report.totals.groups);
+        worse.coverage.read.push(groups);
+
+        let (mut absent, mut silent) = (Vec::new(), Vec::new());
+        let clocks @ [_, clock] = [Clock::of(before, then), Clock::of(after, now)];
+        if let [Some(old), Some(new)] = &diff.views {
+            let vanished = deleted_in_kaas([old.assignment(), new.assignment()]);
+            findings::drop_offsets_of(&vanished, &mut findings);
+            (worse.problems).extend(logs::unless_exempt(vanished, false, System::Kaas, ignore));
+            let is_not_ready = |kind: &FindingKind| kind.is_broker_not_back() && !is_redacted;
+            let not_ready = Vec::from_iter(report.findings_of(after, is_not_ready));
+            let upgrade = WaitingUpgrade::of(new_extras);
+            let repair = |id: &str| match upgrade.as_ref().filter(|upgrade| upgrade.waits_for(id)) {
+                Some(upgrade) => upgrade.steps(is_redacted),
+                None => not_ready
+                    .iter()
+                    .find(|one| one.broker() == Some(id))
+                    .map_or_else(Vec::new, |one| one.steps()),
+            };
+            absent = brokers::of_views(old, new, inputs.extras, repair, ignore);
+            absent.extend(layout::unlisted_leaders([old, new]));
+            match silent_brokers(&inputs, clocks, new, offsets, ignore) {
+                Some((problems, limits)) => {
+                    silent = problems;
+                    worse.limits.extend(limits);
+                }
+                None => silent.push(Problem::new(Status::Unknown, Fault::TimesUnknown)),
+            }
+        }
+        if now.is_none() {
+            let asks = u32::from(request.asks_for_times);
+            worse
+                .limits
+                .push(Message::new(keys::WORSE_NO_NOW).with("asks", asks));
+        } else if clock.is_now_too_early {
+            worse.limits.push(keys::VERDICT_NOW_TOO_EARLY.into());
+        }
+
+        // A file that brokers could not load before has no offsets to lose.
+        let unknown = offsets.not_compared.iter().filter(|id| {
+            let content = before.file_of(id).map(|file| &file.content);
+            !matches!(content, Some(Content::Refused(_) | Content::Empty))
+        });
+        let producer_ids =
+            counters
+                .reset_blocks
+                .clone()
+                .into_iter()
+                .map(|(id, [before, after])| {
+                    Problem::new(Status::Worse, Fault::ProducerIds { id, before, after })
+                });
+        let lost = counters.lost_transactions.iter().map(|id| (id, None));
+        let fallen = counters
+            .fallen_epochs
+            .iter()
+            .map(|(id, epochs)| (id, Some(*epochs)));
+        let transactions = lost.chain(fallen).map(|(id, epochs)| {
+            Problem::new(
+                Status::Worse,
+                Fault::TransactionLost {
+                    id: id.clone(),
+                    epochs,
+                },
+            )
+        });
+        let [first, last] = [(before, old_extras), (after, new_extras)]
+            .map(|(volume, extras)| Positions::of_volume(volume, extras));
+        let earlier = inputs
+            .earlier
+            .map(|(volume, extras)| Positions::of_volume(volume, extras));
+        let problems = has_gone_back(before, after)
+            .then(|| Problem::new(Status::Worse, Fault::VolumeWentBack))
+            .into_iter()
+            .chain(absent)
+            .chain(producer_ids)
+            .chain(findings::around(findings, silent))
+            .chain(
+                earlier
+                    .iter()
+                    .flat_map(|earlier| standstill::problems([earlier, &first, &last])),
+            )
+            .chain(halted::in_volumes(inputs.pair, [&first, &last], ignore))
+            .chain(transactions)
+            .chain(not_cleared(history, ignore))
+            .chain(interruptions::restarted_again(
+                old_extras.restarts_by(new_extras),
+                System::Kaas,
+            ))
+            .chain(interruptions::down_together(&history.interruptions))
+            .chain(unstable_controller(inputs.pair, inputs.extras))
+            .chain(differing::problems(
+                differences::volumes::between(inputs.pair, inputs.extras),
+                |_| false,
+                ignore,
+            ))
+            .chain(added::unread_in_volumes(inputs.pair, ignore))
+            .chain(added::in_volumes(inputs.pair, ignore))
+            .chain(moves_without_restart(inputs.extras, diff, ignore))
+            .chain(idle_moves(inputs.pair, diff, ignore))
+            .chain(unknown.map(|id| Problem::new(Status::Unknown, Fault::NotCompared(id.clone()))));
+        worse.add_problems(offsets, problems, ignore);
+        worse
+    }
+}
+
+/// Each new controller raises the epoch. Without the pods, every broker may have restarted once.
+fn unstable_controller(volumes: [&Volume; 2], [old, new]: [&Extras; 2]) -> Option<Problem> {
+    let [former, last] = volumes.map(Volume::accepted);
+    let changes = last?
+        .controller_epoch
+        .checked_sub(former?.controller_epoch)?;
+    let restarts = match old.pods.is_some() && new.pods.is_some() {
+        true => old.restarts_by(new).into_values().map(u64::from).sum(),
+        false => u64_of(former?.brokers.len()),
+    };
+    interruptions::unstable_controller(changes.try_into().ok()?, restarts)
+}
+
+fn not_cleared(history: &OffsetHistory, ignore: &mut Ignore) -> Option<Problem> {
+    let open = history
+        .uncleared()
+        .filter(|(id, _)| !ignore.exempt(&Subject::at_risk(id)));
+    let (groups, apart): (BTreeSet<_>, Vec<_>) = open.map(|(id, ms)| (id.clone(), ms)).unzip();
+    let apart_ms = apart.into_iter().flatten().max();
+    (!groups.is_empty())
+        .then(|| Problem::new(Status::Unknown, Fault::NotCleared { groups, apart_ms }))
+}
+
+fn is_same(one: &Volume, other: &Volume) -> bool {
+    one.newest_modified_ms == other.newest_modified_ms
+        && one.groups == other.groups
+        && one.nested_groups == other.nested_groups
+        && one.assignment == other.assignment
+        && (&one.slots, &one.producer_ids) == (&other.slots, &other.producer_ids)
+        && (&one.fences, &one.markers) == (&other.fences, &other.markers)
+}
+
+/// The groups whose new coordinator may not have loaded their offsets.
+fn idle_moves(volumes: [&Volume; 2], diff: &LazyDiff, ignore: &Ignore) -> Option<Problem> {
+    let (_, moved) = diff.without_created_and_deleted();
+    let idle = moved.into_iter().filter(|id| {
+        matches!(volumes.map(|volume| volume.file_of(id)), [Some(old), Some(new)] if !has_advanced(old, new))
+            && !ignore.covers_group(id)
+    });
+    Problem::change(
+        "idle-group-moved",
+        keys::WORSE_IDLE_MOVES,
+        listed_groups(idle),
+    )
+}
+
+/// A broker that fails or returns explains moves, even if its pod stays.
+fn moves_without_restart(
+    [old, new]: [&Extras; 2],
+    diff: &LazyDiff,
+    ignore: &Ignore,
+) -> Option<Problem> {
+    let [Some(former), Some(view)] = &diff.views else {
+        return None;
+    };
+    let [old_health, new_health] = [former, view].map(|view| {
+        Vec::from_iter(
+            view.assignment()
+                .brokers
+                .iter()
+                .map(|row| (&row.id, row.health)),
+        )
+    });
+    let (_, mut moved) = diff.without_created_and_deleted();
+    moved.retain(|id| !ignore.covers_group(id));
+    if moved.is_empty() || old.pods.is_none() || old.pods != new.pods || old_health != new_health {
+        return None;
+    }
+    let brokers = BTreeSet::from_iter(moved.iter().filter_map(|id| view.coordinator(id)));
+    let message = Message::new(keys::WORSE_MOVED_WITHOUT_RESTART)
+        .with("rest", vec![groups_phrase(moved)])
+        .naming("items", listed(brokers))?;
+    Some(Problem::new(
+        Status::Changed,
+        Fault::Change {
+            code: "moved-without-restart",
+            message,
+        },
+    ))
+}

@@ -1,0 +1,14 @@
+//! The detectors for one snapshot of a kaas volume.
+
+pub(crate) mod activity;
+pub(crate) mod assignment;
+pub(crate) mod counts;
+mod entries;
+mod exposure;
+pub(crate) mod list;
+mod markers;
+mod names;
+mod offsets;
+pub(crate) mod scanner;
+mod transactions;
+mod unicode;

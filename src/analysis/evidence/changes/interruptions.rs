@@ -1,0 +1,103 @@
+//! The outages of a step that have ended, so that its last copy does not show them.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::num::NonZeroUsize;
+use std::sync::Arc;
+
+use super::differences::Difference;
+use crate::evidence::replicas::{Partition, State};
+
+#[derive(Clone, Default)]
+pub struct Interruptions {
+    pub partitions: BTreeMap<(Arc<str>, u32), (Interruption, State)>,
+    pub quorum: Option<Interruption>,
+    /// The brokers and controllers that have been down, or were restarted, added or removed, during a guarded step.
+    pub restarted: BTreeSet<String>,
+    /// The number of nodes that the step is to restart, if the user has said so.
+    pub expected: Option<NonZeroUsize>,
+    /// The settings that any copy of a guarded step has shown with another value.
+    pub settings: BTreeSet<Difference>,
+    /// How often the copies have shown each Kafka broker leave the in-sync replicas.
+    pub stops: BTreeMap<String, u32>,
+    /// How often the copies have shown a new active controller of Kafka, and the last one.
+    pub controller_changes: u32,
+    controller: Option<u32>,
+    /// The Kafka brokers that have been out of sync in or since the last whole copy.
+    unsynced: BTreeSet<String>,
+    /// The largest set of brokers that were down at the same time.
+    down_together: BTreeSet<String>,
+}
+
+/// How an outage is classified, mildest first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Interruption {
+    /// There are so few replicas or controllers that any restart causes the outage.
+    Unavoidable,
+    /// No copy has shown the outage itself, and the evidence for it can have another cause.
+    Suspected,
+    Avoidable,
+}
+
+impl Interruptions {
+    /// Records that a partition has had this state. `before` is the partition before the step.
+    pub fn add_outage(&mut self, before: &Partition, state: State) {
+        if state.is_worse_than(State::of(&before.row)) {
+            let outage = match state.is_worse_than(before.in_any_restart()) {
+                true => (Interruption::Avoidable, state),
+                false => (Interruption::Unavoidable, state),
+            };
+            let place = (before.topic.clone(), before.row.index);
+            let worst = self.partitions.entry(place).or_insert(outage);
+            *worst = outage.max(*worst);
+        }
+    }
+
+    /// Records what the elections prove that have passed over several replicas. Each pair is a partition before the step and now.
+    pub fn add_elections(&mut self, pairs: &[[&Partition; 2]]) {
+        // A broker that was down has lost the partitions that it led.
+        let leaders = |is_kept: bool| {
+            let own = pairs
+                .iter()
+                .filter(|[before, now]| (before.row.leader == now.row.leader) == is_kept);
+            BTreeSet::from_iter(own.filter_map(|[before, _]| before.row.leader))
+        };
+        let undisturbed = &leaders(true) - &leaders(false);
+        for [before, now] in pairs {
+            let passed_over = before.passed_over(now);
+            if passed_over.len() < 2 || passed_over.iter().any(|id| undisturbed.contains(id)) {
+                continue;
+            }
+            let stopped = passed_over.iter().filter(|id| before.row.isr.contains(id));
+            self.add_down(stopped.map(u32::to_string).collect());
+            let in_sync = now.row.replicas.len() - passed_over.len();
+            if let Some(state) = State::without_one_of(in_sync + 1, before.row.min_isr) {
+                self.add_outage(before, state);
+            }
+        }
+    }
+
+    pub fn add_controller(&mut self, former: u32, id: u32) {
+        self.controller_changes += u32::from(self.controller.replace(id).unwrap_or(former) != id);
+    }
+
+    /// A broker that is down makes some tools fail. Such a copy can show that it has left, but not that it is back.
+    pub fn add_unsynced(&mut self, brokers: BTreeSet<String>, is_whole: bool) {
+        for id in brokers.difference(&self.unsynced) {
+            *self.stops.entry(id.clone()).or_default() += 1;
+        }
+        self.unsynced.retain(|_| !is_whole);
+        self.unsynced.extend(brokers);
+    }
+
+    pub fn add_down(&mut self, brokers: BTreeSet<String>) {
+        if brokers.len() > self.down_together.len() {
+            self.down_together = brokers;
+        }
+    }
+
+    /// The brokers that were down together, if they are more than the step explains.
+    pub fn unexplained_brokers(&self) -> Option<&BTreeSet<String>> {
+        let explained = self.expected.map_or(1, NonZeroUsize::get);
+        (self.down_together.len() > explained).then_some(&self.down_together)
+    }
+}

@@ -1,0 +1,273 @@
+//! What all copies of a run have shown. A recorded loss or restart is never removed.
+
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+use orrery_input::copy::Extras;
+use orrery_model::base::duration;
+use orrery_model::base::messages::Message;
+
+use super::Start;
+use super::copy::{ClusterCopy, Compared, Contents};
+use super::exposure::Exposure;
+use crate::answer::{System, then};
+use crate::detectors::changes::Regressions;
+use crate::detectors::changes::problem::{Fault, Status};
+use crate::difference::conditions::TrendConditions;
+use crate::difference::{OffsetHistory, Request};
+use crate::evidence::changes::topics::require_same_cluster;
+use crate::evidence::controllers::Controllers;
+use crate::ignore::{Field, Ignore, Subject};
+use crate::keys;
+use crate::wording::listed;
+
+#[derive(Default)]
+pub(super) struct Evidence {
+    /// The entries, with what they have exempted in any comparison of the run.
+    pub ignore: Ignore,
+    pub history: OffsetHistory,
+    pub last: Option<Rc<ClusterCopy>>,
+    /// The index of the first copy with a loss, and the copy with which it was compared.
+    pub first_loss: Option<(usize, Rc<ClusterCopy>)>,
+    /// What the user has yet to be told.
+    pub notices: Vec<Message>,
+    /// The subjects of all losses.
+    pub losses: BTreeSet<Subject>,
+    pub exposure: Exposure,
+    /// The longest time between two whole copies since the last one before the step, and when the last of them ended.
+    gap_ms: u64,
+    whole_ms: u64,
+}
+
+impl Evidence {
+    pub fn new(ignore: Ignore) -> Self {
+        Self {
+            ignore,
+            ..Self::default()
+        }
+    }
+
+    pub fn add(
+        &mut self,
+        contents: Contents,
+        extras: Extras,
+        now_ms: u64,
+    ) -> Result<Rc<ClusterCopy>, Message> {
+        let mut copy = ClusterCopy {
+            index: 0,
+            ended_ms: now_ms,
+            contents,
+            extras,
+        };
+        if let Some(last) = &self.last {
+            last.extras.require_same_release(&copy.extras)?;
+            if let Some(pair) = last.tables().zip(copy.tables()) {
+                require_same_cluster(pair.into(), [&last.extras, &copy.extras])?;
+            }
+            copy.index = last.index + 1;
+        }
+        if copy.is_whole() {
+            self.gap_ms = self.gap_ms.max(now_ms.saturating_sub(self.whole_ms));
+            self.whole_ms = now_ms;
+        }
+        match &copy.contents {
+            Contents::Volume(volume) => self.history.add_volume((volume, &copy.extras)),
+            Contents::Tables(tables) => self.history.add_tables((tables, &copy.extras)),
+        }
+        Ok(self.last.insert(copy.into()).clone())
+    }
+
+    pub fn start_step(&mut self, before: &ClusterCopy) {
+        self.exposure = Exposure::of(before);
+        self.history.start_step();
+        self.gap_ms = 0;
+    }
+
+    /// No copy could be taken between these times, during the step.
+    pub fn add_failure(&mut self, times_ms: [u64; 2]) {
+        if let Some(last) = &self.last
+            && let Some(time) = last.extras.time
+        {
+            let [started_ms, ended_ms] = times_ms.map(|ms| {
+                time.unix_ms()
+                    .saturating_add_unsigned(ms.saturating_sub(last.ended_ms))
+            });
+            self.history.gaps.add_failure(started_ms, ended_ms);
+        }
+    }
+
+    /// The nodes with a sign of a restart since the step.
+    pub const fn restarted(&self) -> &BTreeSet<String> {
+        &self.history.interruptions.restarted
+    }
+
+    /// Whether a restart that the user expects has yet to be seen, or to end. An entry of `--ignore` does not end it.
+    pub fn awaits_restart(&self, extras: &Extras) -> bool {
+        let mut restarted = self.restarted().iter().filter(|id| !extras.is_leaving(id));
+        let expected = self.history.interruptions.expected;
+        expected.is_some_and(|count| {
+            restarted.clone().count() < count.get()
+                || restarted.any(|id| extras.is_ready(id) == Some(false))
+        })
+    }
+
+    /// Notes the losses up to `copy`, and returns its other problems.
+    pub fn record_losses(
+        &mut self,
+        earlier: Option<&ClusterCopy>,
+        [before, copy]: [&Rc<ClusterCopy>; 2],
+    ) -> Result<Regressions, Message> {
+        let compared = Compared::of(earlier, [before, copy], &self.history, self.request(None))?;
+        self.ignore.merge(&compared.request().ignore);
+        let mut regressions = compared.into_regressions();
+        for loss in regressions.problems.extract_if(.., |problem| {
+            problem.fault.is_loss() && problem.status != Status::Changed
+        }) {
+            if loss
+                .subjects
+                .iter()
+                .all(|subject| self.losses.contains(subject))
+            {
+                continue;
+            }
+            if loss.status == Status::Worse {
+                self.first_loss.get_or_insert((copy.index, before.clone()));
+            }
+            self.losses.extend(loss.subjects.iter().cloned());
+            self.notices.push(loss.fault.message());
+        }
+        Ok(regressions)
+    }
+
+    /// Like [`Self::record_losses`], and notes the signs of a restart and what it has interrupted.
+    pub fn record_step(
+        &mut self,
+        Start { earlier, before }: &Start,
+        copy: &Rc<ClusterCopy>,
+    ) -> Result<Regressions, Message> {
+        let regressions = self.record_losses(Some(earlier), [before, copy])?;
+        let interruptions = &mut self.history.interruptions;
+        for problem in &regressions.problems {
+            if let Fault::Differs(cause) = &problem.fault
+                && cause.first.is_setting()
+            {
+                interruptions.settings.extend(cause.differences().cloned());
+            }
+        }
+        let absent = regressions
+            .open()
+            .filter_map(|problem| match &problem.fault {
+                Fault::KaasBroker { id, is_leaving, .. } => {
+                    // A scaling takes no broker down. The assignment lists a broker as dead for some seconds after its pod is Ready.
+                    Some((
+                        id.clone(),
+                        !is_leaving
+                            && !before.extras.is_leaving(id)
+                            && copy.extras.is_ready(id) != Some(true),
+                    ))
+                }
+                Fault::KafkaBroker {
+                    id, is_unsynced, ..
+                } => Some((id.to_string(), *is_unsynced)),
+                _ => None,
+            });
+        let absent = Vec::from_iter(absent);
+        let down = absent.iter().filter(|(_, is_down)| *is_down);
+        let down = BTreeSet::from_iter(down.map(|(id, _)| id.clone()));
+        if copy.tables().is_some() {
+            interruptions.add_unsynced(down.clone(), copy.is_whole());
+        }
+        interruptions.add_down(down);
+        let controllers = [before, copy].map(|copy| Controllers::of(&copy.extras));
+        if let [Some(old), Some(new)] = &controllers {
+            interruptions.add_controller(old.leader, new.leader);
+        }
+        let restarted = &mut interruptions.restarted;
+        restarted.extend(absent.into_iter().map(|(id, _)| id));
+        restarted.extend(regressions.followers.iter().map(u32::to_string));
+        if let [Some(old), Some(new)] = controllers {
+            restarted.extend(old.restarted_by(&new).map(u32::to_string));
+        }
+        restarted.extend(before.extras.changed_pods(&copy.extras));
+        self.exposure.record(copy, interruptions);
+        Ok(regressions)
+    }
+
+    /// Compares the last copy, with the losses of all copies. `None` if there is no copy since `start`.
+    pub fn judge(
+        &self,
+        Start { earlier, before }: &Start,
+        restore_directory: Option<String>,
+    ) -> Option<Compared> {
+        let last = self
+            .last
+            .as_ref()
+            .filter(|last| last.index > before.index)?;
+        let earlier = (earlier.index < before.index).then_some(&**earlier);
+        Compared::of(
+            earlier,
+            [before, last],
+            &self.history,
+            self.request(restore_directory),
+        )
+        .ok()
+    }
+
+    fn request(&self, restore_directory: Option<String>) -> Request {
+        Request {
+            conditions: Some(TrendConditions::ONLY_WORSE),
+            ignore: self.ignore.clone(),
+            restore_directory,
+            ..Request::default()
+        }
+    }
+
+    /// A copy from before the first loss, if there is a loss.
+    pub fn harmed_since(&self) -> Option<Start> {
+        let (_, before) = self.first_loss.clone()?;
+        Some(Start {
+            earlier: before.clone(),
+            before,
+        })
+    }
+
+    pub fn harmed_groups(&self) -> BTreeSet<&str> {
+        self.losses
+            .iter()
+            .filter_map(|subject| subject.get(Field::Group))
+            .collect()
+    }
+
+    pub fn system(&self) -> System {
+        match self.last.as_ref().and_then(|copy| copy.volume()) {
+            Some(_) => System::Kaas,
+            None => System::Kafka,
+        }
+    }
+
+    /// What a pass rests on.
+    pub fn basis_of_pass(&self, extras: [&Extras; 2]) -> Message {
+        let is_in_both = |id: &&String| !extras.iter().any(|copy| copy.is_scaled_away(id));
+        let restarted = Vec::from_iter(self.restarted().iter().filter(is_in_both));
+        let seen = Message::new(keys::GUARD_SEEN)
+            .with("restarts", u32::from(!restarted.is_empty()))
+            .with(
+                "quorum",
+                u32::from(extras.iter().any(|copy| copy.quorum.is_some())),
+            )
+            .with("items", listed(restarted))
+            .with(
+                "time",
+                vec![duration::approximate(self.gap_ms.next_multiple_of(1_000))],
+            );
+        match extras.map(|copy| &copy.rollout) {
+            [Some(old), Some(new)] if old.generation != new.generation => {
+                let finished = Message::new(keys::GUARD_ROLLOUT_FINISHED)
+                    .with("updated", new.updated_replicas)
+                    .with("total", new.replicas);
+                then(finished, seen)
+            }
+            _ => seen,
+        }
+    }
+}

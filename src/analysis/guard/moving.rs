@@ -1,0 +1,112 @@
+//! Finds the kaas groups that the step would move while they may be committing. Such a move can erase offsets.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use orrery_model::base::json::quoted;
+use orrery_model::base::messages::Message;
+
+use super::copy::ClusterCopy;
+use super::groups::committed_since;
+use super::step::Step;
+use crate::detectors::changes::problem::{Fault, Problem, Status};
+use crate::evidence::clock::{COMMIT_MS_MAX, Clock};
+use crate::file_names::{decoded, group_of};
+use crate::ignore::{Ignore, Subject};
+use crate::keys;
+use crate::plan::{PlanStart, VolumeHealth, exposed_by};
+
+#[derive(Default)]
+pub(super) struct MoveWatch {
+    pub step: Step,
+    /// The groups that the step would move. `None` stands for all.
+    moving: Option<BTreeSet<String>>,
+    /// When each group's file last changed, by the guard's own clock, which holds even if that of the volume is wrong.
+    changed_ms: BTreeMap<String, u64>,
+    first_ms: Option<u64>,
+    /// The groups that the user has been told of.
+    named: BTreeSet<String>,
+}
+
+impl MoveWatch {
+    pub fn record(&mut self, previous: Option<&ClusterCopy>, copy: &ClusterCopy) {
+        self.first_ms.get_or_insert(copy.ended_ms);
+        let changed = previous
+            .into_iter()
+            .flat_map(|previous| committed_since(previous, copy));
+        self.changed_ms
+            .extend(changed.map(|id| (id.clone(), copy.ended_ms)));
+        if previous.is_none_or(|previous| !has_same_placement(previous, copy)) {
+            self.moving = self.moving_groups(copy);
+        }
+    }
+
+    /// What keeps the step from running after the copy that was recorded last.
+    pub fn problem(&self, copy: &ClusterCopy, ignore: &mut Ignore) -> Option<Problem> {
+        let volume = copy.volume()?;
+        let is_recent = |ms: u64| copy.ended_ms.saturating_sub(ms) < COMMIT_MS_MAX;
+        let clock = Clock::of(volume, copy.extras.time);
+        let by_file = clock
+            .committing(volume)
+            .filter(|_| self.first_ms.is_none_or(is_recent));
+        let seen = self.changed_ms.iter().filter(|(_, ms)| is_recent(**ms));
+        let pins = volume
+            .accepted()
+            .into_iter()
+            .flat_map(|file| &file.consumer_groups);
+        let is_pinned = |id: &str| pins.clone().any(|pin| *pin.group_id == *id);
+        let groups = by_file
+            .chain(seen.map(|(id, _)| id.clone()))
+            .map(|name| group_of(&name, is_pinned).unwrap_or(name))
+            // The hash of an encoded name does not tell where its group is.
+            .filter(|id| {
+                self.moving.as_ref().is_none_or(|ids| ids.contains(id)) || decoded(id).is_some()
+            })
+            .filter(|id| !ignore.exempt(&Subject::at_risk(id)));
+        let groups = BTreeSet::from_iter(groups);
+        (!groups.is_empty()).then(|| Problem::new(Status::Worse, Fault::StillRunning(groups)))
+    }
+
+    /// Names all groups to stop, unless the user has been told of each.
+    pub fn take_notice(&mut self, problem: &Problem) -> Option<Message> {
+        let Fault::StillRunning(groups) = &problem.fault else {
+            return None;
+        };
+        if groups.is_subset(&self.named) {
+            return None;
+        }
+        self.named.extend(groups.iter().cloned());
+        let why = match self.step {
+            _ if self.moving.is_some() => "known",
+            Step::Scale {
+                is_installed_chart: false,
+                ..
+            } => "chart",
+            _ => "unknown",
+        };
+        let items = Vec::from_iter(groups.iter().map(|id| quoted(id))).join(", ");
+        Some(
+            Message::new(keys::GUARD_STOP_CONSUMERS)
+                .with("items", items)
+                .with("why", why),
+        )
+    }
+
+    fn moving_groups(&self, copy: &ClusterCopy) -> Option<BTreeSet<String>> {
+        let changes = self.step.changes(copy)?;
+        let start = PlanStart::of_copy(copy.volume()?, &copy.extras, VolumeHealth::default())?;
+        Some(exposed_by(&start, &changes).ok()?.into_iter().collect())
+    }
+}
+
+/// Whether two copies have the same assignment, and the same groups with the same stamps.
+fn has_same_placement(one: &ClusterCopy, other: &ClusterCopy) -> bool {
+    one.volume().zip(other.volume()).is_none_or(|(one, other)| {
+        let [old, new] = [one, other].map(|volume| {
+            volume
+                .groups
+                .iter()
+                .map(|file| (&file.group_id, file.content.loaded().map(|file| file.fence)))
+        });
+        one.assignment == other.assignment && old.eq(new)
+    })
+}

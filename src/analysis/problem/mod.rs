@@ -1,0 +1,319 @@
+//! Findings: problems and facts in a volume or in admin tables, each with a code, severity,
+//! location, message and advice.
+//!
+//! A check creates a [`Finding`] and states its facts (`facts.rs`). The facts select its steps
+//! (`remedy.rs`) and fill in their commands (`command.rs`).
+
+mod command;
+pub(crate) mod facts;
+mod headline;
+pub(crate) mod preconditions;
+mod remedy;
+mod subjects;
+
+use std::cmp::Ordering;
+
+use orrery_input::tables::Location;
+use orrery_input::volume::AssignmentFile;
+use orrery_model::base::json::{JsonError, Path, Pos};
+use orrery_model::base::messages::{Arg, Key, Message};
+use orrery_model::base::names::first_few;
+use orrery_model::kaas::assignment::JsonIndex;
+use orrery_model::kaas::offsets::OffsetsFile;
+use orrery_model::localize_fields;
+use serde::ser::SerializeStruct;
+use serde::{Serialize, Serializer};
+
+use self::facts::Facts;
+use crate::ignore::Subject;
+use crate::registry::{self, Kind};
+
+pub(crate) use self::facts::Skew;
+pub(crate) use self::headline::{WorstProblem, worst_problem};
+pub(crate) use self::preconditions::Precondition;
+
+/// One finding at one location.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Finding {
+    /// The type of finding.
+    pub kind: &'static Kind,
+    /// File. In a volume, it is relative to `__cluster`.
+    pub file: String,
+    /// JSON path of the value concerned.
+    pub path: Option<String>,
+    /// Line and column, both from 1.
+    pub at: Option<Pos>,
+    /// The message and its arguments.
+    pub message: Message,
+    /// The affected groups.
+    pub groups: Vec<String>,
+    /// The affected offsets partitions. `None` in a volume, as kaas has none.
+    pub(crate) partitions: Option<Vec<u32>>,
+    /// The affected partitions or replicas, if one finding covers several.
+    pub(crate) parts: Box<[Subject]>,
+    /// Whether the finding is about the first of `groups`.
+    is_about_group: bool,
+    /// The facts are boxed because most findings of a large volume name only a group.
+    pub(crate) facts: Option<Box<Facts>>,
+    /// What must be repaired before the advice is followed.
+    pub(crate) preconditions: Box<[Precondition]>,
+    /// The start of the object that contains the value at `at`, if the value means little alone.
+    parent_at: Option<Pos>,
+    /// Whether the names are pseudonyms, which must not appear in a command.
+    pub(crate) is_redacted: bool,
+}
+
+localize_fields!(Finding: message);
+
+/// A list for a message: the first [`ITEMS_MAX`] items and the total count.
+#[derive(Default)]
+pub(crate) struct ItemList {
+    count: u32,
+    shown: Vec<String>,
+}
+
+impl ItemList {
+    /// Total number of items.
+    pub fn count(&self) -> u32 {
+        self.count
+    }
+
+    /// Adds a group id, quoted so that an empty id or whitespace is visible.
+    pub fn add_group(&mut self, id: &str) {
+        self.add(|| format!("\"{id}\""));
+    }
+
+    fn add(&mut self, item: impl FnOnce() -> String) {
+        self.count += 1;
+        // One extra item is kept, so that the message can show that the list is cut.
+        if self.shown.len() <= ITEMS_MAX {
+            self.shown.push(item());
+        }
+    }
+}
+
+impl Finding {
+    pub(crate) fn new(kind: &'static Kind, file: &str) -> Self {
+        Self {
+            kind,
+            file: file.to_owned(),
+            path: None,
+            at: None,
+            message: Message::new(kind.message),
+            groups: Vec::new(),
+            partitions: None,
+            parts: Box::default(),
+            is_about_group: false,
+            facts: None,
+            preconditions: Box::default(),
+            parent_at: None,
+            is_redacted: false,
+        }
+    }
+
+    /// A finding at a line of admin tables.
+    pub(crate) fn in_tables(kind: &'static Kind, at: &Location) -> Self {
+        Self::in_tables_as(kind, kind.message, at)
+    }
+
+    /// A finding at a line of admin tables, for a kind that has several messages.
+    pub(crate) fn in_tables_as(kind: &'static Kind, message: Key, at: &Location) -> Self {
+        Self {
+            message: Message::new(message),
+            at: Some(Pos {
+                line: at.line,
+                column: 1,
+            }),
+            partitions: Some(Vec::new()),
+            ..Self::new(kind, &at.file)
+        }
+    }
+
+    /// The file and line. The line is 1 if the finding is about the whole file.
+    #[must_use]
+    pub fn location(&self) -> Location {
+        Location {
+            file: self.file.as_str().into(),
+            line: self.at.map_or(1, |at| at.line),
+        }
+    }
+
+    /// The affected offsets partitions.
+    #[doc(hidden)]
+    pub fn partitions(&self) -> &[u32] {
+        self.partitions.as_deref().unwrap_or_default()
+    }
+
+    /// The repairs that are among the finding's steps.
+    pub(crate) fn preconditions(&self) -> &[Precondition] {
+        &self.preconditions
+    }
+
+    pub(crate) fn at(mut self, path: &Path, at: Pos) -> Self {
+        self.path = Some(path.to_string());
+        self.at = Some(at);
+        self
+    }
+
+    /// Sets the JSON path and looks up its line and column in `json`.
+    pub(crate) fn located_in(self, json: &JsonIndex, path: &Path) -> Self {
+        match json.position(path) {
+            Some(at) => self.at(path, at),
+            _ => Self {
+                path: Some(path.to_string()),
+                ..self
+            },
+        }
+    }
+
+    /// Locates the finding at a field of the object at `parent`.
+    pub(crate) fn located_at_field(
+        mut self,
+        file: &AssignmentFile,
+        parent: &Path,
+        field: &str,
+    ) -> Self {
+        self.parent_at = file.json.position(parent);
+        self.located_in(&file.json, &parent.member(field))
+    }
+
+    /// Takes the location and the reason from a parse error.
+    pub(crate) fn with_error(mut self, error: &JsonError) -> Self {
+        self.path = Some(error.path.clone());
+        let at = Pos {
+            line: error.line,
+            column: error.column,
+        };
+        self.at = Some(at).filter(|at| at.line > 0);
+        self.with("reason", vec![error.message.clone()])
+    }
+
+    /// Sets the affected groups and lists them in the `items` and `count` arguments.
+    pub(crate) fn with_groups<'a>(mut self, groups: impl IntoIterator<Item = &'a str>) -> Self {
+        self.groups = groups.into_iter().map(str::to_owned).collect();
+        let mut items = ItemList::default();
+        for group in &self.groups {
+            items.add_group(group);
+        }
+        self.with_list(&items)
+    }
+
+    /// Adds a value that only the message shows. Steps, commands and gates use [`Facts`].
+    pub(crate) fn with(mut self, name: &'static str, value: impl Into<Arg>) -> Self {
+        self.message = self.message.with(name, value);
+        self
+    }
+
+    /// Sets the `reason` argument to the message with this key.
+    pub(crate) fn with_reason(self, key: Key) -> Self {
+        self.with("reason", vec![Message::new(key)])
+    }
+
+    /// Sets the `items` and `count` arguments.
+    pub(crate) fn items<T: AsRef<str>>(self, items: &[T]) -> Self {
+        let mut named = ItemList::default();
+        for item in items {
+            named.add(|| item.as_ref().to_owned());
+        }
+        self.with_list(&named)
+    }
+
+    pub(crate) fn with_list(self, items: &ItemList) -> Self {
+        self.with("count", items.count)
+            .with("items", first_few(&items.shown, ITEMS_MAX))
+    }
+
+    /// The stable code.
+    #[must_use]
+    pub fn code(&self) -> &'static str {
+        self.kind.code()
+    }
+
+    /// Where an excerpt of the file should start. kaas writes all entries on one line, so the text
+    /// before this position belongs to another group or broker.
+    #[must_use]
+    pub fn excerpt_start(&self) -> Option<Pos> {
+        self.parent_at.or(self.at)
+    }
+
+    /// Returns the corrected file content, if the fix follows from `text` alone.
+    #[must_use]
+    pub fn repair(&self, text: &str) -> Option<String> {
+        let repaired = match self.kind {
+            kind if kind == registry::OFFSETS_IN_OLD_SHAPE => format!("{{\"offsets\":{text}}}"),
+            // The only repairable parse error is a leading byte order mark.
+            kind if kind == registry::OFFSETS_FILE_REFUSED => {
+                text.strip_prefix('\u{feff}')?.to_owned()
+            }
+            _ => return None,
+        };
+        let file = OffsetsFile::parse(&repaired).ok()?;
+        (file.reachable_offsets() > 0).then_some(repaired)
+    }
+
+    pub(crate) fn order(&self, other: &Self) -> Ordering {
+        self.sort_key().cmp(&other.sort_key())
+    }
+
+    fn sort_key(&self) -> (&str, Option<Pos>, &'static str, Option<&str>) {
+        (&self.file, self.at, self.code(), self.path.as_deref())
+    }
+}
+
+impl Serialize for Finding {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let fields = 12 + usize::from(self.partitions.is_some());
+        let mut out = serializer.serialize_struct("Finding", fields)?;
+        out.serialize_field("code", self.code())?;
+        out.serialize_field("kind", self.kind.name())?;
+        out.serialize_field("severity", &self.kind.severity)?;
+        out.serialize_field("file", &self.file)?;
+        out.serialize_field("path", &self.path)?;
+        out.serialize_field("line", &self.at.map(|at| at.line))?;
+        out.serialize_field("column", &self.at.map(|at| at.column))?;
+        out.serialize_field("message", &self.message.text())?;
+        out.serialize_field("advice", &self.advice())?;
+        out.serialize_field("command", &self.command())?;
+        out.serialize_field("groups", &self.groups)?;
+        if let Some(partitions) = &self.partitions {
+            out.serialize_field("partitions", partitions)?;
+        }
+        out.serialize_field("args", &self.message)?;
+        out.end()
+    }
+}
+
+/// The released value of a broker argument when there is no such broker. Messages select on it.
+pub(crate) const NO_BROKER: &str = "nobody";
+/// Maximum number of items listed in one message.
+const ITEMS_MAX: usize = 20;
+
+#[cfg(test)]
+mod tests {
+    use crate::volume::report::analyze;
+    use orrery_input::volume::{File, FileKind, Volume};
+
+    #[test]
+    fn repairs_only_unambiguous_defects() {
+        let repairs = |text: &str| {
+            let report = analyze(&Volume::read(vec![File {
+                path: "__consumer_offsets/g.json".to_owned(),
+                kind: FileKind::File,
+                text: Some(text.to_owned()),
+                problem: None,
+                ..File::default()
+            }]));
+            let repairs = report.findings.iter();
+            repairs
+                .filter_map(|finding| finding.repair(text))
+                .collect::<Vec<_>>()
+        };
+        assert_eq!(repairs(r#"{"t/0":5}"#), [r#"{"offsets":{"t/0":5}}"#]);
+        assert_eq!(
+            repairs("\u{feff}{\"offsets\":{\"t/0\":5}}"),
+            [r#"{"offsets":{"t/0":5}}"#]
+        );
+        assert_eq!(repairs(r#"{"offsets":{"t/0":5"#), Vec::<String>::new());
+        assert_eq!(repairs(r#"{"offsets":{"t/0":-5}}"#), Vec::<String>::new());
+    }
+}
