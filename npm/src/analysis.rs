@@ -4,7 +4,7 @@ use orrery::analysis::answer::Target;
 use orrery::analysis::redact::Redaction;
 use orrery::explain::Explanation;
 use orrery::ownership::View;
-use orrery::volume::Finding;
+use orrery::volume::Problem;
 use orrery::volume::report::Analysis;
 use serde::Serialize;
 use serde_json::json;
@@ -71,7 +71,7 @@ pub fn unknown_groups(files: Vec<JsFile>, mut groups: Vec<String>) -> Vec<String
 struct GroupExplanation {
     #[serde(flatten)]
     lookup: Explanation,
-    findings: Vec<Finding>,
+    findings: Vec<Problem>,
     #[serde(skip_serializing_if = "Option::is_none")]
     shown: Option<Vec<ShownFinding>>,
     notes: Vec<String>,

@@ -6,7 +6,7 @@ use orrery::analysis::answer::{
 use orrery::analysis::ignore::Subject;
 use orrery::analysis::verdict::Table;
 use orrery::base::messages::{Locale, Message};
-use orrery::volume::Finding;
+use orrery::volume::Problem;
 use orrery::volume::report::ReportAnswer;
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -133,7 +133,7 @@ impl AnalysisJson {
         Self {
             answer: AnswerJson::new(&given.ignore.noted(answer), language),
             tables,
-            described: found.finding.map(|finding| finding.kind.name()),
+            described: found.finding.map(|finding| finding.kind.name),
         }
     }
 }
@@ -185,12 +185,12 @@ impl Remedy {
 #[derive(Serialize)]
 pub struct ShownFinding {
     #[serde(flatten)]
-    finding: Finding,
+    finding: Problem,
     remedy: Remedy,
 }
 
 impl ShownFinding {
-    pub fn new(finding: Finding, target: &Target) -> Self {
+    pub fn new(finding: Problem, target: &Target) -> Self {
         Self {
             remedy: Remedy::new(&finding.steps(), target, locale()),
             finding: localized(finding),
@@ -199,7 +199,7 @@ impl ShownFinding {
 }
 
 /// The findings of a result that is not written as JSON.
-pub fn shown(findings: &[Finding], target: &Target) -> Vec<ShownFinding> {
+pub fn shown(findings: &[Problem], target: &Target) -> Vec<ShownFinding> {
     findings
         .iter()
         .cloned()

@@ -67,8 +67,8 @@ pub fn of_report<'a>(
             file: (),
             offsets,
             offsets_known: group.has_known_offsets(tables),
-            oddities: kinds.iter().map(|kind| kind.code()).collect(),
-            kinds: kinds.iter().map(|kind| kind.name()).collect(),
+            oddities: kinds.iter().map(|kind| kind.name).collect(),
+            kinds: kinds.iter().map(|kind| kind.name).collect(),
         }
     }));
     let health = health(tables, running);

@@ -1,9 +1,10 @@
 //! The conditions under which `analyze` and `diff` fail, and what they ignore.
 
 use orrery::analysis::answer::Target;
-use orrery::analysis::difference::{Judgement, ProblemReport, Request, Status};
+use orrery::analysis::difference::{Judgement, ProblemReport, Request};
 use orrery::analysis::gate::{Conditions, Gate};
 use orrery::analysis::ignore::{Ignore, Ignored};
+use orrery::analysis::problem::Standing;
 use orrery::analysis::tables::TrendConditions;
 use orrery::input::copy::Extras;
 use serde::Serialize;
@@ -140,7 +141,7 @@ impl Gated {
 
     pub fn of_diff(judgement: Option<&Judgement>, request: &Request) -> Self {
         // Scripts may take any problem that is not `known` for a stop, so changes have their own list.
-        let is_change = |problem: &ProblemReport| problem.status == Status::Changed;
+        let is_change = |problem: &ProblemReport| problem.status == Standing::Changed;
         let all = judgement.and_then(Judgement::problems).map(localized);
         let (changes, problems) = all.map(|all| all.into_iter().partition(is_change)).unzip();
         Self {

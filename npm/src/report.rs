@@ -7,10 +7,11 @@ use std::rc::Rc;
 use orrery::analysis::answer::Target;
 use orrery::analysis::gate::Decision;
 use orrery::analysis::redact::Redaction;
+use orrery::analysis::registry::Kind;
 use orrery::analysis::verdict::{Redact, ReportAnswer};
 use orrery::base::time::WallTime;
 use orrery::volume::report::{GroupReport, LazyReport, Options};
-use orrery::volume::{Finding, FindingKind, KindSummary, Volume};
+use orrery::volume::{KindSummary, Problem, Volume};
 use serde::Serialize;
 use serde_json::json;
 use wasm_bindgen::prelude::*;
@@ -107,7 +108,7 @@ impl VolumeReport {
             Group {
                 group,
                 offsets_known,
-                kinds: kinds.iter().map(|kind| kind.name()).collect(),
+                kinds: kinds.iter().map(|kind| kind.name).collect(),
             }
         }))
     }
@@ -159,7 +160,7 @@ struct Group {
 }
 
 impl VolumeReport {
-    fn findings_at(&self, indexes: impl Iterator<Item = usize>) -> impl Iterator<Item = Finding> {
+    fn findings_at(&self, indexes: impl Iterator<Item = usize>) -> impl Iterator<Item = Problem> {
         let findings = indexes.flat_map(|at| self.analyzed.findings(&self.volume, at..at + 1));
         findings.map(|mut finding| {
             if let Some(redaction) = &self.redaction {
@@ -170,8 +171,8 @@ impl VolumeReport {
     }
 }
 
-pub fn kind_json(kind: &FindingKind, count: usize) -> impl Serialize + use<> {
-    json!({ "name": kind.name(), "severity": kind.severity, "isOverview": kind.is_overview(), "count": count })
+pub fn kind_json(kind: &Kind, count: usize) -> impl Serialize + use<> {
+    json!({ "name": kind.name, "severity": kind.severity, "isOverview": kind.is_overview(), "count": count })
 }
 
 /// Whether the text is valid as the option `now`.

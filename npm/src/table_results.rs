@@ -8,7 +8,7 @@ use orrery::analysis::gate::Decision;
 use orrery::analysis::tables::{self, GroupReport};
 use orrery::base::messages::Locale;
 use orrery::input::tables::Tables;
-use orrery::volume::Finding;
+use orrery::volume::Problem;
 use serde_json::json;
 use wasm_bindgen::prelude::*;
 
@@ -29,7 +29,7 @@ pub struct TablesReport {
     answer: String,
     detected: Option<String>,
     groups: Vec<GroupReport>,
-    findings: Vec<Finding>,
+    findings: Vec<Problem>,
     target: Target,
 }
 
@@ -122,7 +122,7 @@ impl TablesReport {
         )
     }
 
-    fn by_kind(&self) -> impl Iterator<Item = &[Finding]> {
+    fn by_kind(&self) -> impl Iterator<Item = &[Problem]> {
         (self.findings).chunk_by(|one, next| one.kind == next.kind)
     }
 }

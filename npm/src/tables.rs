@@ -2,12 +2,13 @@
 
 use std::num::NonZeroU32;
 
-use orrery::analysis::answer::{Command, Target};
+use orrery::analysis::answer::{Command, System, Target};
 use orrery::analysis::redact::hide_names;
 use orrery::analysis::tables;
 use orrery::base::json;
 use orrery::input::copy::Extras;
-use orrery::input::tables::{self as input, NamedText, TableError, Tables};
+use orrery::input::tables as input;
+use orrery::input::tables::{NamedText, TableError, Tables};
 use orrery::plan::KafkaPlanner;
 use orrery::volume::File;
 use serde_json::json;
@@ -231,9 +232,9 @@ pub fn starts_as_json(start: &str) -> bool {
 /// Returns `[code, advice]` for each kind of finding.
 #[wasm_bindgen(js_name = tableFindingKinds)]
 pub fn table_finding_kinds() -> Result<JsValue, JsValue> {
-    let kinds = orrery::analysis::registry::named_table_kinds()
+    let kinds = orrery::analysis::registry::findings_in(System::Kafka)
         .into_iter()
-        .map(|kind| (kind.name(), kind.advice.format(locale(), &[])));
+        .filter_map(|kind| Some((kind.name, kind.texts?[1].format(locale(), &[]))));
     to_js(&kinds.collect::<Vec<_>>())
 }
 

@@ -5,7 +5,8 @@
 
 use std::collections::BTreeMap;
 
-use orrery::analysis::answer::Metric;
+use orrery::analysis::answer::{Metric, System};
+use orrery::analysis::registry;
 use orrery::assignment::Health;
 use orrery::assignor::{Assignor, Exception, Why};
 use orrery::explain::Change;
@@ -13,7 +14,6 @@ use orrery::kaas::controller::DecisionKind;
 use orrery::ownership::Tier;
 use orrery::protocol::event::{Cause, EventKind};
 use orrery::protocol::rules::{RULES, RuleId};
-use orrery::volume::finding_kinds;
 use orrery::{client, kaas, kafka};
 use serde_json::json;
 use strum::VariantNames as _;
@@ -27,7 +27,10 @@ pub fn vocabulary() -> Result<String, JsValue> {
     let coordinator_rules = kaas::rules::ALL.iter().chain(kafka::rules::ALL);
     let coordinator_rules: Vec<_> = coordinator_rules.map(|rule| rule.id).collect();
     let rule_variants: BTreeMap<_, _> = RULES.iter().map(|rule| (rule.id, rule.variants)).collect();
-    let finding_codes: Vec<_> = finding_kinds().iter().map(|kind| kind.code()).collect();
+    let finding_codes: Vec<_> = registry::findings_in(System::Kaas)
+        .iter()
+        .map(|kind| kind.name)
+        .collect();
     to_json(&json!({
         "assignors": Assignor::ALL,
         "clientRules": Vec::from_iter(client::rules::ALL.iter().map(|rule| rule.id)),

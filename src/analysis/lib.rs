@@ -29,8 +29,7 @@ pub mod overview;
 pub mod ownership;
 pub mod plan;
 pub mod problem;
-#[doc(hidden)]
-pub mod problems;
+
 pub mod redact;
 #[doc(hidden)]
 pub mod registry;

@@ -6,11 +6,10 @@
 use std::error::Error;
 use std::sync::LazyLock;
 
-use orrery_analysis::problems;
+use orrery_analysis::registry;
 use orrery_model::base::messages::Locale;
-use orrery_scenario::{
-    self as scenario, Outcome, ParseOptions, Playback, Scenario, ScenarioError, Step,
-};
+use orrery_scenario as scenario;
+use orrery_scenario::{Outcome, ParseOptions, Playback, Scenario, ScenarioError, Step};
 use orrery_session::snapshot::Check;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -195,10 +194,10 @@ impl Lesson {
     pub fn parse(text: &str) -> Result<Self, Box<dyn Error>> {
         let mut lesson: Self = serde_json::from_str(text)?;
         if let Some(name) = &lesson.repair {
-            let problem = problems::declared()
-                .into_iter()
-                .find(|one| one.name == name);
-            let steps = problem.ok_or("`repair` is no declared problem")?.steps;
+            let problem = registry::harms().find(|one| one.name == name);
+            let steps = problem
+                .ok_or("`repair` is no declared problem")?
+                .step_templates();
             let text = |locale| paragraphs(&steps, locale).join(" ");
             lesson.remedy = Translated {
                 en: text(Locale::English),

@@ -113,7 +113,7 @@ pub(super) struct Snapshots<'a> {
     extras: Extras,
     /// Why the tables, or the first part of them, could not be read.
     error: Option<TableError>,
-    findings: Vec<volume::Finding>,
+    findings: Vec<volume::Problem>,
 }
 
 impl<'a> Snapshots<'a> {
@@ -172,13 +172,10 @@ impl<'a> Snapshots<'a> {
             .chain(unlisted.map(|_| None))
     }
 
-    fn table_outages(&self) -> impl Iterator<Item = &volume::Finding> {
+    fn table_outages(&self) -> impl Iterator<Item = &volume::Problem> {
         self.findings.iter().filter(|found| {
-            [
-                registry::OFFSETS_PARTITION_OFFLINE,
-                registry::OFFSETS_BELOW_MIN_ISR,
-            ]
-            .contains(&found.kind.released())
+            found.kind == registry::OFFSETS_PARTITION_OFFLINE
+                || found.kind.is_like(registry::OFFSETS_BELOW_MIN_ISR)
         })
     }
 
@@ -255,14 +252,14 @@ impl<'a> Snapshots<'a> {
                 .any(|group| group.member_count() > Some(0))
     }
 
-    fn warnings(&self) -> impl Iterator<Item = &volume::Finding> {
+    fn warnings(&self) -> impl Iterator<Item = &volume::Problem> {
         self.findings
             .iter()
             .filter(|found| found.kind.severity != Severity::Info)
     }
 
     /// The missing replicas of topics other than `__consumer_offsets`.
-    fn topic_findings(&self) -> Vec<volume::Finding> {
+    fn topic_findings(&self) -> Vec<volume::Problem> {
         let degraded = self.tables.iter();
         let degraded = degraded.filter(|tables| tables::lacks_replicas(tables, &self.extras));
         let analyze =
@@ -273,9 +270,7 @@ impl<'a> Snapshots<'a> {
             registry::UNDER_REPLICATED,
         ];
         let findings = degraded.flat_map(|tables| analyze(tables).report.findings);
-        findings
-            .filter(|one| kinds.contains(&one.kind.released()))
-            .collect()
+        findings.filter(|one| kinds.contains(&one.kind)).collect()
     }
 
     pub fn notes(&self, names: &Names<'_>) -> Vec<Note> {
@@ -300,7 +295,7 @@ impl<'a> Snapshots<'a> {
         let findings = of_topics.iter().chain(self.warnings());
         let findings = findings.map(|found| Note::TableFinding {
             at: source(&found.location()),
-            code: found.kind.name(),
+            code: found.kind.name,
             finding: detail(&found.message),
         });
         let has_lag = self.tables.as_ref().is_some_and(tables::has_lag);
@@ -322,14 +317,14 @@ pub(super) fn file_of(at: &Location) -> u32 {
 }
 
 fn table_outage<'t>(
-    found: &volume::Finding,
+    found: &volume::Problem,
     tables: &'t Tables,
     partition: Option<u32>,
 ) -> Option<Finding<'t>> {
     let topic = tables.offsets_topic.as_ref()?;
     let index = partition.or(found.partitions().first().copied())?;
     let row = topic.partitions.iter().find(|row| row.index == index)?;
-    let (summary, detail) = if found.kind.released() == registry::OFFSETS_BELOW_MIN_ISR {
+    let (summary, detail) = if found.kind.is_like(registry::OFFSETS_BELOW_MIN_ISR) {
         (keys::TABLE_BELOW_MIN_ISR, Some(Detail::BelowMinIsr))
     } else {
         (keys::TABLE_OFFLINE, None)

@@ -302,7 +302,7 @@ impl Pen<'_> {
 
     fn chip(&self, (line, index, id): &(usize, usize, String), area: Area) -> Option<Figure> {
         let (ink, fill) = self.colours(*line);
-        let label = self.text(self.overview.lines.get(*line)?.effect.label());
+        let label = self.text(self.overview.lines.get(*line)?.label.clone());
         let mut chip = Figure::new(Subject::Group(*index), area);
         chip.description = format!("{}, {}", shown(id), label.plain());
         let (x, room) = (area.x + CHIP_PADDING, area.width - CHIP_EXTRA_WIDTH);

@@ -4,8 +4,8 @@
 
 use std::collections::BTreeSet;
 
-use orrery::analysis::answer::{Target, sections, then};
-use orrery::analysis::registry::named_kinds;
+use orrery::analysis::answer::{System, Target, sections, then};
+use orrery::analysis::registry;
 use orrery::base::messages::{Catalogue, Key, Locale};
 use orrery::volume::{Severity, command_legend};
 use orrery_testing::generated_page;
@@ -14,9 +14,7 @@ use crate::messages::variables_by_id;
 
 #[test]
 fn findings_and_explanations_have_the_same_codes() {
-    let problems = orrery::analysis::problems::declared().into_iter();
-    let codes = named_kinds().into_iter().map(|kind| kind.name());
-    let codes = codes.chain(problems.map(|one| one.name)).map(str::to_owned);
+    let codes = registry::ALL.iter().map(|kind| kind.name.to_owned());
     let explained: BTreeSet<String> = variables_by_id("en", "findings").into_keys().collect();
     assert_eq!(explained, codes.collect());
 }
@@ -27,14 +25,13 @@ fn the_findings_reference_is_up_to_date() {
         Locale::English,
         "Findings\n\n\
         This page lists the findings that `kaas-orrery analyze` can report for a volume. To print one section, run\n\
-        `kaas-orrery analyze --explain CODE`. In JSON, these names are a finding's `kind`. They are also its `code`, except for these\n\
-        kinds, whose code is in parentheses: SHARED.\n\
-        Names and codes are stable across releases. Words in braces are placeholders for values from\n\
-        the volume. The last column refers to the findings of the sample volume, which the repository has in `tests/snapshots/messy.findings.md`.\n\n\
+        `kaas-orrery analyze --explain CODE`. In JSON, each name is a finding's `code`.\n\
+        Names are stable across releases. Words in braces are placeholders for values from\n\
+        the volume.\n\n\
         LEGEND\nA copy can be out of date, so check each step before you run its command. The commands need bash or zsh, and use the current kubectl namespace.\n\
         For an archive of `kaas-orrery copy`, `analyze` prints them with the real names.\n\
         With `fullnameOverride`, write that name for `${RELEASE:?}-kaas`. Creating or deleting a topic can move a few partition leaders.\n\n\
-        | Code | Severity | Row in the sample |",
+        | Code | Severity |",
         ["Error.", "Warning.", "Note."],
         ["Why it matters:", "What to do:"],
     );
@@ -48,12 +45,11 @@ fn the_findings_reference_is_up_to_date() {
         Locale::Chinese,
         "检查结果\n\n\
         本页列出 `kaas-orrery analyze` 分析卷时可能报告的问题。运行 `kaas-orrery analyze --explain CODE --lang zh` 可查看其中一节。\n\
-        在 JSON 中，这些名称是检查结果的 `kind`。它们也是其 `code`，但以下名称除外，括号中是其代码：\n\
-        SHARED。名称和代码在各版本间保持不变。花括号中的词是占位符，实际值来自卷。最后一列对应示例卷的检查结果，见仓库中的 `tests/snapshots/messy.findings.md`。\n\n\
+        在 JSON 中，每个名称就是检查结果的 `code`。名称在各版本间保持不变。花括号中的词是占位符，实际值来自卷。\n\n\
         LEGEND\n快照可能已过时，请先核对每个步骤再运行其命令。这些命令需要 bash 或 zsh，并使用 kubectl 当前的命名空间。\n\
         对于 `kaas-orrery copy` 生成的归档，`analyze` 输出的命令带有真实名称。\n\
         设置了 `fullnameOverride` 时，用该名称代替 `${RELEASE:?}-kaas`。创建或删除主题可能迁移少量分区的 leader。\n\n\
-        | 代码 | 严重程度 | 示例中的行 |",
+        | 代码 | 严重程度 |",
         ["错误。", "警告。", "提示。"],
         ["为何重要：", "处理方法："],
     );
@@ -74,26 +70,21 @@ fn reference(
     let template = |key: Key| key.format(locale, &[]).replace("{$", "{");
     let introduction =
         introduction.replace("LEGEND", &command_legend().text_in(locale).replace('$', ""));
-    let shared = named_kinds()
-        .into_iter()
-        .filter(|kind| kind.name() != kind.code());
-    let shared =
-        Vec::from_iter(shared.map(|kind| format!("`{}` (`{}`)", kind.name(), kind.code())));
-    let introduction = introduction.replace("SHARED", &shared.join(", "));
-    let mut table = format!("# {introduction}\n|---|---|---|\n");
+
+    let mut table = format!("# {introduction}\n|---|---|\n");
     let mut entries = String::new();
-    for kind in named_kinds() {
-        let code = kind.name();
+    for kind in registry::findings_in(System::Kaas) {
+        let code = kind.name;
         let severity = match kind.severity {
             Severity::Error => error,
             Severity::Warning => warning,
             Severity::Info => info,
         };
         let label = severity.trim_end_matches(['.', '。']);
-        table += &format!("| [{code}](#{code}) | {label} | {} |\n", kind.row);
+        table += &format!("| [{code}](#{code}) | {label} |\n");
         entries += &format!(
             "\n## {code}\n\n**{severity}** {}\n\n**{impact}** {}\n\n**{action}**\n",
-            template(kind.message),
+            template(kind.texts.unwrap()[0]),
             orrery::messages::format(Catalogue::Findings, code, locale, &[]).unwrap(),
         );
         let steps = kind.step_templates();

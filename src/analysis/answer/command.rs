@@ -417,6 +417,14 @@ const HAS_MEMBERS: &str = "grep -E ' [1-9][0-9]* *$'";
 const HAS_OFFSETS: &str = "awk '1; / [0-9]+ +[0-9]+ *$/ {ok=1} END {exit !ok}'";
 
 impl System {
+    /// The variant that a message selects.
+    pub(crate) const fn variant(self) -> &'static str {
+        match self {
+            Self::Kaas => "kaas",
+            Self::Kafka => "kafka",
+        }
+    }
+
     /// The options with which `copy` and `guard` connect to the cluster.
     pub(super) fn options(self, shell: &Shell<'_>) -> String {
         match self {

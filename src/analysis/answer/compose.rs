@@ -2,8 +2,9 @@
 
 use orrery_model::base::messages::Message;
 
-use super::{Answer, Command, Harm, Remedy, Stage, Step, Tone, Urgency, then};
+use super::{Answer, Command, Harm, Remedy, Step, Tone, Urgency, then};
 use crate::keys;
+use crate::registry::Stage;
 
 /// Sorts harms by urgency, and then in the order of their repair.
 ///

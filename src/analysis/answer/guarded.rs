@@ -2,7 +2,8 @@
 
 use super::command::{AND, Name};
 use super::shell::{Shell, Variable, word};
-use super::{Command, HarmKind, System};
+use super::{Command, System};
+use crate::registry;
 
 /// With more batches, a shell function stands for the repeated part of their lines.
 const LINES_MAX: usize = 6;
@@ -96,7 +97,7 @@ impl Guarded {
         // `restarts` of the `nodes` that go down together leave a sign.
         let line = |restarts: usize, nodes: usize, program: &str| {
             let together = match nodes > restarts.max(1) {
-                true => format!(" --ignore code={}", HarmKind::DownTogether.code()),
+                true => format!(" --ignore code={}", registry::DOWN_TOGETHER.name),
                 false => String::new(),
             };
             let expected = match restarts {

@@ -3,8 +3,9 @@
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 
-use super::{HarmKind, Stage, Step, Tone, Urgency};
+use super::{Step, Tone, Urgency};
 use crate::keys;
+use crate::registry::{Kind, Stage};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Harm {
@@ -33,13 +34,13 @@ impl Harm {
 
     /// A harm of the table.
     #[must_use]
-    pub fn of(kind: HarmKind, tone: Tone, facts: impl IntoIterator<Item = Message>) -> Self {
+    pub fn of(kind: &Kind, tone: Tone, facts: impl IntoIterator<Item = Message>) -> Self {
         let words = [kind.label(), kind.repair()];
         Self {
-            stage: kind.stage(),
+            stage: kind.stage,
             // The longer a loss goes unrepaired, the more is skipped.
-            is_pressing: kind.is_loss() || kind.loses_records(),
-            ..Self::of_log(kind.code(), words, kind.urgency(), tone, facts)
+            is_pressing: kind.is_loss(),
+            ..Self::of_log(kind.name, words, kind.urgency, tone, facts)
         }
     }
 

@@ -9,7 +9,7 @@ mod exec;
 mod fields;
 mod guarded;
 mod harm;
-mod harm_kind;
+
 mod markdown;
 mod metric;
 mod remedy;
@@ -28,7 +28,7 @@ pub use self::exec::{BESIDE_BROKER, SECRET_LINES, exec_function};
 pub use self::fields::{Entered, Fields, Filled};
 pub use self::guarded::{BrokerAction, Election, Guarded};
 pub use self::harm::Harm;
-pub use self::harm_kind::{HarmKind, Stage};
+
 pub use self::metric::Metric;
 pub use self::remedy::{
     Action, CauseRemedy, OffsetsRepair, Operation, Procedure, Remedy, Throttle, shared, steps_of,

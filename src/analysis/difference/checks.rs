@@ -8,9 +8,7 @@ use super::conditions::{Condition, TrendConditions};
 use crate::detectors::changes::TableFacts;
 use crate::evidence::LAG_MIN;
 use crate::evidence::changes::DiffGaps;
-use crate::evidence::changes::offsets::{
-    LOST, NOT_COMPARED, OffsetDiff, RESET, by_topic, groups_of,
-};
+use crate::evidence::changes::offsets::{OffsetDiff, by_topic, groups_of};
 use crate::evidence::changes::reading::cut_group;
 use crate::evidence::changes::trend::{Case, GroupLag, Trend};
 use crate::evidence::changes::volumes::LazyDiff;
@@ -18,6 +16,7 @@ use crate::evidence::coverage::Coverage;
 use crate::gate::Gate;
 use crate::ignore::{Ignore, Subject};
 use crate::keys;
+use crate::registry::{self, Kind};
 use crate::wording::listed_groups;
 
 /// The result of the conditions other than `worse`.
@@ -102,7 +101,15 @@ impl Checked {
             if trend != Trend::Reset {
                 let failing = groups.iter().filter(|group| has_trend(group, trend));
                 let ids = failing.map(|group| &group.id).collect();
-                let failing = objections.blame(ids, trend.as_ref(), ignore);
+                let failing = objections.blame(
+                    ids,
+                    if trend == Trend::Slow {
+                        registry::SLOW
+                    } else {
+                        registry::STALLED
+                    },
+                    ignore,
+                );
                 objections.fail(Condition::Trend(trend), failing);
             }
         }
@@ -120,10 +127,10 @@ impl Checked {
             let [before, after] = facts.judged;
             undecided.extend(cut_group(before, after));
         }
-        let undecided = objections.blame(undecided, NOT_COMPARED, ignore);
+        let undecided = objections.blame(undecided, registry::NOT_COMPARED, ignore);
         objections.doubts.extend(undecided.map(Doubt::TrendUnknown));
         let lone = lone_groups(facts, conditions.needs_lag());
-        let lone = objections.blame(lone, NOT_COMPARED, ignore);
+        let lone = objections.blame(lone, registry::NOT_COMPARED, ignore);
         objections.doubts.extend(lone.map(Doubt::OnlyInOneTable));
 
         let gaps = &facts.changes.gaps;
@@ -149,16 +156,19 @@ impl Objections {
             self.doubts
                 .extend(groups_with_losses.map(Doubt::OffsetsGone));
         }
-        self.culprits
-            .extend(by_topic(&offsets.lost).map(|(change, _)| change.subject(LOST)));
+        self.culprits.extend(
+            by_topic(&offsets.lost).map(|(change, _)| change.subject(registry::OFFSET_LOST)),
+        );
         if conditions.fails_on(Trend::Reset) {
             let groups = listed_groups(groups_of(&offsets.reset));
             self.fail(Condition::Trend(Trend::Reset), groups);
-            self.culprits
-                .extend(by_topic(&offsets.reset).map(|(change, _)| change.subject(RESET)));
+            self.culprits.extend(
+                by_topic(&offsets.reset).map(|(change, _)| change.subject(registry::OFFSET_RESET)),
+            );
         }
         for id in &offsets.not_compared {
-            self.culprits.push(Subject::of_group(id, NOT_COMPARED));
+            self.culprits
+                .push(Subject::of_group(id, registry::NOT_COMPARED));
         }
     }
 
@@ -168,7 +178,7 @@ impl Objections {
     }
 
     /// Adds the groups that are not exempt under `code` to the culprits, and lists them.
-    fn blame(&mut self, mut ids: Vec<&String>, code: &str, ignore: &mut Ignore) -> Option<String> {
+    fn blame(&mut self, mut ids: Vec<&String>, code: &Kind, ignore: &mut Ignore) -> Option<String> {
         ids.retain(|id| !ignore.exempt(&Subject::of_group(id, code)));
         self.culprits
             .extend(ids.iter().map(|id| Subject::of_group(id, code)));

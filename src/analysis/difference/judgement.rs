@@ -42,10 +42,10 @@ impl Judgement {
         let mut culprits = Vec::new();
         if is_redacted {
             for problem in worse.iter_mut().flat_map(|worse| &mut worse.problems) {
-                problem.subjects.clear();
+                problem.subjects_mut().clear();
             }
         } else if !worse.as_ref().is_some_and(Regressions::lacks_input) {
-            culprits.extend(worse.iter().flat_map(Regressions::culprits).cloned());
+            culprits.extend(worse.iter().flat_map(Regressions::culprits));
             if let Some(checked) = &mut checked {
                 culprits.append(&mut checked.objections.culprits);
             }

@@ -35,7 +35,7 @@ pub use self::judgement::Judgement;
 pub use self::restore::Restore;
 pub use self::tables::ComparedTables;
 pub use self::volumes::ComparedVolumes;
-pub use crate::detectors::changes::{ProblemReport, Status};
+pub use crate::detectors::changes::ProblemReport;
 pub use crate::evidence::changes::history::OffsetHistory;
 pub use crate::evidence::changes::offsets::{OffsetChange, OffsetDiff};
 

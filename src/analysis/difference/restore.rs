@@ -14,10 +14,11 @@ use serde::Serialize;
 use super::{Inputs, Judgement, OffsetHistory};
 use crate::answer::{SECRET_LINES, Shell, Target, Variable, exec_function, word};
 use crate::detectors::changes::Regressions;
-use crate::detectors::changes::problem::Status;
-use crate::evidence::changes::offsets::{LOST, OffsetChange, OffsetDiff, RESET};
+use crate::evidence::changes::offsets::{OffsetChange, OffsetDiff};
 use crate::evidence::changes::topics::{LostTopics, deleted_in_kaas};
 use crate::ignore::{Field, Ignore, Subject};
+use crate::problem::Standing;
+use crate::registry;
 
 pub(crate) const SCRIPT: &str = "restore.sh";
 /// The directory, beside that script, with the restore of the groups that are not cleared.
@@ -236,9 +237,9 @@ impl Restore {
                 .zip(before)
                 .is_some_and(|(after, before)| after < before)
             {
-                RESET
+                registry::OFFSET_RESET
             } else {
-                LOST
+                registry::OFFSET_LOST
             };
             let reason = if !is_topic_name(topic) {
                 Some(Obstacle::TopicDeleted)
@@ -292,7 +293,7 @@ impl Restore {
         is_sound: bool,
     ) -> Option<Judgement> {
         let has_loss = offsets.is_some_and(|offsets| !offsets.harmed().is_empty())
-            || worse.with(Status::Worse).any(|one| one.fault.is_loss());
+            || worse.with(Standing::Worse).any(|one| one.kind.is_past());
         Judgement::of_restore(!self.groups.is_empty(), has_loss, is_sound)
     }
 

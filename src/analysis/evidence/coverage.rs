@@ -5,7 +5,7 @@
 //! # mod orrery { pub use {orrery_analysis as analysis}; }
 //! use orrery::analysis::evidence::coverage::{Conclusion, Coverage};
 //!
-//! // Finding no fault in nothing is no pass.
+//! // Problem no fault in nothing is no pass.
 //! assert_eq!(Coverage::default().conclude(false), Conclusion::Unknown);
 //! ```
 

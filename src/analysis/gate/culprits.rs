@@ -6,11 +6,12 @@ use orrery_input::volume::Volume;
 use super::lag::may_exceed;
 use super::{Decision, Objection};
 use crate::evidence::LAG_MIN;
-use crate::ignore::{LAG, Subject};
+use crate::ignore::Subject;
+use crate::registry::{self, Kind};
+use crate::tables;
 use crate::verdict::Line;
 use crate::volume::report::{LazyReport, Verdict};
-use crate::volume::{Finding, FindingKind, Severity};
-use crate::{registry, tables};
+use crate::volume::{Problem, Severity};
 
 impl Decision {
     /// The subjects to exempt. There are none unless conditions were given and have not passed.
@@ -42,10 +43,10 @@ impl Decision {
             }
         };
         let lagging = tables.groups.iter().filter(|(_, group)| lags(group));
-        let lagging = lagging.map(|(id, _)| Subject::of_group(id, LAG));
+        let lagging = lagging.map(|(id, _)| Subject::of_group(id, registry::LAG));
         let findings = report.findings.iter();
         let failing = findings.filter(|finding| self.fails_on(finding.kind));
-        lagging.chain(failing.flat_map(Finding::subjects)).collect()
+        lagging.chain(failing.flat_map(Problem::subjects)).collect()
     }
 
     /// Whether the conditions have not passed, and not for lack of input.
@@ -56,7 +57,7 @@ impl Decision {
             && (!self.conditions.require_healthy || verdict.unchecked.is_empty())
     }
 
-    fn fails_on(&self, kind: &FindingKind) -> bool {
+    fn fails_on(&self, kind: &Kind) -> bool {
         let is_unhealthy =
             kind.severity != Severity::Info || kind == registry::BROKER_WITHOUT_RECENT_COMMITS;
         self.conditions

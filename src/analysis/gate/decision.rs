@@ -8,7 +8,7 @@ use super::{Conditions, Gate, GateStatus, Objection};
 use crate::answer::{Urgency, sentence};
 use crate::verdict::Draft;
 use crate::volume::report::{Report, Status, Verdict};
-use crate::volume::{Finding, Gap, Severity, Volume};
+use crate::volume::{Gap, Problem, Severity, Volume};
 use crate::{keys, tables};
 
 /// `lag-skewed` is accepted up to this part of a limit on lag: a tenth.
@@ -122,7 +122,7 @@ impl Conditions {
         let Some(limit) = self.lag else {
             return false;
         };
-        let is_harmless = |finding: &Finding| match finding.skewed_lag() {
+        let is_harmless = |finding: &Problem| match finding.skewed_lag() {
             // Members commit at different times, so a small lag is uneven too.
             Some(lag) => lag <= limit / SKEW_SHARE,
             None => finding.kind.severity == Severity::Info,

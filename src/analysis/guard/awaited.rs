@@ -37,7 +37,7 @@ impl Awaited {
     pub fn progress(&self) -> Message {
         let cause = match self {
             Self::Readiness(regressions) => {
-                let problem = regressions.problems.first().map(|one| one.fault.summary());
+                let problem = regressions.problems.first().map(|one| one.message.clone());
                 problem.or_else(|| regressions.coverage.missing.first().cloned())
             }
             Self::Rollout(cause) | Self::Brokers(cause) | Self::Recovery(cause) => {

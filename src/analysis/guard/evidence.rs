@@ -12,13 +12,13 @@ use super::copy::{ClusterCopy, Compared, Contents};
 use super::exposure::Exposure;
 use crate::answer::{System, then};
 use crate::detectors::changes::Regressions;
-use crate::detectors::changes::problem::{Fault, Status};
 use crate::difference::conditions::TrendConditions;
 use crate::difference::{OffsetHistory, Request};
 use crate::evidence::changes::topics::require_same_cluster;
 use crate::evidence::controllers::Controllers;
 use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
+use crate::problem::{Detail, Standing};
 use crate::wording::listed;
 
 #[derive(Default)]
@@ -121,20 +121,20 @@ impl Evidence {
         self.ignore.merge(&compared.request().ignore);
         let mut regressions = compared.into_regressions();
         for loss in regressions.problems.extract_if(.., |problem| {
-            problem.fault.is_loss() && problem.status != Status::Changed
+            problem.kind.is_past() && problem.standing != Standing::Changed
         }) {
             if loss
-                .subjects
+                .subjects()
                 .iter()
                 .all(|subject| self.losses.contains(subject))
             {
                 continue;
             }
-            if loss.status == Status::Worse {
+            if loss.standing == Standing::Worse {
                 self.first_loss.get_or_insert((copy.index, before.clone()));
             }
-            self.losses.extend(loss.subjects.iter().cloned());
-            self.notices.push(loss.fault.message());
+            self.losses.extend(loss.subjects());
+            self.notices.push(loss.cited());
         }
         Ok(regressions)
     }
@@ -148,29 +148,28 @@ impl Evidence {
         let regressions = self.record_losses(Some(earlier), [before, copy])?;
         let interruptions = &mut self.history.interruptions;
         for problem in &regressions.problems {
-            if let Fault::Differs(cause) = &problem.fault
-                && cause.first.is_setting()
-            {
-                interruptions.settings.extend(cause.differences().cloned());
+            if let Detail::Settings(differences) = &problem.detail {
+                interruptions.settings.extend(differences.iter().cloned());
             }
         }
-        let absent = regressions
-            .open()
-            .filter_map(|problem| match &problem.fault {
-                Fault::KaasBroker { id, is_leaving, .. } => {
-                    // A scaling takes no broker down. The assignment lists a broker as dead for some seconds after its pod is Ready.
-                    Some((
-                        id.clone(),
-                        !is_leaving
-                            && !before.extras.is_leaving(id)
-                            && copy.extras.is_ready(id) != Some(true),
-                    ))
-                }
-                Fault::KafkaBroker {
-                    id, is_unsynced, ..
-                } => Some((id.to_string(), *is_unsynced)),
-                _ => None,
-            });
+        let absent =
+            regressions
+                .open()
+                .filter_map(|problem| match (&problem.detail, problem.broker()?) {
+                    (Detail::KaasBroker { is_leaving, .. }, id) => {
+                        // A scaling takes no broker down. The assignment lists a broker as dead for some seconds after its pod is Ready.
+                        Some((
+                            id.to_owned(),
+                            !is_leaving
+                                && !before.extras.is_leaving(id)
+                                && copy.extras.is_ready(id) != Some(true),
+                        ))
+                    }
+                    (Detail::KafkaBroker { is_unsynced }, id) => {
+                        Some((id.to_string(), *is_unsynced))
+                    }
+                    _ => None,
+                });
         let absent = Vec::from_iter(absent);
         let down = absent.iter().filter(|(_, is_down)| *is_down);
         let down = BTreeSet::from_iter(down.map(|(id, _)| id.clone()));

@@ -208,7 +208,7 @@ impl Guard {
                 let mut blocking = self.evidence.record_losses(None, [&earlier, &copy])?;
                 (self.evidence.history.former_findings)
                     .extend(lasting_subjects(&blocking.problems));
-                blocking.problems.retain(|problem| problem.blocks_restart());
+                blocking.problems.retain(|problem| problem.holds_restart());
                 let ignore = &self.evidence.ignore;
                 blocking
                     .problems

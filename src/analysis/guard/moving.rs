@@ -8,12 +8,14 @@ use orrery_model::base::messages::Message;
 use super::copy::ClusterCopy;
 use super::groups::committed_since;
 use super::step::Step;
-use crate::detectors::changes::problem::{Fault, Problem, Status};
+use crate::answer::Remedy;
 use crate::evidence::clock::{COMMIT_MS_MAX, Clock};
 use crate::file_names::{decoded, group_of};
 use crate::ignore::{Ignore, Subject};
-use crate::keys;
 use crate::plan::{PlanStart, VolumeHealth, exposed_by};
+use crate::problem::{Problem, Standing};
+use crate::wording::listed_groups;
+use crate::{keys, registry};
 
 #[derive(Default)]
 pub(super) struct MoveWatch {
@@ -63,14 +65,20 @@ impl MoveWatch {
             })
             .filter(|id| !ignore.exempt(&Subject::at_risk(id)));
         let groups = BTreeSet::from_iter(groups);
-        (!groups.is_empty()).then(|| Problem::new(Status::Worse, Fault::StillRunning(groups)))
+        let mut problem = Problem::of(
+            registry::OFFSETS_AT_RISK,
+            Standing::Risked,
+            keys::GUARD_STILL_RUNNING,
+        )
+        .with("items", listed_groups(&groups)?)
+        .repaired_by([Remedy::StopRunning(&groups).step()]);
+        problem.groups = Vec::from_iter(groups);
+        Some(problem)
     }
 
     /// Names all groups to stop, unless the user has been told of each.
     pub fn take_notice(&mut self, problem: &Problem) -> Option<Message> {
-        let Fault::StillRunning(groups) = &problem.fault else {
-            return None;
-        };
+        let groups = &BTreeSet::from_iter(problem.groups.iter().cloned());
         if groups.is_subset(&self.named) {
             return None;
         }

@@ -7,11 +7,10 @@ use orrery_model::base::messages::Message;
 use super::verdict::{Facts, Ground, Verdict, decide};
 use super::{Awaited, Cause, Compared, Ending, Exit, Guard, Phase, Start};
 use crate::answer::{Answer, GateStatus, Remedy, System, Target, Tone, Worse, then};
-use crate::detectors::changes::problem::PROGRESS_UNKNOWN;
 use crate::difference::advice;
 use crate::gate::Gate;
 use crate::ignore::{Subject, check_accepting};
-use crate::keys;
+use crate::{keys, registry};
 
 /// The result of a guarded step.
 pub struct GuardResult {
@@ -239,7 +238,10 @@ impl Ending {
 fn acceptable(ending: &Ending, mut culprits: Vec<Subject>) -> Vec<Subject> {
     match ending {
         Ending::Unsettled(.., Cause::Timeout(Awaited::Groups(ids))) => {
-            culprits.extend(ids.iter().map(|id| Subject::of_group(id, PROGRESS_UNKNOWN)));
+            culprits.extend(
+                ids.iter()
+                    .map(|id| Subject::of_group(id, registry::PROGRESS_UNKNOWN)),
+            );
         }
         Ending::Unsettled(.., Cause::Timeout(Awaited::Brokers(_) | Awaited::Recovery(_))) => {}
         // A broker may merely be restarting, and its exemption would let the next one restart.

@@ -23,12 +23,12 @@ use super::groups::GroupWatch;
 use super::{Awaited, COMMIT_MS, Start};
 use crate::answer::then;
 use crate::detectors::changes::Regressions;
-use crate::detectors::changes::problem::Fault;
 use crate::evidence::changes::progress::COMMIT_MS_MAX;
 use crate::evidence::clock::Clock;
 use crate::evidence::unseen::hidden_groups;
 use crate::ignore::{Ignore, Subject};
 use crate::keys;
+use crate::problem::Detail;
 use crate::verdict::WaitingUpgrade;
 
 /// Four commits of any usual group fit into this time.
@@ -138,17 +138,18 @@ fn patience(copy: &ClusterCopy, blocking: &Regressions) -> Vec<(Subject, u64)> {
     let others = is_blocked(blocking) && !has_outage(blocking);
     let mut all = Vec::from_iter(others.then(|| (Subject::default(), COMMIT_MS_MAX)));
     for problem in &blocking.problems {
-        let patience_ms = match &problem.fault {
-            Fault::Finding(finding) if finding.needs_repair() => {
+        let patience_ms = match (&problem.detail, problem.broker()) {
+            _ if problem.is_finding && problem.needs_repair() => {
                 copy.volume().map_or(0, |_| COMMIT_MS)
             }
-            Fault::Halted(_) => 0,
-            Fault::KaasBroker {
-                id,
-                health,
-                is_leaving: false,
-                ..
-            } => {
+            (Detail::Halted, _) => 0,
+            (
+                Detail::KaasBroker {
+                    health,
+                    is_leaving: false,
+                },
+                Some(id),
+            ) => {
                 // A broker that a scaling adds is not listed either, but has not been missing since the last assignment.
                 let has_left = match health {
                     Some(health) => *health == Health::Dead,
@@ -162,7 +163,7 @@ fn patience(copy: &ClusterCopy, blocking: &Regressions) -> Vec<(Subject, u64)> {
         };
         all.extend(
             problem
-                .subjects
+                .subjects()
                 .iter()
                 .map(|subject| (subject.clone(), patience_ms)),
         );
@@ -183,15 +184,12 @@ fn has_outage(blocking: &Regressions) -> bool {
     blocking
         .problems
         .iter()
-        .any(|problem| problem.fault.is_outage())
+        .any(|problem| problem.kind.is_outage())
 }
 
 /// Whether the groups have not consumed normally, or cannot be compared, so that their paces must be measured anew.
 fn distorts_paces(blocking: &Regressions) -> bool {
-    let has_only_findings = blocking
-        .problems
-        .iter()
-        .all(|problem| matches!(problem.fault, Fault::Finding(_)));
+    let has_only_findings = blocking.problems.iter().all(|problem| problem.is_finding);
     has_outage(blocking) || blocking.lacks_input() || !has_only_findings
 }
 

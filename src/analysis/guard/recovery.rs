@@ -23,11 +23,11 @@ use super::evidence::Evidence;
 use super::groups::GroupWatch;
 use super::{Awaited, Exit, Start};
 use crate::detectors::changes::Regressions;
-use crate::detectors::changes::problem::{Fault, Problem, Status};
 use crate::evidence::changes::progress::COMMIT_MS_MAX;
 use crate::ignore::{Field, Subject};
-use crate::keys;
+use crate::problem::{Detail, Problem, Standing};
 use crate::wording::listed_groups;
+use crate::{keys, registry};
 
 /// Consumers find a returned broker within this time.
 const STABLE_MS: u64 = 20_000;
@@ -95,7 +95,7 @@ impl Recovery {
             return None;
         }
         if let Some(problem) = open_problems(seen).next() {
-            return Some(Awaited::Recovery(problem.fault.summary()));
+            return Some(Awaited::Recovery(problem.message.clone()));
         }
         let harmed = seen.evidence.harmed_groups();
         let mut groups =
@@ -126,12 +126,12 @@ impl Recovery {
 impl UndisturbedPeriod {
     fn record_problems(&mut self, seen: &Observation<'_>) {
         let former = std::mem::take(&mut self.problems);
-        for problem in open_problems(seen).filter(|problem| problem.status == Status::Worse) {
-            let current = match &problem.fault {
-                Fault::Lagging(lagging) => (lagging.flow.after, seen.elapsed_ms),
+        for problem in open_problems(seen).filter(|problem| problem.standing == Standing::Worse) {
+            let current = match problem.detail {
+                Detail::Lag { flow, .. } => (flow.after, seen.elapsed_ms),
                 _ => (0, seen.elapsed_ms),
             };
-            for subject in &problem.subjects {
+            for subject in &problem.subjects() {
                 let best = former
                     .get(subject)
                     .map_or(current, |best| current.min(*best));
@@ -144,11 +144,14 @@ impl UndisturbedPeriod {
 /// What keeps a copy from saying anything about the recovery of the groups.
 fn disruption(seen: &Observation<'_>) -> Option<Awaited> {
     let regressions = seen.regressions;
-    if let Some(rollout) = regressions.unfinished_rollout() {
-        return Some(Awaited::Rollout(Fault::Rollout(rollout.clone()).message()));
+    if let Some(rollout) = regressions
+        .open()
+        .find(|one| one.kind == registry::ROLLOUT_UNFINISHED)
+    {
+        return Some(Awaited::Rollout(rollout.message.clone()));
     }
-    if let Some(problem) = regressions.open().find(|problem| problem.fault.is_outage()) {
-        return Some(Awaited::Brokers(problem.fault.summary()));
+    if let Some(problem) = regressions.open().find(|problem| problem.kind.is_outage()) {
+        return Some(Awaited::Brokers(problem.message.clone()));
     }
     if regressions.lacks_input() {
         return Some(Awaited::Copy);
@@ -168,7 +171,7 @@ fn open_problems<'a>(seen: &Observation<'a>) -> impl Iterator<Item = &'a Problem
     };
     seen.regressions
         .open()
-        .filter(move |problem| !problem.subjects.iter().all(&is_harmed))
+        .filter(move |problem| !problem.subjects().iter().all(&is_harmed))
 }
 
 /// While a failover hides a group, no problem counts as lasting, because the next copy may still show a loss.

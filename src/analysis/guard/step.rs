@@ -24,7 +24,7 @@ const NEUTRAL: [&str; 4] = ["--wait", "--force", "--now", "--debug"];
 const OF_CHART: [&str; 2] = ["--version", "--repo"];
 
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(super) enum Step {
+pub(crate) enum Step {
     #[default]
     Unknown,
     /// Restarts the pods with these names.

@@ -7,7 +7,8 @@ use std::sync::Arc;
 use orrery_input::tables::{Offset, Tables};
 use orrery_input::volume::Volume;
 
-use super::{Field, Ignore, LAG, Subject};
+use super::{Field, Ignore, Subject};
+use crate::registry;
 
 impl Ignore {
     pub(crate) fn covers_group(&self, id: &str) -> bool {
@@ -68,7 +69,7 @@ impl Ignore {
         let ids = tables
             .groups
             .keys()
-            .filter(|id| !self.is_empty() && self.exempt(&Subject::of_group(id, LAG)));
+            .filter(|id| !self.is_empty() && self.exempt(&Subject::of_group(id, registry::LAG)));
         for id in Vec::from_iter(ids.cloned()) {
             tables.to_mut().groups.remove(&id);
         }

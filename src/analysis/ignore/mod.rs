@@ -18,18 +18,11 @@ use serde::Serialize;
 use strum::VariantNames;
 
 use self::pattern::Pattern;
-pub use self::subject::{Field, Subject, entries};
 use crate::answer::{Answer, Remedy, System};
-use crate::keys;
 use crate::wording::{listed, shell_word};
+use crate::{keys, registry};
 
-/// The code of a lag that keeps an analysis from passing.
-pub(crate) const LAG: &str = "lag";
-/// The code of a committed offset that the later of two copies no longer has.
-pub(crate) const OFFSET_LOST: &str = "offset-lost";
-pub(crate) const BROKER_NOT_BACK: &str = "broker-not-back";
-pub(crate) const ROLLOUT_UNFINISHED: &str = "rollout-unfinished";
-pub(crate) const CONSUMPTION_STOPPED: &str = "consumption-stopped";
+pub use self::subject::{Field, Subject, entries};
 
 /// An answer prints at most this many entries. If there are more, those for lost offsets are joined by topic.
 const PRINTED_MAX: usize = 20;
@@ -326,7 +319,9 @@ fn options_for(subjects: &[Subject], count_max: usize) -> Option<(String, usize)
         let widened = subjects
             .iter()
             .map(|subject| match subject.get(Field::Code) {
-                Some(OFFSET_LOST) => subject.clone().without(Field::Group),
+                Some(code) if code == registry::OFFSET_LOST.name => {
+                    subject.clone().without(Field::Group)
+                }
                 _ => subject.clone(),
             });
         all = entries(&Vec::from_iter(widened));

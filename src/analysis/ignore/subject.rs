@@ -6,7 +6,7 @@ use std::sync::Arc;
 use strum::{AsRefStr, EnumString, VariantNames};
 
 use super::pattern::escaped;
-use crate::answer::HarmKind;
+use crate::registry::{self, Kind};
 
 /// A name that a subject can have, in the order in which an entry is written.
 #[derive(
@@ -31,8 +31,8 @@ pub struct Subject {
     names: Vec<(Field, Arc<str>)>,
     /// The partition tells a new problem from an old one, and is among the names only where an entry must name it.
     partition: Option<i64>,
-    /// The code that a kind of finding shares with another kind. Stored lists name the kind by it.
-    shared_code: Option<&'static str>,
+    /// A further code by which an entry matches it.
+    stored_code: Option<&'static str>,
 }
 
 impl Subject {
@@ -42,17 +42,17 @@ impl Subject {
     }
 
     /// A group's finding or problem with this code.
-    pub(crate) fn of_group(id: &str, code: &str) -> Self {
-        Self::of(Field::Group, id).with(Field::Code, code)
+    pub(crate) fn of_group(id: &str, kind: &Kind) -> Self {
+        Self::of(Field::Group, id).of_kind(kind)
     }
 
     /// A kaas group that can lose offsets in a move.
     pub(crate) fn at_risk(id: &str) -> Self {
-        Self::of_group(id, HarmKind::OffsetsAtRisk.code())
+        Self::of_group(id, registry::OFFSETS_AT_RISK)
     }
 
     pub(crate) fn is_at_risk(&self) -> bool {
-        self.get(Field::Code) == Some(HarmKind::OffsetsAtRisk.code())
+        self.get(Field::Code) == Some(registry::OFFSETS_AT_RISK.name)
     }
 
     /// Adds or replaces a name.
@@ -64,18 +64,22 @@ impl Subject {
         self
     }
 
-    /// Adds the name of a kind of finding, which an entry also matches by the kind's code.
-    pub(crate) fn of_kind(self, name: &str, code: &'static str) -> Self {
-        Self {
-            shared_code: (code != name).then_some(code),
-            ..self.with(Field::Code, name)
-        }
+    /// Adds the name of a kind.
+    pub(crate) fn of_kind(self, kind: &Kind) -> Self {
+        self.with(Field::Code, kind.name)
+            .stored_as(kind.stored_as.first().copied())
+    }
+
+    /// Lets an entry with this code match too, because stored lists have it.
+    pub(crate) const fn stored_as(mut self, code: Option<&'static str>) -> Self {
+        self.stored_code = code;
+        self
     }
 
     #[must_use]
     pub(crate) fn without(mut self, field: Field) -> Self {
         self.names.retain(|(named, _)| *named != field);
-        self.shared_code.take_if(|_| field == Field::Code);
+        self.stored_code.take_if(|_| field == Field::Code);
         self
     }
 
@@ -113,7 +117,7 @@ impl Subject {
 
     /// Each name by which an entry can match this field.
     pub(super) fn all(&self, field: Field) -> impl Iterator<Item = &str> {
-        let shared = self.shared_code.filter(|_| field == Field::Code);
+        let shared = self.stored_code.filter(|_| field == Field::Code);
         self.get(field).into_iter().chain(shared)
     }
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use crate::evidence::replicas::{Partition, Replicas};
 use crate::problem::facts::MarkerType;
-use crate::volume::Finding;
+use crate::volume::Problem;
 
 /// Something that waits for a broker.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,7 +32,7 @@ pub enum Blockage {
 
 impl Blockage {
     /// The queued markers among some findings. The findings about their transactions have the groups.
-    pub(super) fn markers<'f>(findings: impl Iterator<Item = &'f Finding> + Clone) -> Vec<Self> {
+    pub(super) fn markers<'f>(findings: impl Iterator<Item = &'f Problem> + Clone) -> Vec<Self> {
         let with_groups = findings.clone().filter(|one| !one.groups.is_empty());
         let groups = BTreeMap::from_iter(
             with_groups.filter_map(|one| Some((one.facts().transaction?, &one.groups))),

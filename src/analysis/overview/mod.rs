@@ -1,27 +1,25 @@
-//! One copy of a cluster: its brokers with their affected groups, and its findings by effect.
+//! One copy of a cluster: its brokers with their affected groups, and its findings by heading.
 
 mod blockage;
-mod effect;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::volume::Volume;
-use orrery_model::base::cast::{u32_of, u64_of};
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::{first_few, natural_key, shown};
 use orrery_model::kaas::assignment::Health;
 
-use crate::answer::{HarmKind, Tone, Urgency};
+use crate::answer::{Tone, Urgency};
 use crate::evidence::LAG_MIN;
 use crate::ignore::Subject;
 use crate::keys;
-use crate::registry::Id;
+use crate::registry::{self, Kind};
 use crate::tables::Analysis;
 use crate::volume::report::{GroupReport, Report};
-use crate::volume::{Finding, Severity};
+use crate::volume::{Problem, Severity};
+use crate::wording::counted;
 
 pub use self::blockage::Blockage;
-pub use self::effect::Effect;
 
 const NAMES_MAX: usize = 3;
 
@@ -76,10 +74,13 @@ pub enum State {
     Unknown,
 }
 
-/// The findings with one effect.
+/// The findings with one heading.
 #[derive(Debug)]
 pub struct Line {
-    pub effect: Effect,
+    /// The kind of its first finding.
+    pub kind: &'static Kind,
+    /// The words below the name of an affected group.
+    pub label: Message,
     /// An error among the findings makes it an error, as in the harms of the answer.
     pub tone: Tone,
     /// Indexes, worst first.
@@ -99,7 +100,7 @@ impl Overview {
         volume: &Volume,
         report: &Report,
         groups: impl Iterator<Item = &'a GroupReport>,
-        findings: impl Iterator<Item = (usize, &'a Finding)>,
+        findings: impl Iterator<Item = (usize, &'a Problem)>,
     ) -> Self {
         let cards = report.brokers.iter().map(|broker| Card {
             broker: Some(broker.id.clone()),
@@ -140,8 +141,8 @@ impl Overview {
             .filter(|(_, group)| group.lag() >= Some(LAG_MIN) && !group.is_stopped());
         let stalled = analysis.assessment.headline.stalled_group();
         let lagging = Vec::from_iter(lagging.map(|(id, _)| match stalled {
-            Some(group) if group == id.as_str() => (Effect::Unconsumed, group),
-            _ => (Effect::Lag, id.as_str()),
+            Some(group) if group == id.as_str() => (registry::CONSUMPTION_STOPPED, group),
+            _ => (registry::LAG, id.as_str()),
         }));
         let mut all = Self::new(cards, &groups, report.findings.iter().enumerate(), lagging);
         for id in all.cards.iter_mut().flat_map(|card| &mut card.broker) {
@@ -172,7 +173,7 @@ impl Overview {
         let harm = |line: usize| {
             self.lines
                 .get(line)
-                .map(|line| (line.tone, line.effect.label()))
+                .map(|line| (line.tone, line.label.clone()))
         };
         let affected = self.cards.iter().flat_map(|card| &card.affected);
         let blamed = self.cards.iter().filter(|card| card.is_blamed);
@@ -189,20 +190,21 @@ impl Overview {
     fn new<'a>(
         cards: impl Iterator<Item = Card>,
         groups: &[Placed<'a>],
-        findings: impl Iterator<Item = (usize, &'a Finding)>,
-        lagging: Vec<(Effect, &'a str)>,
+        findings: impl Iterator<Item = (usize, &'a Problem)>,
+        lagging: Vec<(&'static Kind, &'a str)>,
     ) -> Self {
         let mut findings = Vec::from_iter(findings);
         // The figure is about the harm that the answer begins with.
-        findings.sort_by_key(|(_, one)| one.harm().map_or(Urgency::Nothing, HarmKind::urgency));
+        findings.sort_by_key(|(_, one)| one.harm().urgency);
         let ranked = || findings.iter().map(|(_, finding)| *finding);
         let first = ranked().next();
-        let alike =
-            ranked().filter(|one| Some(one.kind.effect) == first.map(|first| first.kind.effect));
+        let alike = ranked().filter(|one| {
+            first.is_some_and(|first| is_of_transaction(first) && is_of_transaction(one))
+        });
         let blockages = Blockage::markers(alike);
         let blamed = first
-            .filter(|first| first.kind.effect != Effect::Note)
-            .and_then(Finding::broker);
+            .filter(|first| first.kind.marks_groups())
+            .and_then(Problem::broker);
         let (lines, worst) = lines(groups, findings.iter().copied(), lagging);
         let mut listed =
             BTreeMap::from_iter(cards.filter_map(|card| Some((card.broker.clone()?, card))));
@@ -246,6 +248,17 @@ impl Overview {
     }
 }
 
+fn is_of_transaction(finding: &Problem) -> bool {
+    finding.kind.heading.is_some() && finding.facts().transaction.is_some()
+}
+
+impl Kind {
+    /// A broker without recent commits is only a note, but can be the conclusion.
+    fn marks_groups(&self) -> bool {
+        self.heading.is_some() || self == registry::BROKER_WITHOUT_RECENT_COMMITS
+    }
+}
+
 fn find_group(groups: &[Placed<'_>], id: Option<&str>) -> Option<(usize, String)> {
     let id = id?;
     Some((
@@ -255,10 +268,8 @@ fn find_group(groups: &[Placed<'_>], id: Option<&str>) -> Option<(usize, String)
 }
 
 /// The first group that a finding of the worst severity names. `findings` come worst first.
-fn affected_group<'a>(findings: impl Iterator<Item = &'a Finding>) -> Option<&'a String> {
-    let mut findings = findings
-        .filter(|one| one.kind.effect != Effect::Note)
-        .peekable();
+fn affected_group<'a>(findings: impl Iterator<Item = &'a Problem>) -> Option<&'a String> {
+    let mut findings = findings.filter(|one| one.kind.marks_groups()).peekable();
     let severity = findings.peek()?.kind.severity;
     let mut worst = findings.take_while(|one| one.kind.severity == severity);
     worst.find_map(|one| one.groups.first())
@@ -267,61 +278,66 @@ fn affected_group<'a>(findings: impl Iterator<Item = &'a Finding>) -> Option<&'a
 /// The lines, and for each affected group the index of its first one.
 fn lines<'a>(
     groups: &[Placed<'a>],
-    findings: impl Iterator<Item = (usize, &'a Finding)>,
-    lagging: Vec<(Effect, &'a str)>,
+    findings: impl Iterator<Item = (usize, &'a Problem)>,
+    lagging: Vec<(&'static Kind, &'a str)>,
 ) -> (Vec<Line>, BTreeMap<&'a str, usize>) {
-    let mut effects = BTreeMap::<_, (usize, Vec<_>, Vec<_>, BTreeSet<_>)>::new();
-    let empty = |rank| (rank, Vec::new(), Vec::new(), BTreeSet::new());
-    let mut with_errors = BTreeSet::new();
+    let mut headings = BTreeMap::<_, (usize, &Kind, Vec<_>, BTreeSet<_>, BTreeSet<_>)>::new();
+    let key = |kind: &Kind| (kind.heading, kind.marks_groups());
+    let empty = |rank, kind| (rank, kind, Vec::new(), BTreeSet::new(), BTreeSet::new());
     for (rank, (index, finding)) in (1..).zip(findings) {
-        let effect = finding.kind.effect;
-        let (_, indexes, ids, brokers) = effects.entry(effect).or_insert_with(|| empty(rank));
+        let kind = finding.harm();
+        let (.., indexes, ids, brokers) = headings
+            .entry(key(kind))
+            .or_insert_with(|| empty(rank, kind));
         indexes.push(index);
-        if finding.kind.severity == Severity::Error {
-            with_errors.insert(effect);
-        }
-        if finding.kind.id == Id::NO_BROKER_ALIVE {
+        if kind == registry::NO_BROKER_ALIVE {
             ids.extend(groups.iter().filter(|group| group.2).map(|group| group.0));
-        } else if effect != Effect::Note {
+        } else if kind.marks_groups() {
             ids.extend(finding.groups.iter().map(String::as_str));
             brokers.extend(finding.broker().filter(|_| finding.partitions.is_none()));
         }
     }
-    for (effect, id) in lagging {
-        let (rank, _, ids, _) = effects.entry(effect).or_insert_with(|| empty(usize::MAX));
-        ids.push(id);
-        if effect == Effect::Unconsumed {
-            *rank = 0;
-        }
+    for (kind, id) in lagging {
+        let rank = if kind.urgency == Urgency::ActNow {
+            0
+        } else {
+            usize::MAX
+        };
+        let (.., ids, _) = headings
+            .entry(key(kind))
+            .or_insert_with(|| empty(rank, kind));
+        ids.insert(id);
     }
-    let mut effects = Vec::from_iter(effects);
-    effects.sort_by_key(|(effect, (rank, ..))| (*effect == Effect::Note, *rank));
+    let mut headings = Vec::from_iter(headings.into_values());
+    headings.sort_by_key(|(rank, kind, ..)| (!kind.marks_groups(), *rank));
     let (mut lines, mut worst) = (Vec::new(), BTreeMap::new());
-    for (effect, (_, findings, ids, brokers)) in effects {
-        let ids = BTreeSet::from_iter(ids);
+    for (_, kind, findings, ids, brokers) in headings {
+        let is_harmless = kind.urgency == Urgency::Review || !kind.marks_groups();
         // Harmless findings mark their groups only if the answer is about them.
-        if effect != Effect::Latent || lines.is_empty() {
+        if !is_harmless || lines.is_empty() {
             let mut marked = BTreeMap::from_iter(ids.iter().map(|id| (*id, lines.len())));
             marked.append(&mut worst);
             worst = marked;
         }
-        let groups = Message::new(keys::EFFECT_GROUPS).with("count", u32_of(ids.len()));
-        let title = Message::new(keys::EFFECT_TITLE)
-            .with("effect", <&str>::from(effect))
-            .with("groups", vec![groups])
-            .with("count", u64_of(findings.len()));
+        let label = match kind == registry::BROKER_WITHOUT_RECENT_COMMITS {
+            true => keys::OVERVIEW_NOT_COMMITTING.into(),
+            false => kind.label(),
+        };
+        let title = counted(keys::OVERVIEW_TITLE, ids.len());
         let named = if ids.is_empty() { brokers } else { ids };
-        let names = first_few(named.into_iter().map(shown), NAMES_MAX);
         lines.push(Line {
-            effect,
-            tone: if with_errors.contains(&effect) {
-                Tone::Error
-            } else {
-                effect.tone()
+            kind,
+            tone: match kind.severity {
+                Severity::Error => Tone::Error,
+                _ if is_harmless => Tone::Neutral,
+                _ => Tone::Warning,
             },
             findings,
-            title,
-            names,
+            title: title.map_or(label.clone(), |title| {
+                title.with("label", vec![label.clone()])
+            }),
+            label,
+            names: first_few(named.into_iter().map(shown), NAMES_MAX),
         });
     }
     (lines, worst)

@@ -5,9 +5,10 @@ use orrery_model::base::cast::u32_of;
 
 use super::decision::{Uncertainty, Veto};
 use super::facts::Warning;
-use crate::registry;
+use crate::answer::System;
+use crate::registry::{self, Kind};
+use crate::volume::Severity;
 use crate::volume::report::{LazyReport, Options, Totals};
-use crate::volume::{FindingKind, Severity};
 
 /// What is wrong with a volume before the first step. The default is a volume without findings.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -22,12 +23,12 @@ pub struct VolumeHealth {
     /// A restarted broker would assign producer ids that are in use.
     reuses_producer_ids: bool,
     /// The kind of finding that shows a frozen broker.
-    pub(super) frozen: Option<&'static FindingKind>,
+    pub(super) frozen: Option<&'static Kind>,
     has_inactive_broker: bool,
     /// A kind of finding that holds a restart.
-    pub(super) hold: Option<&'static FindingKind>,
+    pub(super) hold: Option<&'static Kind>,
     /// The worst kind of error, apart from the damaged files that a plan names itself.
-    pub(super) other_error: Option<&'static FindingKind>,
+    pub(super) other_error: Option<&'static Kind>,
     /// Whether every broker that is down or draining is exempt, or was removed by a scale-down.
     pub(super) accepts_outage: bool,
     /// Whether the snapshot shows the `StatefulSet`.
@@ -60,30 +61,24 @@ impl VolumeHealth {
     }
 
     /// Whether a finding of this kind keeps a restart from being a go.
-    pub(super) fn prevents_go(kind: &FindingKind) -> bool {
+    pub(super) fn prevents_go(kind: &Kind) -> bool {
         kind.severity == Severity::Error
             || kind.holds_restart()
             || kind.suspects_freeze()
             || kind == registry::BROKER_WITHOUT_RECENT_COMMITS
     }
 
-    /// Uses the totals and the finding codes of an existing report.
-    #[must_use]
-    pub fn of_analyzed(volume: &Volume, totals: &Totals, codes: &[&str]) -> Self {
-        let mut found = registry::kinds().to_vec();
-        found.retain(|kind| codes.contains(&kind.code()));
-        Self::of_kinds(volume, totals, &found)
-    }
-
-    /// Like [`Self::of_analyzed`], but tells apart the kinds that share a code.
+    /// Uses the totals and the kinds of an existing report.
     #[must_use]
     #[doc(hidden)]
-    pub fn of_kinds(volume: &Volume, totals: &Totals, found: &[&FindingKind]) -> Self {
+    pub fn of_kinds(volume: &Volume, totals: &Totals, found: &[&Kind]) -> Self {
         let files = volume.groups.iter();
         let corrupt =
             files.filter(|file| matches!(file.content, Content::Refused(_) | Content::Empty));
-        let has = |kind: &FindingKind| found.contains(&kind);
-        let mut kinds = registry::named_kinds().into_iter().filter(|kind| has(kind));
+        let has = |kind: &Kind| found.contains(&kind);
+        let mut kinds = registry::findings_in(System::Kaas)
+            .into_iter()
+            .filter(|kind| has(kind));
         Self {
             errors: totals.errors,
             warnings: totals.warnings,
@@ -95,8 +90,8 @@ impl VolumeHealth {
             other_error: (kinds.clone())
                 .filter(|kind| kind.severity == Severity::Error)
                 .filter(|kind| !kind.has_unloadable_offsets() && !kind.reuses_producer_ids())
-                .min_by_key(|kind| kind.rank()),
-            reuses_producer_ids: kinds.any(FindingKind::reuses_producer_ids),
+                .min_by_key(|kind| kind.id),
+            reuses_producer_ids: kinds.any(Kind::reuses_producer_ids),
             frozen: [
                 registry::BROKER_NOT_READY,
                 registry::BROKER_STOPPED_COMMITTING,

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::answer::Fix;
-use crate::overview::Effect;
-use crate::volume::Finding;
+use crate::registry;
+use crate::volume::Problem;
 
 /// The groups and brokers whose files are damaged.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -22,7 +22,7 @@ pub struct Repairs {
 impl Repairs {
     /// Collects the necessary repairs from the findings of a volume.
     #[must_use]
-    pub fn of(findings: &[Finding]) -> Self {
+    pub fn of(findings: &[Problem]) -> Self {
         let (mut offsets, mut producer_ids, mut count) = (BTreeMap::new(), BTreeSet::new(), 0);
         let mut unstored = BTreeSet::new();
         for finding in findings {
@@ -32,7 +32,8 @@ impl Repairs {
             } else if finding.kind.reuses_producer_ids() {
                 producer_ids.extend(finding.broker().map(str::to_owned));
             } else {
-                let is_unstored = finding.kind.effect == Effect::Unstored;
+                let is_unstored = finding.kind.is_like(registry::GROUP_ID_IS_A_PATH)
+                    || finding.kind == registry::DIRECTORY_NAMED_LIKE_GROUP;
                 unstored.extend(finding.group().filter(|_| is_unstored).map(str::to_owned));
                 continue;
             }

@@ -14,9 +14,10 @@ use super::VolumeHealth;
 use super::facts::Warning;
 use crate::detectors::kaas::activity::frozen_brokers;
 use crate::evidence::clock::Clock;
-use crate::ignore::{BROKER_NOT_BACK, Field, Ignore, ROLLOUT_UNFINISHED, Subject};
+use crate::ignore::{Field, Ignore, Subject};
 use crate::offset_rows::offset_rows;
 use crate::problem::worst_problem;
+use crate::registry;
 
 /// An assignment and what is known about its groups.
 #[derive(Clone, Debug)]
@@ -165,13 +166,14 @@ impl PlanStart {
             .iter()
             .filter(|row| row.health != Health::Alive);
         absent
-            .map(|row| Subject::of(Field::Broker, &*row.id).with(Field::Code, BROKER_NOT_BACK))
+            .map(|row| Subject::of(Field::Broker, &*row.id).of_kind(registry::BROKER_NOT_BACK))
             .collect()
     }
 
     /// The unfinished rollout, as `guard` names it.
     pub(super) fn rollout(&self) -> Option<Subject> {
-        (self.health.is_rolling_out).then(|| Subject::of(Field::Code, ROLLOUT_UNFINISHED))
+        (self.health.is_rolling_out)
+            .then(|| Subject::of(Field::Code, registry::ROLLOUT_UNFINISHED.name))
     }
 
     /// What keeps a restart from beginning now.

@@ -3,11 +3,11 @@
 use orrery_input::tables::UNNAMED_GROUP;
 use orrery_model::base::collect::grouped;
 
-use super::{Finding, NO_BROKER};
+use super::{NO_BROKER, Problem};
 use crate::answer::{Action, Command};
 use crate::ignore::Subject;
 
-impl Finding {
+impl Problem {
     pub(crate) fn command_for(&self, action: Action) -> Option<Command> {
         let facts = self.facts();
         let broker = self

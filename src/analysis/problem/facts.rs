@@ -1,9 +1,9 @@
 //! The facts of a finding, from which its advice, steps, commands and subjects are made.
 //!
 //! A check states a fact with a setter in this file, which also passes it to the message. A value
-//! that only the message shows needs no field: see [`Finding::with`].
+//! that only the message shows needs no field: see [`Problem::with`].
 //!
-//! To add a fact, give [`Facts`] a field and [`Finding`] a setter. The compiler then asks how to
+//! To add a fact, give [`Facts`] a field and [`Problem`] a setter. The compiler then asks how to
 //! redact the field.
 //! Redaction hides a text argument that is no known name, unless `redact/text.rs` lists it as safe.
 
@@ -13,10 +13,10 @@ use std::sync::Arc;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 
-use super::{Finding, NO_BROKER};
-use crate::answer::{Fix, Remedy, Stage, Throttle, then};
+use super::{NO_BROKER, Problem};
+use crate::answer::{Fix, Remedy, Throttle, then};
 use crate::keys;
-use crate::registry::{Id, Kind};
+use crate::registry::{Id, Kind, Stage};
 use crate::wording::listed;
 
 /// A field is `None` if it does not apply to the finding.
@@ -41,7 +41,7 @@ pub(crate) struct Facts {
     pub last_in_sync: Option<BTreeSet<u32>>,
     /// Whether all of those are in sync for other partitions, and so were running.
     pub is_last_running: bool,
-    /// The Kafka brokers whose replicas are out of sync.
+    /// The nodes of Kafka that are out of sync, or out of the quorum.
     pub out_of_sync: Vec<u32>,
     /// The topics of those replicas that have a replication throttle.
     pub throttles: Vec<Throttle>,
@@ -105,6 +105,9 @@ impl Facts {
 
     /// The sentences of all steps as one message.
     pub fn advice(&self, kind: &Kind) -> Message {
+        let Some([_, usual]) = kind.texts else {
+            return kind.repair();
+        };
         if let Some(brokers) = &self.last_in_sync {
             let topic = match kind.id {
                 Id::OFFSETS_PARTITION_OFFLINE => "offsets",
@@ -129,7 +132,7 @@ impl Facts {
         let key = match self.fix {
             Some(Fix::RemoveByteOrderMark) => keys::ADVICE_BYTE_ORDER_MARK,
             _ if self.is_resent => keys::FINDING_TRANSACTION_OWES_MARKERS_ADVICE,
-            _ => kind.advice,
+            _ => usual,
         };
         let arguments = self.arguments().into_iter();
         arguments.fold(Message::new(key), |message, (name, value)| {
@@ -154,7 +157,7 @@ impl Facts {
     }
 }
 
-impl Finding {
+impl Problem {
     /// A copy is cheap, because the names are shared.
     pub(crate) fn facts(&self) -> Facts {
         self.facts.as_deref().cloned().unwrap_or_default()
@@ -230,8 +233,7 @@ impl Finding {
 
     /// Whether the problem stays until the user repairs it.
     pub(crate) fn needs_repair(&self) -> bool {
-        self.harm().is_some_and(|harm| harm.stage() == Stage::Files)
-            || !self.facts().replaced_voters.is_empty()
+        self.harm().stage == Stage::Files || !self.facts().replaced_voters.is_empty()
     }
 
     /// The broker that the finding's commands act on.

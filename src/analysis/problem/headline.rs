@@ -6,32 +6,40 @@ use orrery_input::tables::UNNAMED_GROUP;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 
-use super::Finding;
-use crate::answer::{HarmKind, Urgency};
+use super::Problem;
+use crate::answer::Urgency;
 use crate::keys;
-use crate::registry::Kind;
+use crate::problem::Detail;
+use crate::registry::{self, Kind};
 
 const NAME_MAX: usize = 40;
 
-impl Finding {
-    /// `None` for a note.
-    pub(crate) fn harm(&self) -> Option<HarmKind> {
+impl Problem {
+    /// The row that says how urgent it is. A marker that its coordinator still retries is only owed.
+    pub fn harm(&self) -> &'static Kind {
         match self.facts.as_ref().is_some_and(|facts| facts.is_resent) {
-            true => Some(HarmKind::OwedMarkers),
-            false => self.kind.harm,
+            true => registry::TRANSACTION_OWES_MARKERS,
+            false => self.kind,
         }
+    }
+
+    /// Whether no broker may be restarted while it lasts. Every command asks this.
+    pub fn holds_restart(&self) -> bool {
+        self.harm().holds_restart() || self.detail == Detail::Halted
     }
 
     /// A note leaves open whether something is wrong.
     pub(crate) fn urgency(&self) -> Urgency {
-        self.harm().map_or(Urgency::Check, HarmKind::urgency)
+        self.harm()
+            .heading
+            .map_or(Urgency::Check, |_| self.harm().urgency)
     }
 }
 
 /// The headline of a report with errors or warnings. It has no names to redact.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct WorstProblem {
-    pub(crate) harm: HarmKind,
+    pub(crate) harm: &'static Kind,
     /// The number of affected groups.
     groups: u32,
 }
@@ -57,7 +65,7 @@ impl WorstProblem {
             .with("count", self.groups)
             .with("groups", vec![groups.clone()]);
         Message::new(keys::VERDICT_WORST)
-            .with("problem", <&str>::from(self.harm))
+            .with("problem", self.harm.heading.unwrap_or_default())
             .with("groups", vec![groups])
             .with("affected", vec![affected])
     }
@@ -66,20 +74,23 @@ impl WorstProblem {
 /// The most urgent problem and how many groups it affects. `None` without an error or warning.
 ///
 /// `unbuilt` has the number of affected groups for kinds whose findings are not in `built`.
-pub(crate) fn worst_problem(built: &[Finding], unbuilt: &[(&Kind, u32)]) -> Option<WorstProblem> {
-    let present = built.iter().map(Finding::harm);
-    let present = present.chain(unbuilt.iter().map(|(kind, _)| kind.harm));
+pub(crate) fn worst_problem(
+    built: &[Problem],
+    unbuilt: &[(&'static Kind, u32)],
+) -> Option<WorstProblem> {
+    let present = built.iter().map(Problem::harm);
+    let present = present.chain(unbuilt.iter().map(|(kind, _)| *kind));
     let harm = present
-        .flatten()
-        .min_by_key(|harm| (harm.urgency(), harm.stage(), *harm))?;
+        .filter(|harm| harm.heading.is_some())
+        .min_by_key(|harm| (harm.urgency, harm.stage, harm.id))?;
     let named: BTreeSet<&str> = built
         .iter()
-        .filter(|finding| finding.harm() == Some(harm))
+        .filter(|finding| finding.harm().is_like(harm))
         .flat_map(|finding| finding.groups.iter().map(String::as_str))
         .collect();
     let groups = unbuilt
         .iter()
-        .filter(|(kind, _)| kind.harm == Some(harm))
+        .filter(|(kind, _)| kind.is_like(harm))
         .map(|(_, count)| *count)
         .fold(u32_of(named.len()), u32::saturating_add);
     Some(WorstProblem { harm, groups })
@@ -88,42 +99,14 @@ pub(crate) fn worst_problem(built: &[Finding], unbuilt: &[(&Kind, u32)]) -> Opti
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::registry::{self, Severity};
+    use crate::registry::Evidenced;
     use orrery_model::base::messages::Locale;
-
-    fn by_rank() -> Vec<&'static Kind> {
-        let mut kinds = [registry::named_kinds(), registry::named_table_kinds()].concat();
-        kinds.sort_by_key(|kind| kind.rank());
-        kinds
-    }
-
-    #[test]
-    fn every_error_and_warning_has_a_harm_and_errors_come_first() {
-        let kinds = by_rank();
-        for kind in &kinds {
-            let is_note = kind.severity == Severity::Info;
-            assert_eq!(kind.harm.is_none(), is_note, "{}", kind.code());
-        }
-        for alike in kinds.chunk_by(|one, next| one.harm.is_some() && one.harm == next.harm) {
-            assert!(
-                alike.iter().all(|kind| kind.effect == alike[0].effect),
-                "{alike:?}"
-            );
-        }
-        assert!(kinds.is_sorted_by_key(|kind| kind.severity));
-        assert!(registry::table_kinds().is_sorted_by_key(|kind| kind.rank()));
-    }
-
-    #[test]
-    fn every_kind_has_its_own_name() {
-        let kinds = [registry::named_kinds(), registry::named_table_kinds()].concat();
-        let names = BTreeSet::from_iter(kinds.iter().map(|kind| kind.name()));
-        assert_eq!(names.len(), kinds.len());
-    }
 
     #[test]
     fn every_harm_of_a_finding_has_its_own_sentence() {
-        let harms = BTreeSet::from_iter(by_rank().iter().filter_map(|kind| kind.harm));
+        let mut harms = registry::ALL.to_vec();
+        harms.retain(|kind| kind.heading.is_some() && kind.seen_in == Evidenced::OneSnapshot);
+        harms.dedup_by_key(|kind| kind.heading);
         for locale in [Locale::English, Locale::Chinese] {
             let problems = harms.iter().map(|&harm| WorstProblem { harm, groups: 2 });
             let texts = problems.map(|problem| problem.message().text_in(locale));

@@ -1,18 +1,18 @@
-//! Findings: problems and facts in a volume or in admin tables, each with a code, severity,
-//! location, message and advice.
+//! What a detector finds: a kind, what it is about, how it stands, and typed facts.
 //!
-//! A check creates a [`Finding`] and states its facts (`facts.rs`). The facts select its steps
-//! (`remedy.rs`) and fill in their commands (`command.rs`).
+//! The facts (`facts.rs`) select its steps (`remedy.rs`) and fill in their commands (`command.rs`).
 
 mod command;
 pub(crate) mod facts;
 mod headline;
 pub(crate) mod preconditions;
 mod remedy;
+mod standing;
 mod subjects;
 
 use std::cmp::Ordering;
 
+use crate::answer::Step;
 use orrery_input::tables::Location;
 use orrery_input::volume::AssignmentFile;
 use orrery_model::base::json::{JsonError, Path, Pos};
@@ -25,6 +25,7 @@ use serde::ser::SerializeStruct;
 use serde::{Serialize, Serializer};
 
 use self::facts::Facts;
+use crate::answer::then;
 use crate::ignore::Subject;
 use crate::registry::{self, Kind};
 
@@ -32,11 +33,26 @@ pub(crate) use self::facts::Skew;
 pub(crate) use self::headline::{WorstProblem, worst_problem};
 pub(crate) use self::preconditions::Precondition;
 
-/// One finding at one location.
+pub(crate) use self::standing::Detail;
+pub use self::standing::Standing;
+
+/// Something that is wrong in a cluster, or may be. One that a single snapshot shows at a place is called a finding.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Finding {
-    /// The type of finding.
+pub struct Problem {
+    /// Its row in the registry.
     pub kind: &'static Kind,
+    /// Whether it is old or new, and how sure that is.
+    pub standing: Standing,
+    pub(crate) is_finding: bool,
+    /// The conclusion of an answer that begins with it. That of a finding follows from its kind.
+    pub(crate) headline: Option<Message>,
+    /// Its name in a conclusion that counts several of its kind.
+    pub(crate) name: Option<String>,
+    /// Its subjects, if they are not all that its facts name. No entry exempts a problem without any.
+    subjects: Option<Vec<Subject>>,
+    /// Its steps, if the evidence calls for others than those of its kind.
+    pub(crate) repair: Option<Vec<Step>>,
+    pub(crate) detail: Detail,
     /// File. In a volume, it is relative to `__cluster`.
     pub file: String,
     /// JSON path of the value concerned.
@@ -63,7 +79,7 @@ pub struct Finding {
     pub(crate) is_redacted: bool,
 }
 
-localize_fields!(Finding: message);
+localize_fields!(Problem: message);
 
 /// A list for a message: the first [`ITEMS_MAX`] items and the total count.
 #[derive(Default)]
@@ -92,14 +108,34 @@ impl ItemList {
     }
 }
 
-impl Finding {
+impl Problem {
+    /// A finding in this file.
     pub(crate) fn new(kind: &'static Kind, file: &str) -> Self {
+        let message = kind
+            .texts
+            .map_or_else(|| kind.label(), |[message, _]| message.into());
+        Self {
+            is_finding: true,
+            file: file.to_owned(),
+            ..Self::of(kind, Standing::Known, message)
+        }
+    }
+
+    /// A problem without a place in a file.
+    pub(crate) fn of(kind: &'static Kind, standing: Standing, message: impl Into<Message>) -> Self {
         Self {
             kind,
-            file: file.to_owned(),
+            standing,
+            is_finding: false,
+            headline: None,
+            name: None,
+            subjects: None,
+            repair: None,
+            detail: Detail::None,
+            file: String::new(),
             path: None,
             at: None,
-            message: Message::new(kind.message),
+            message: message.into(),
             groups: Vec::new(),
             partitions: None,
             parts: Box::default(),
@@ -113,19 +149,55 @@ impl Finding {
 
     /// A finding at a line of admin tables.
     pub(crate) fn in_tables(kind: &'static Kind, at: &Location) -> Self {
-        Self::in_tables_as(kind, kind.message, at)
-    }
-
-    /// A finding at a line of admin tables, for a kind that has several messages.
-    pub(crate) fn in_tables_as(kind: &'static Kind, message: Key, at: &Location) -> Self {
         Self {
-            message: Message::new(message),
             at: Some(Pos {
                 line: at.line,
                 column: 1,
             }),
             partitions: Some(Vec::new()),
             ..Self::new(kind, &at.file)
+        }
+    }
+
+    /// Has the message with this key in place of its kind's, with the same arguments.
+    pub(crate) fn worded(self, key: Key) -> Self {
+        Self {
+            message: self.message.reworded(key),
+            ..self
+        }
+    }
+
+    /// Has this headline, with the arguments that the message has so far.
+    pub(crate) fn headed(self, key: Key) -> Self {
+        Self {
+            headline: Some(self.message.reworded(key)),
+            ..self
+        }
+    }
+
+    /// Adds a sentence to the message.
+    pub(crate) fn followed_by(self, rest: Option<Message>) -> Self {
+        Self {
+            message: rest.into_iter().fold(self.message, then),
+            ..self
+        }
+    }
+
+    pub(crate) fn named(self, name: impl Into<String>) -> Self {
+        Self {
+            name: Some(name.into()),
+            ..self
+        }
+    }
+
+    pub(crate) fn detailed(self, detail: Detail) -> Self {
+        Self { detail, ..self }
+    }
+
+    pub(crate) fn repaired_by(self, steps: impl IntoIterator<Item = Step>) -> Self {
+        Self {
+            repair: Some(Vec::from_iter(steps)),
+            ..self
         }
     }
 
@@ -226,7 +298,7 @@ impl Finding {
     /// The stable code.
     #[must_use]
     pub fn code(&self) -> &'static str {
-        self.kind.code()
+        self.kind.name
     }
 
     /// Where an excerpt of the file should start. kaas writes all entries on one line, so the text
@@ -260,12 +332,12 @@ impl Finding {
     }
 }
 
-impl Serialize for Finding {
+impl Serialize for Problem {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let fields = 12 + usize::from(self.partitions.is_some());
-        let mut out = serializer.serialize_struct("Finding", fields)?;
+        let mut out = serializer.serialize_struct("Problem", fields)?;
         out.serialize_field("code", self.code())?;
-        out.serialize_field("kind", self.kind.name())?;
+        out.serialize_field("kind", self.kind.name)?;
         out.serialize_field("severity", &self.kind.severity)?;
         out.serialize_field("file", &self.file)?;
         out.serialize_field("path", &self.path)?;

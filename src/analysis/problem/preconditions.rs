@@ -8,7 +8,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
 
-use super::Finding;
+use super::Problem;
 use crate::answer::{Action, Command, FileRepair, Fix, actions};
 use crate::keys;
 use crate::registry::{Id, Kind};
@@ -62,7 +62,7 @@ impl Precondition {
                 .with("path", self.file.as_str())
                 .with("count", more_files),
         };
-        message.with("code", self.kind.code())
+        message.with("code", self.kind.name)
     }
 }
 
@@ -82,7 +82,7 @@ pub(crate) struct Preconditions {
 }
 
 impl Preconditions {
-    pub(crate) fn of(findings: &[Finding], view: Option<&View>) -> Self {
+    pub(crate) fn of(findings: &[Problem], view: Option<&View>) -> Self {
         let mut all = Self::default();
         let mut files_by_broker = BTreeMap::<&str, BTreeMap<&str, Repair>>::new();
         let mut moved = BTreeMap::new();
@@ -145,7 +145,7 @@ impl Preconditions {
     }
 
     /// Gives a finding the preconditions of the brokers that its advice starts or restarts.
-    pub(crate) fn added_to(&self, mut finding: Finding) -> Finding {
+    pub(crate) fn added_to(&self, mut finding: Problem) -> Problem {
         let mut needed = Vec::new();
         if finding.kind.id == Id::NO_BROKER_ALIVE {
             needed.extend(self.iter().cloned());
@@ -200,7 +200,7 @@ fn of_files<'f>(
 }
 
 /// The group of a finding that says that a coordinator cannot load its offsets.
-fn group_without_offsets(finding: &Finding) -> Option<&str> {
+fn group_without_offsets(finding: &Problem) -> Option<&str> {
     finding
         .group()
         .filter(|_| finding.kind.has_unloadable_offsets())

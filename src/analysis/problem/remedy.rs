@@ -1,14 +1,17 @@
 //! Fills the facts of a finding into the steps that its kind declares.
 
-use super::{Finding, Precondition};
-use crate::answer::{Command, Fix, Known, Remedy, Step, shared};
-use crate::registry::{Kind, TRANSACTION_OWES_MARKERS};
+use super::{Precondition, Problem};
+use crate::answer::{Fix, Known, Remedy, Step, shared};
+use crate::registry::TRANSACTION_OWES_MARKERS;
 
-impl Finding {
+impl Problem {
     /// The advice as steps, each with its command.
     #[must_use]
     #[doc(hidden)]
     pub fn steps(&self) -> Vec<Step> {
+        if let Some(steps) = &self.repair {
+            return steps.clone();
+        }
         let facts = self.facts();
         if !facts.replaced_voters.is_empty() {
             return Remedy::replace_voters(&facts.replaced_voters);
@@ -44,36 +47,22 @@ impl Finding {
     }
 }
 
-impl Kind {
-    /// The steps of this kind, with shell variables in place of names.
-    #[must_use]
-    #[doc(hidden)]
-    pub fn step_templates(&self) -> Vec<Step> {
-        let known = Known::unnamed();
-        Known {
-            advice: Some(known.sentence(self.advice)),
-            ..known
-        }
-        .steps(self.steps)
-    }
-
-    /// Whether its steps restart a kaas broker.
-    pub(crate) fn restarts_broker(&self) -> bool {
-        let mut steps = self.step_templates().into_iter();
-        steps.any(|step| matches!(step.command, Some(Command::Guarded(_))))
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use orrery_model::base::messages::Locale;
 
+    use crate::answer::System;
     use crate::answer::{Known, sentence};
-    use crate::registry::{named_kinds, named_table_kinds};
+    use crate::registry;
 
     #[test]
     fn the_steps_of_each_kind_are_its_advice() {
-        for kind in [named_kinds(), named_table_kinds()].concat() {
+        for kind in [
+            registry::findings_in(System::Kaas),
+            registry::findings_in(System::Kafka),
+        ]
+        .concat()
+        {
             let steps = kind.step_templates();
             for (locale, separator) in [(Locale::English, " "), (Locale::Chinese, "")] {
                 let texts = steps.iter().map(|step| {
@@ -90,7 +79,9 @@ mod tests {
                 });
                 assert_eq!(
                     Vec::from_iter(texts).join(separator),
-                    Known::unnamed().sentence(kind.advice).text_in(locale)
+                    Known::unnamed()
+                        .sentence(kind.texts.unwrap()[1])
+                        .text_in(locale)
                 );
             }
         }

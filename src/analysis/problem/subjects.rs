@@ -2,20 +2,26 @@
 
 use orrery_model::kaas::files::ASSIGNMENT;
 
-use super::Finding;
+use super::Problem;
 use crate::ignore::{Field, Subject};
-use crate::registry::{BROKER_STOPPED_COMMITTING, BROKER_WITHOUT_RECENT_COMMITS};
+use crate::problem::Detail;
+use crate::registry::{
+    BROKER_LISTED_DEAD, BROKER_WITHOUT_RECENT_COMMITS, GROUPS_STOPPED_COMMITTING,
+};
 
-impl Finding {
-    /// One subject for each affected group or partition, with the name of the kind as its code. There is at least one.
+impl Problem {
+    /// One subject for each affected group or partition, with the name of the kind as its code.
     #[must_use]
     #[doc(hidden)]
     pub fn subjects(&self) -> Vec<Subject> {
+        if let Some(subjects) = &self.subjects {
+            return subjects.clone();
+        }
         let named = |subject: Subject, field, name: Option<&str>| match name {
             Some(name) => subject.with(field, name),
             None => subject,
         };
-        let of_kind = |subject: Subject| subject.of_kind(self.kind.name(), self.kind.alias());
+        let of_kind = |subject: Subject| subject.of_kind(self.kind);
         let code = of_kind(Subject::default());
         if !self.parts.is_empty() {
             let whole = |part: &Subject| named(of_kind(part.clone()), Field::Group, self.group());
@@ -42,7 +48,50 @@ impl Finding {
 
     /// Whether the finding says that a broker stores no commits.
     pub(crate) fn is_about_activity(&self) -> bool {
-        [BROKER_STOPPED_COMMITTING, BROKER_WITHOUT_RECENT_COMMITS].contains(&self.kind.released())
+        self.kind.suspects_freeze()
+            || [
+                BROKER_LISTED_DEAD,
+                GROUPS_STOPPED_COMMITTING,
+                BROKER_WITHOUT_RECENT_COMMITS,
+            ]
+            .contains(&self.kind)
+    }
+
+    pub(crate) fn subjects_mut(&mut self) -> &mut Vec<Subject> {
+        let all = self.subjects.take().unwrap_or_else(|| self.subjects());
+        self.subjects.insert(all)
+    }
+
+    /// Sets the subjects, each with the name of the kind.
+    pub(crate) fn about(mut self, subjects: impl IntoIterator<Item = Subject>) -> Self {
+        self.subjects = Some(
+            subjects
+                .into_iter()
+                .map(|one| one.of_kind(self.kind))
+                .collect(),
+        );
+        self
+    }
+
+    /// Sets a subject for each of these names.
+    pub(crate) fn about_each(
+        self,
+        field: Field,
+        names: impl IntoIterator<Item = impl AsRef<str>>,
+    ) -> Self {
+        self.about(
+            names
+                .into_iter()
+                .map(|name| Subject::of(field, name.as_ref())),
+        )
+    }
+
+    /// Like [`Self::subjects`], but has the replicas that are out of sync by partition, and not by topic.
+    pub(crate) fn subjects_by_partition(&self) -> Vec<Subject> {
+        match &self.detail {
+            Detail::Replicas(each) => each.clone(),
+            _ => self.subjects(),
+        }
     }
 
     /// Sets the affected partitions.

@@ -8,7 +8,7 @@ use orrery_model::base::messages::{Arg, Message};
 
 use super::{HIDDEN, Redaction};
 use crate::explain::{Change, Explanation};
-use crate::volume::Finding;
+use crate::volume::Problem;
 
 impl Redaction {
     /// Redacts a lookup, with the findings and notes about its group. The steps omit the hash,
@@ -16,7 +16,7 @@ impl Redaction {
     pub fn explanation<'m>(
         &mut self,
         explanation: &mut Explanation,
-        findings: &mut [Finding],
+        findings: &mut [Problem],
         notes: impl IntoIterator<Item = &'m mut Message>,
     ) {
         self.add("group", [explanation.group_id.clone()]);

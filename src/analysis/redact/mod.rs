@@ -18,7 +18,7 @@ use crate::arguments::ArgumentError;
 use crate::problem::Precondition;
 use crate::verdict::Redact;
 use crate::volume::report::{GroupReport, LazyReport, Report};
-use crate::volume::{Finding, Volume};
+use crate::volume::{Problem, Volume};
 
 pub use self::assigned::redact_assignments;
 pub use self::text::hide_names;
@@ -38,7 +38,7 @@ impl Redact for Redaction {
         self.replace(name);
     }
 
-    fn hide_in_finding(&self, finding: &mut Finding) {
+    fn hide_in_finding(&self, finding: &mut Problem) {
         self.finding(finding);
     }
 }
@@ -91,7 +91,7 @@ impl Redaction {
     }
 
     /// Redacts one finding of a report, and with it the finding's command.
-    pub fn finding(&self, finding: &mut Finding) {
+    pub fn finding(&self, finding: &mut Problem) {
         finding.is_redacted = true;
         finding.parts = Box::default();
         finding.file = self.file(&finding.file);
@@ -114,8 +114,8 @@ impl Redaction {
         precondition.file = self.file(&precondition.file);
     }
 
-    fn add_brokers_of(&mut self, findings: &[Finding]) {
-        let brokers = findings.iter().filter_map(Finding::broker);
+    fn add_brokers_of(&mut self, findings: &[Problem]) {
+        let brokers = findings.iter().filter_map(Problem::broker);
         self.add("broker", brokers.map(str::to_owned));
     }
 

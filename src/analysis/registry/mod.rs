@@ -1,13 +1,46 @@
-//! The kinds of findings, and what follows from their declarations.
+//! What is known about each kind of problem. Every command, the page and the runbook read these rows.
 
 mod kinds;
 
-use orrery_model::base::messages::Key;
+use orrery_model::base::messages::{Catalogue, Key, Message};
 use serde::Serialize;
 
+use crate::answer::{Action, Command, Known, Procedure, Step, System, Urgency, actions};
+use crate::keys;
+
 pub use self::kinds::*;
-use crate::answer::{Action, HarmKind, Procedure, actions};
-use crate::overview::Effect;
+
+#[derive(Debug)]
+pub struct Kind {
+    pub(crate) id: Id,
+    /// It is printed, is the JSON `code`, is accepted by `--ignore`, and opens the runbook entry.
+    pub name: &'static str,
+    /// The code under which a stored ignore list may have it.
+    pub(crate) stored_as: &'static [&'static str],
+    /// `None` if both have it.
+    pub system: Option<System>,
+    pub seen_in: Evidenced,
+    pub severity: Severity,
+    pub urgency: Urgency,
+    restart: Restart,
+    outage: Outage,
+    pub(crate) stage: Stage,
+    loss: Loss,
+    /// Selects its sentences in `harm-label`, `harm-repair` and `verdict-worst`. An answer lists the problems with
+    /// one heading together. A note has none.
+    pub heading: Option<&'static str>,
+    /// Its message and its advice. `None` if its detector chooses the sentence.
+    pub texts: Option<[Key; 2]>,
+    pub(crate) steps: Procedure,
+}
+
+/// The evidence that a kind usually needs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Evidenced {
+    OneSnapshot,
+    Comparison,
+    Plan,
+}
 
 /// The severity of a finding, most severe first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -21,104 +54,145 @@ pub enum Severity {
     Info,
 }
 
-/// A type of finding. Its code is the message key without the `finding-` prefix.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Kind {
-    pub(crate) id: Id,
-    pub(super) code: Code,
-    /// Severity.
-    pub severity: Severity,
-    /// The matching row of `tests/snapshots/messy.findings.md`; empty if there is none.
-    pub row: &'static str,
-    /// Key of the message.
-    pub message: Key,
-    /// Key of the advice.
-    pub advice: Key,
-    pub(crate) steps: Procedure,
-    /// `None` for a note.
-    pub(crate) harm: Option<HarmKind>,
-    pub(crate) effect: Effect,
+/// When a problem is repaired among others of the same urgency, earliest first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Stage {
+    Topics,
+    Brokers,
+    Files,
+    /// A restart follows the repair of the files that the broker reads when it starts.
+    Restart,
+    Records,
+    /// A restore needs the topics and the coordinators, and no group may move after it.
+    Offsets,
+    /// Consumers cannot recover before the cluster has.
+    Consumers,
+    Rest,
 }
 
+/// Whether a broker may be restarted while the problem lasts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Code {
-    Own,
-    /// It has the code of this kind, which `--ignore` accepts for it too.
-    Of(&'static Kind),
-    /// It has that code in results only, so that an entry of `--ignore` for the other kind cannot exempt it.
-    InJsonOf(&'static Kind),
+enum Restart {
+    Allows,
+    Holds,
 }
+
+/// Whether the problem comes and goes with a restart or a reassignment, so that `guard` waits for its end.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Outage {
+    No,
+    /// A replica of a partition is not in sync.
+    Replicas,
+    /// A pod of kaas and `assignment.json` disagree. A comparison reports that as a broker that is not back.
+    Pod,
+    /// A broker, a controller or a reassignment has yet to catch up.
+    Other,
+}
+
+/// Whether something is lost that no later snapshot brings back.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Loss {
+    No,
+    /// Something may have been lost, and no later snapshot can tell.
+    Possible,
+    /// It is a fact of the past, although a later write can hide it.
+    Past,
+    /// Like `Past`, and no offset brings the records back.
+    Records,
+    /// Records are gone with their topics, unless the snapshot only misses those.
+    Topics,
+}
+
+impl PartialEq for Kind {
+    fn eq(&self, other: &Self) -> bool {
+        self.id == other.id
+    }
+}
+
+impl Eq for Kind {}
 
 impl Kind {
-    /// The stable code.
-    #[must_use]
-    pub fn code(&self) -> &'static str {
-        self.released().name()
-    }
-
-    /// What the command prints, and what `--explain` and `--ignore` take. It differs from the code
-    /// only if kinds share that, because the released codes are a closed set.
-    #[must_use]
-    #[doc(hidden)]
-    pub fn name(&self) -> &'static str {
-        let key = self.message.id;
-        key.strip_prefix("finding-").unwrap_or(key)
-    }
-
-    /// The kind whose code this one has.
-    #[must_use]
-    #[doc(hidden)]
-    pub const fn released(&self) -> &Self {
-        match self.code {
-            Code::Own => self,
-            Code::Of(kind) | Code::InJsonOf(kind) => kind,
+    /// A few words, such as "Offset lost".
+    pub fn label(&self) -> Message {
+        match self.heading {
+            Some(heading) => Message::new(keys::HARM_LABEL).with("variant", heading),
+            None => keys::OVERVIEW_NOTES.into(),
         }
     }
 
-    /// The alternative name that `--ignore` accepts for this kind.
-    pub(crate) fn alias(&self) -> &'static str {
-        match self.code {
-            Code::Of(kind) => kind.name(),
-            Code::Own | Code::InJsonOf(_) => self.name(),
-        }
+    /// What its steps achieve, such as "Bring the brokers back".
+    pub fn repair(&self) -> Message {
+        Message::new(keys::HARM_REPAIR).with("variant", self.heading.unwrap_or_default())
     }
 
-    /// Whether the finding only summarizes the tables of a report.
-    #[must_use]
+    /// Why it matters.
+    pub fn explanation(&self) -> Message {
+        Message::new(keys::key(Catalogue::Findings, self.name))
+    }
+
+    /// Its steps, with shell variables in place of names.
+    pub fn step_templates(&self) -> Vec<Step> {
+        let known = Known::unnamed();
+        let advice = self.texts.map(|[_, advice]| known.sentence(advice));
+        Known { advice, ..known }.steps(self.steps)
+    }
+
+    /// Whether it only summarizes the tables of a report.
     pub fn is_overview(&self) -> bool {
         [FENCES_IN_ALL, GROUPS_BY_HASH, GROUPS_IN_ALL, LOAD_BY_BROKER].contains(&self)
     }
 
-    /// Whether no broker should be restarted until the finding is resolved. `analyze`, `plan` and `guard` all ask this.
+    /// Whether an answer lists both kinds under one heading.
+    pub fn is_like(&self, other: &Self) -> bool {
+        self.heading.is_some() && self.heading == other.heading
+    }
+
     pub(crate) fn holds_restart(&self) -> bool {
-        self.harm.is_some_and(HarmKind::holds_restart)
+        self.restart == Restart::Holds
     }
 
-    /// Sorts kinds by their harm, in the order of its table. Notes come last, by code.
-    pub(crate) const fn rank(&self) -> ((bool, Option<HarmKind>), Id) {
-        let harm = match self.harm {
-            // Released reports list these findings among each other.
-            Some(HarmKind::SharedProducerId) => Some(HarmKind::ProducerIds),
-            harm => harm,
-        };
-        ((harm.is_none(), harm), self.id)
-    }
-
-    /// Whether the finding's broker is listed as alive, but may not answer.
-    #[must_use]
-    #[doc(hidden)]
-    pub const fn suspects_freeze(&self) -> bool {
-        matches!(self.harm, Some(HarmKind::Frozen | HarmKind::NotReady))
+    /// Whether a broker, a controller or a replica is missing, as during any restart.
+    pub(crate) fn is_outage(&self) -> bool {
+        self.outage != Outage::No
     }
 
     /// Whether the pod and `assignment.json` disagree on whether a kaas broker runs.
-    pub(crate) fn is_broker_not_back(&self) -> bool {
-        self.harm.is_some_and(HarmKind::is_of_pod)
+    pub(crate) fn is_of_pod(&self) -> bool {
+        self.outage == Outage::Pod
     }
 
-    /// Whether a replica of a partition is not in sync.
     pub(crate) fn lacks_replicas(&self) -> bool {
-        self.harm.is_some_and(HarmKind::lacks_replicas)
+        self.outage == Outage::Replicas
+    }
+
+    /// Whether it is a fact of the past, which no later snapshot undoes.
+    pub const fn is_past(&self) -> bool {
+        matches!(self.loss, Loss::Possible | Loss::Past | Loss::Records)
+    }
+
+    /// Whether more is lost the longer it goes unrepaired.
+    pub(crate) const fn is_loss(&self) -> bool {
+        matches!(self.loss, Loss::Past | Loss::Records | Loss::Topics)
+    }
+
+    /// Whether records are gone, which no offset brings back.
+    pub(crate) const fn loses_records(&self) -> bool {
+        matches!(self.loss, Loss::Records | Loss::Topics)
+    }
+
+    /// Whether its broker is listed as alive, but may not answer.
+    pub fn suspects_freeze(&self) -> bool {
+        [BROKER_NOT_READY, BROKER_STOPPED_COMMITTING].contains(&self)
+    }
+
+    /// Whether its broker would assign producer ids that are in use.
+    pub(crate) fn reuses_producer_ids(&self) -> bool {
+        self.is_like(PRODUCER_IDS_MISSING)
+    }
+
+    /// Whether a new coordinator would not load the offsets of its group.
+    pub(crate) fn has_unloadable_offsets(&self) -> bool {
+        self.is_like(OFFSETS_FILE_REFUSED)
     }
 
     /// Whether its steps write the producer id file of its broker.
@@ -126,44 +200,58 @@ impl Kind {
         actions(self.steps).contains(&Action::NextBlock)
     }
 
-    /// Whether the finding's broker would assign producer ids that are in use.
-    pub(crate) const fn reuses_producer_ids(&self) -> bool {
-        matches!(self.harm, Some(HarmKind::ProducerIds))
-    }
-
-    /// Whether a new coordinator would not load the offsets of the finding's group.
-    pub(crate) const fn has_unloadable_offsets(&self) -> bool {
-        matches!(self.effect, Effect::OffsetsAtRisk)
+    /// Whether its steps restart a kaas broker.
+    pub(crate) fn restarts_broker(&self) -> bool {
+        let mut steps = self.step_templates().into_iter();
+        steps.any(|step| matches!(step.command, Some(Command::Guarded(_))))
     }
 }
 
-/// The kinds of findings in a volume, sorted by code.
-#[must_use]
-pub fn kinds() -> &'static [&'static Kind] {
-    IN_VOLUMES
+/// The kinds that are no notes. Each has an entry in the runbook.
+pub fn harms() -> impl Iterator<Item = &'static Kind> {
+    ALL.iter().copied().filter(|kind| kind.heading.is_some())
 }
 
-/// The kinds of findings in Apache Kafka's admin tables, worst first.
-#[must_use]
-pub fn table_kinds() -> &'static [&'static Kind] {
-    IN_TABLES
-}
-
-/// The kinds of findings in a volume with their variants, sorted by name.
-#[must_use]
-pub fn named_kinds() -> Vec<&'static Kind> {
-    let mut all = with_variants(IN_VOLUMES);
-    all.sort_by_key(|kind| kind.name());
+/// The kinds that one snapshot of this system can show, sorted by name.
+pub fn findings_in(system: System) -> Vec<&'static Kind> {
+    let mut all = ALL.to_vec();
+    all.retain(|kind| kind.seen_in == Evidenced::OneSnapshot && kind.system == Some(system));
+    all.sort_by_key(|kind| kind.name);
     all
 }
 
-/// Like [`named_kinds`], for admin tables and in no particular order.
-#[must_use]
-pub fn named_table_kinds() -> Vec<&'static Kind> {
-    with_variants(IN_TABLES)
-}
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
 
-fn with_variants(released: &[&'static Kind]) -> Vec<&'static Kind> {
-    let own = (VARIANTS.iter()).filter(|kind| released.contains(&kind.released()));
-    released.iter().chain(own).copied().collect()
+    use super::*;
+
+    #[test]
+    fn names_are_unique() {
+        assert_eq!(
+            BTreeSet::from_iter(ALL.iter().map(|kind| kind.name)).len(),
+            ALL.len()
+        );
+    }
+
+    #[test]
+    fn each_heading_has_its_own_label_and_one_urgency() {
+        for one in ALL {
+            for other in ALL {
+                let has_same_label = one.label().text() == other.label().text();
+                assert_eq!(
+                    one.heading == other.heading,
+                    has_same_label,
+                    "{} and {}",
+                    one.name,
+                    other.name
+                );
+                assert!(
+                    !one.is_like(other) || (one.urgency, one.stage) == (other.urgency, other.stage),
+                    "{}",
+                    one.name
+                );
+            }
+        }
+    }
 }

@@ -4,12 +4,13 @@ use orrery_model::base::messages::Message;
 
 use crate::answer::{Action, Command, Shell, Target, Variable, actions};
 use crate::keys;
-use crate::volume::{Finding, FindingKind};
+use crate::registry::Kind;
+use crate::volume::Problem;
 use crate::wording::shell_word;
 
 const CREATE_TOPIC: &str = r#"kafka-topics.sh --bootstrap-server "$BOOTSTRAP" --create --topic "recompute-$(date +%s)" --partitions 1"#;
 
-/// Explains the shell variables that [`Finding::command`] uses.
+/// Explains the shell variables that [`Problem::command`] uses.
 #[must_use]
 pub fn command_legend() -> Message {
     Message::new(keys::ADVICE_VARIABLES)
@@ -34,7 +35,7 @@ impl Command {
     }
 }
 
-impl Finding {
+impl Problem {
     /// The command that the advice refers to, for bash or zsh. See [`command_legend`].
     ///
     /// The command of a redacted finding has placeholders instead of names.
@@ -45,7 +46,7 @@ impl Finding {
     }
 }
 
-impl FindingKind {
+impl Kind {
     /// The command of this kind with placeholders.
     #[must_use]
     pub fn command_template(&'static self) -> Option<String> {

@@ -6,14 +6,14 @@ use orrery_model::base::messages::{Localize, Message};
 use crate::keys;
 use crate::problem::NO_BROKER;
 use crate::registry::Id;
-use crate::volume::Finding;
+use crate::volume::Problem;
 
 /// Whether the text that was refused begins with a byte order mark.
 pub(crate) fn is_byte_order_mark(error: &JsonError) -> bool {
     error.message.key.id == "json-byte-order-mark"
 }
 
-impl Finding {
+impl Problem {
     /// The advice as a translatable message.
     #[must_use]
     pub fn advice_message(&self) -> Message {

@@ -16,7 +16,7 @@ use crate::answer::Command;
 use crate::detectors::kafka::checks::findings_at;
 use crate::evidence::lacking_tables::unread;
 use crate::keys;
-use crate::volume::Finding;
+use crate::volume::Problem;
 use crate::wording::listed;
 
 /// The result of [`explain`].
@@ -47,7 +47,7 @@ pub struct Explanation {
     /// The calculation.
     pub steps: Vec<ExplanationStep>,
     /// The findings about the group or its offsets partition.
-    pub findings: Vec<Finding>,
+    pub findings: Vec<Problem>,
     /// What would move the group, and whether the tables lack it.
     #[serde(serialize_with = "Message::as_texts")]
     pub notes: Vec<Message>,

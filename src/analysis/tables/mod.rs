@@ -24,7 +24,7 @@ pub use crate::evidence::lacking_tables::unchecked;
 #[doc(hidden)]
 pub use crate::evidence::replicas::Replicas;
 pub use crate::evidence::unseen;
-pub use crate::registry::table_kinds as finding_kinds;
+
 pub use crate::released::tables_diff::{Diff, GroupTrend, diff};
 #[doc(hidden)]
 pub use crate::verdict::{GroupData, Unchecked};

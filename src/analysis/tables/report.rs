@@ -18,7 +18,7 @@ use crate::ignore::Ignore;
 use crate::released::verdict::Verdict;
 use crate::tables::unseen;
 use crate::verdict::{Assessment, Draft, Sample};
-use crate::volume::{Finding, Severity};
+use crate::volume::{Problem, Severity};
 
 /// The result of [`analyze`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -37,7 +37,7 @@ pub struct Report {
     /// The groups by id.
     pub groups: Vec<GroupReport>,
     /// The findings, worst first.
-    pub findings: Vec<Finding>,
+    pub findings: Vec<Problem>,
 }
 
 localize_fields!(Report: verdict, findings);
@@ -135,7 +135,7 @@ impl<'t> Analysis<'t> {
         findings.extend(replication::of_topics(&judged, &replicas, ignore));
         findings.extend(controllers::findings(extras, ignore));
         findings.extend(settings::findings(&judged, extras, ignore));
-        findings.sort_by_cached_key(|finding| finding.kind.rank().0);
+        findings.sort_by_cached_key(|finding| finding.kind.id);
         let judged = ignore.without_lag(judged);
         let count = |severity| {
             let kinds = findings.iter().map(|finding| finding.kind);

@@ -13,7 +13,7 @@ use crate::evidence::coverage::Conclusion;
 use crate::evidence::lacking_tables::unchecked;
 use crate::problem::worst_problem;
 use crate::verdict::{Assessment, GroupNames, Headline, Line, Status, coverage};
-use crate::volume::Finding;
+use crate::volume::Problem;
 
 /// Longer than the longest usual commit interval, which is the minute of Kafka Connect.
 const STALL_MS_MIN: u64 = 75_000;
@@ -22,7 +22,7 @@ pub(super) fn assess(
     tables: &Tables,
     extras: &Extras,
     totals: Totals,
-    findings: &[Finding],
+    findings: &[Problem],
     lag: Option<Lag>,
     unseen: Vec<Message>,
 ) -> Assessment {

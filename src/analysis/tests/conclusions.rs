@@ -2,14 +2,14 @@
 
 use orrery_analysis::answer::{Answer, Command, System, Urgency};
 use orrery_analysis::ignore::Ignore;
-use orrery_analysis::overview::{Effect, Overview};
+use orrery_analysis::overview::Overview;
 use orrery_analysis::plan::{
     AllKeyword, BrokerSelection, Change, Decision, KafkaPlanner, PlanOptions, PlanStart,
     ShutdownMode, Verdict, VolumeHealth, plan,
 };
-use orrery_analysis::tables;
 use orrery_analysis::volume::report::{LazyReport, Options, analyze};
 use orrery_analysis::volume::{File, Gap, RecomputeForecast, Volume, next_recompute};
+use orrery_analysis::{registry, tables};
 use orrery_input::tables::Tables;
 use orrery_model::base::json;
 use orrery_model::base::messages::{Locale, Localize as _};
@@ -83,7 +83,8 @@ fn missing_data_is_never_a_go_and_does_not_hide_an_outage() {
     let mut frozen = start("healthy");
     let healthy = volume("healthy");
     let totals = analyze(&healthy).totals;
-    frozen.health = VolumeHealth::of_analyzed(&healthy, &totals, &["broker-stopped-committing"]);
+    frozen.health =
+        VolumeHealth::of_kinds(&healthy, &totals, &[registry::BROKER_STOPPED_COMMITTING]);
     for (start, reason) in [
         (partial, "missing"),
         (untimed, "times"),
@@ -201,7 +202,7 @@ fn an_answer_names_its_groups_and_has_one_remedy_for_all() {
     );
     assert_eq!(
         both.notes[0].text(),
-        "Finding: entry-names-dead-broker at assignment.json:1:1745."
+        "Problem: entry-names-dead-broker at assignment.json:1:1745."
     );
     let main = (both.steps.iter()).filter(|step| step.heading == both.steps[0].heading);
     assert_eq!(
@@ -274,8 +275,8 @@ fn a_rebalance_elsewhere_does_not_hide_a_stalled_group() {
     assert!(answer.conclusion.text().contains("\"mailer\" is stalled"));
     let lines = Overview::of_tables(&analysis).lines;
     assert_eq!(
-        Vec::from_iter(lines.iter().map(|line| line.effect)),
-        [Effect::Unconsumed, Effect::Rebalancing]
+        Vec::from_iter(lines.iter().map(|line| line.kind.name)),
+        ["consumption-stopped", "group-rebalancing"]
     );
 }
 
@@ -301,7 +302,7 @@ fn a_forced_recompute_names_the_working_groups_that_move() {
 fn a_single_finding_names_the_working_groups_that_move() {
     let volume = volume("messy");
     let report = LazyReport::of(&volume, Options::default());
-    let mut found = report.findings_of(&volume, |kind| kind.code() == "entry-names-unknown-broker");
+    let mut found = report.findings_of(&volume, |kind| kind.name == "entry-names-unknown-broker");
     let steps = RecomputeForecast::of(&volume, &report).steps(&found.next().unwrap());
     assert!(
         steps[2].prose().text().contains("roaster-alarm"),
@@ -353,7 +354,7 @@ fn a_headline_about_transactions_or_producers_states_the_effect() {
     ] {
         let others = kinds
             .iter()
-            .map(|one| one.kind.code())
+            .map(|one| one.kind.name)
             .filter(|other| *other != code);
         let ignored = Vec::from_iter(others.map(|other| format!("code={other}")));
         let headline = answer("messy", &ignored.join("\n")).conclusion.text();
@@ -364,7 +365,7 @@ fn a_headline_about_transactions_or_producers_states_the_effect() {
 #[test]
 fn a_headline_does_not_claim_a_coordinator_for_ignored_groups() {
     let kinds = LazyReport::of(&volume("messy"), Options::default()).findings_by_kind(0);
-    let all = Vec::from_iter(kinds.iter().map(|one| format!("code={}", one.kind.code())));
+    let all = Vec::from_iter(kinds.iter().map(|one| format!("code={}", one.kind.name)));
     let headline = answer("messy", &all.join("\n")).conclusion.text();
     assert!(
         headline.starts_with("Degraded") && !headline.contains("coordinator"),

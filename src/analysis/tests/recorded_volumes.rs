@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::num::NonZeroU32;
 
 use orrery_analysis::volume::report::{LazyReport, Options, Report, Status, analyze, analyze_with};
-use orrery_analysis::volume::{File, Finding, Severity, Volume};
+use orrery_analysis::volume::{File, Problem, Severity, Volume};
 use orrery_model::base::messages::Locale;
 use orrery_model::base::time::WallTime;
 use orrery_testing::{golden, read, tests};
@@ -352,11 +352,11 @@ fn problems(report: &Report) -> Vec<&'static str> {
     let findings = report.findings.iter();
     findings
         .filter(|finding| finding.kind.severity != Severity::Info)
-        .map(Finding::code)
+        .map(Problem::code)
         .collect()
 }
 
-fn finding<'a>(report: &'a Report, code: &str) -> &'a Finding {
+fn finding<'a>(report: &'a Report, code: &str) -> &'a Problem {
     report
         .findings
         .iter()

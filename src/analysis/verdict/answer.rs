@@ -5,12 +5,12 @@ use orrery_model::base::messages::{Key, Message};
 
 use super::{Assessment, Headline, Line, SAMPLE_MAX, Sample, Status, Unchecked, harms, problem};
 use crate::answer::{
-    Answer, Harm, HarmKind, Remedy, Step, Tone, Urgency, in_order_of_repair, sentence, then, value,
+    Answer, Harm, Remedy, Step, Tone, Urgency, in_order_of_repair, sentence, then, value,
 };
-use crate::overview::Effect;
+use crate::keys;
 use crate::problem::Precondition;
-use crate::volume::{Finding, Severity};
-use crate::{keys, registry};
+use crate::registry::{self, Kind};
+use crate::volume::{Problem, Severity};
 
 /// An answer, and the finding that it describes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,15 +18,18 @@ pub struct ReportAnswer {
     /// The answer.
     pub answer: Answer,
     /// The first finding of its kind. Other lists need not repeat it. The first note has its code and place.
-    pub finding: Option<Finding>,
+    pub finding: Option<Problem>,
 }
 
 impl ReportAnswer {
     /// Whether the volume has the offsets that the steps save: it is whole, and the groups cannot commit.
     #[must_use]
     pub fn is_backed_up_by(&self, volume: &Volume) -> bool {
-        let effect = self.finding.as_ref().map(|finding| finding.kind.effect);
-        effect == Some(Effect::NoCoordinator)
+        let is_unserved = |one: &Problem| {
+            one.kind.is_like(registry::ENTRY_NAMES_DEAD_BROKER)
+                || one.kind == registry::NO_BROKER_ALIVE
+        };
+        self.finding.as_ref().is_some_and(is_unserved)
             && volume.gaps().is_empty()
             && !volume.lacks_offsets_files()
     }
@@ -39,7 +42,7 @@ pub struct Draft<'a> {
     /// The missing checks that cannot change the conclusion. They are notes unless a gate needs them.
     pub(crate) minor_gaps: Vec<Message>,
     pub(crate) has_passed_gate: bool,
-    finding: Option<Finding>,
+    finding: Option<Problem>,
 }
 
 /// Hides the names in the parts from which an answer is built.
@@ -49,7 +52,7 @@ pub trait Redact {
     /// Replaces a name with its pseudonym.
     fn hide_name(&self, name: &mut String);
     /// Hides the names in a finding, and so in its steps.
-    fn hide_in_finding(&self, finding: &mut Finding);
+    fn hide_in_finding(&self, finding: &mut Problem);
 }
 
 /// The part of the answer in which a line of the summary stands.
@@ -70,13 +73,13 @@ impl<'a> Draft<'a> {
         assessment: &'a Assessment,
         mut samples: Vec<Sample>,
         redaction: Option<&dyn Redact>,
-        complete: impl Fn(&Finding, &mut [Step]),
+        complete: impl Fn(&Problem, &mut [Step]),
     ) -> Self {
-        let is_described = |finding: &&Finding| match assessment.headline.harm() {
+        let is_described = |finding: &&Problem| match assessment.headline.harm() {
             None if assessment.headline == Headline::InactiveBroker => {
                 finding.kind == registry::BROKER_WITHOUT_RECENT_COMMITS
             }
-            harm => harm.is_some() && finding.harm() == harm,
+            harm => harm.is_some_and(|harm| finding.harm().is_like(harm)),
         };
         // The lines of the assessment have the real names.
         let first = samples
@@ -95,7 +98,11 @@ impl<'a> Draft<'a> {
         let mut all = harms::without_findings(assessment, &samples, redaction);
         for found in harms::found(&samples) {
             let mut harm = found.harm();
-            if assessment.headline.harm() == Some(found.kind) {
+            if assessment
+                .headline
+                .harm()
+                .is_some_and(|own| own.is_like(found.kind))
+            {
                 harm.is_pressing = true;
                 // The reason has the sentence of the first finding, and the groups of all.
                 let is_single = found.findings.len() == 1;
@@ -129,7 +136,7 @@ impl<'a> Draft<'a> {
     /// The parts that follow from the headline. `findings` are those that it describes, and their steps have `in_steps`.
     fn of_conclusion(
         assessment: &'a Assessment,
-        findings: &[&Finding],
+        findings: &[&Problem],
         in_steps: &[Precondition],
         redaction: Option<&dyn Redact>,
     ) -> Self {
@@ -204,12 +211,12 @@ impl<'a> Draft<'a> {
     /// A harm other than the one in the conclusion can also hold a rollout. An error is reason enough for that.
     fn note_hold(&mut self, samples: &[Sample]) {
         let own = self.assessment.headline.harm();
-        if self.assessment.status == Status::Errors || own.is_some_and(HarmKind::holds_restart) {
+        if self.assessment.status == Status::Errors || own.is_some_and(Kind::holds_restart) {
             return;
         }
         let hold = samples.iter().find(|sample| sample.kind.holds_restart());
         let limit =
-            |sample: &Sample| Message::new(keys::VERDICT_HOLD).with("code", sample.kind.name());
+            |sample: &Sample| Message::new(keys::VERDICT_HOLD).with("code", sample.kind.name);
         self.answer.limits.extend(hold.map(limit));
     }
 
@@ -247,7 +254,7 @@ fn with_certain_repairs(harms: Vec<Harm>, assessment: &Assessment) -> Vec<Harm> 
     harms
 }
 
-fn urgency(assessment: &Assessment, findings: &[&Finding]) -> Urgency {
+fn urgency(assessment: &Assessment, findings: &[&Problem]) -> Urgency {
     let is_open = |line: &Line| matches!(line, Line::CheckPods | Line::UnreadArchive(_));
     match (
         findings.first().map(|first| first.urgency()),
@@ -268,7 +275,7 @@ fn urgency(assessment: &Assessment, findings: &[&Finding]) -> Urgency {
 fn part_of(
     line: &Line,
     assessment: &Assessment,
-    finding: Option<&Finding>,
+    finding: Option<&Problem>,
     in_steps: &[Precondition],
 ) -> Part {
     let status = assessment.status;
@@ -294,7 +301,7 @@ fn part_of(
     }
 }
 
-impl Finding {
+impl Problem {
     /// The finding alone, under the name of its kind.
     #[must_use]
     #[doc(hidden)]
@@ -305,7 +312,7 @@ impl Finding {
             Severity::Info => Tone::Neutral,
         };
         let place = self.place().map(|place| format!(" ({place})"));
-        let title = self.kind.name().to_owned() + &place.unwrap_or_default();
+        let title = self.kind.name.to_owned() + &place.unwrap_or_default();
         Answer {
             reason: Some(self.message.clone()),
             steps: self.steps(),
@@ -313,8 +320,11 @@ impl Finding {
         }
     }
 
-    /// The message with its code and location.
+    /// The message, with the code and location of a finding.
     pub(crate) fn cited(&self) -> Message {
+        if !self.is_finding {
+            return self.message.clone();
+        }
         self.citing(keys::VERDICT_FINDING)
             .with("rest", vec![self.message.clone()])
     }
@@ -322,7 +332,7 @@ impl Finding {
     fn citing(&self, key: Key) -> Message {
         let place = |place| Message::new(keys::VERDICT_PLACE).with("place", place);
         Message::new(key)
-            .with("code", self.kind.name())
+            .with("code", self.kind.name)
             .with("place", Vec::from_iter(self.place().map(place)))
     }
 

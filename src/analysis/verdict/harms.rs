@@ -10,30 +10,27 @@ use orrery_model::base::names::{first_few, shown};
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 use super::{Assessment, Headline, Line, NAMES_MAX, Outage, Redact, SAMPLE_MAX, problem};
-use crate::answer::{Harm, HarmKind, Remedy, Tone, then};
+use crate::answer::{Harm, Remedy, Tone, then};
 use crate::ignore::Field;
-use crate::volume::{Finding, FindingKind, Severity};
-use crate::{keys, registry};
+use crate::keys;
+use crate::registry::{self, Kind};
+use crate::volume::{Problem, Severity};
 
 /// The log that the controllers of Kafka replicate.
 const METADATA_TOPIC: &str = "__cluster_metadata";
 
 /// The first findings of one kind, and the number of all.
 pub(crate) struct Sample {
-    pub kind: &'static FindingKind,
+    pub kind: &'static Kind,
     pub count: u32,
-    pub findings: Vec<Finding>,
+    pub findings: Vec<Problem>,
 }
 
 impl Sample {
     /// One for each kind among these findings.
-    pub fn of(findings: &[Finding]) -> Vec<Self> {
-        let kinds = grouped(
-            findings
-                .iter()
-                .map(|finding| (finding.kind.name(), finding)),
-        );
-        let sample = |(_, all): (_, Vec<&Finding>)| {
+    pub fn of(findings: &[Problem]) -> Vec<Self> {
+        let kinds = grouped(findings.iter().map(|finding| (finding.kind.name, finding)));
+        let sample = |(_, all): (_, Vec<&Problem>)| {
             Some(Self {
                 kind: all.first()?.kind,
                 count: u32_of(all.len()),
@@ -46,8 +43,8 @@ impl Sample {
 
 /// The findings of one harm.
 pub(crate) struct Found<'s> {
-    pub kind: HarmKind,
-    pub findings: Vec<&'s Finding>,
+    pub kind: &'static Kind,
+    pub findings: Vec<&'s Problem>,
     /// The number of findings, which is higher than that of `findings` if they were sampled.
     count: u32,
 }
@@ -73,8 +70,11 @@ pub(crate) fn found(samples: &[Sample]) -> Vec<Found<'_>> {
         let mut counts = vec![1; sample.findings.len().saturating_sub(1)];
         counts.push(sample.count.saturating_sub(u32_of(counts.len())));
         for (finding, count) in sample.findings.iter().zip(counts) {
-            let Some(kind) = finding.harm() else { continue };
-            let own = all.entry(kind).or_insert(Found {
+            let kind = finding.harm();
+            let Some(heading) = kind.heading else {
+                continue;
+            };
+            let own = all.entry(heading).or_insert(Found {
                 kind,
                 findings: Vec::new(),
                 count: 0,
@@ -83,7 +83,9 @@ pub(crate) fn found(samples: &[Sample]) -> Vec<Found<'_>> {
             own.count += count;
         }
     }
-    all.into_values().collect()
+    let mut all = Vec::from_iter(all.into_values());
+    all.sort_by_key(|found| found.kind.id);
+    all
 }
 
 impl Found<'_> {
@@ -94,12 +96,12 @@ impl Found<'_> {
             1 => reasons.into_iter().reduce(then),
             _ => names(&self.findings, self.count),
         };
-        let is_error = |one: &&Finding| one.kind.severity == Severity::Error;
+        let is_error = |one: &&Problem| one.kind.severity == Severity::Error;
         let tone = match self.findings.iter().any(is_error) {
             true => Tone::Error,
             false => Tone::Warning,
         };
-        let kinds = grouped(self.findings.iter().map(|one| (one.kind.name(), ())));
+        let kinds = grouped(self.findings.iter().map(|one| (one.kind.name, ())));
         Harm {
             kinds: kinds.into_iter().map(|(name, _)| name).collect(),
             ..Harm::of(self.kind, tone, fact).repaired_by(steps)
@@ -120,7 +122,7 @@ pub(super) fn without_findings(
 }
 
 /// Names what the first of `count` findings affect.
-fn names(findings: &[&Finding], count: u32) -> Option<Message> {
+fn names(findings: &[&Problem], count: u32) -> Option<Message> {
     let is_whole = u32_of(findings.len()) == count;
     let mut names = BTreeMap::<Noun, BTreeSet<String>>::new();
     for (noun, name) in findings.iter().copied().flat_map(affected) {
@@ -140,7 +142,7 @@ fn names(findings: &[&Finding], count: u32) -> Option<Message> {
 }
 
 /// The names of what the finding affects. The file name is used only if there is no other name.
-fn affected(finding: &Finding) -> Vec<(Noun, String)> {
+fn affected(finding: &Problem) -> Vec<(Noun, String)> {
     if finding.kind == registry::CONTROLLER_BEHIND {
         let ids = finding
             .parts
@@ -200,7 +202,7 @@ fn stalled(assessment: &Assessment) -> Option<Harm> {
         _ => None,
     })?;
     let fact = phrase(Noun::Group, &[quoted(group)].into(), true);
-    let harm = Harm::of(HarmKind::Stalled, Tone::Error, [fact]);
+    let harm = Harm::of(registry::CONSUMPTION_STOPPED, Tone::Error, [fact]);
     let harm = harm.repaired_by(vec![Remedy::CheckConsumers.step()]);
     Some(harm.described_if(assessment.headline.stalled_group().is_some()))
 }
@@ -226,7 +228,7 @@ fn down(
     ids.retain(|id| !running.clone().any(|own| own.broker() == Some(id)));
     let names = BTreeSet::from_iter(ids.iter().map(|id| shown(id)));
     let fact = phrase(Noun::Broker, &names, true);
-    let harm = Harm::of(HarmKind::BrokerNotBack, Tone::Warning, [fact]);
+    let harm = Harm::of(registry::BROKER_NOT_BACK, Tone::Warning, [fact]);
     let harm = harm.repaired_by(match &assessment.upgrade {
         Some(upgrade) => upgrade.steps(redaction.is_some()),
         None => vec![Remedy::CheckPods.step()],

@@ -3,9 +3,9 @@
 use orrery_model::base::messages::{Key, Message};
 
 use super::{Assessment, GroupNames};
-use crate::answer::HarmKind;
 use crate::keys;
 use crate::problem::WorstProblem;
+use crate::registry::Kind;
 use crate::wording::age;
 
 /// The most important fact of an analysis. A volume's headline has no names, so it is not redacted.
@@ -62,7 +62,7 @@ impl Headline {
     }
 
     /// The harm that it describes, if findings show that.
-    pub fn harm(&self) -> Option<HarmKind> {
+    pub fn harm(&self) -> Option<&'static Kind> {
         match self {
             Self::Problem(worst) => Some(worst.harm),
             Self::Provisional(found) => found.harm(),

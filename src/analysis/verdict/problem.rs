@@ -10,13 +10,13 @@ use orrery_model::base::names::first_few;
 use crate::answer::{Remedy, Step, then};
 use crate::keys;
 use crate::registry::Id;
-use crate::volume::Finding;
+use crate::volume::Problem;
 
 /// An answer reads this many findings of each kind.
 pub(crate) const SAMPLE_MAX: usize = 50;
 pub(crate) const NAMES_MAX: usize = 3;
 
-pub(super) fn groups<'f>(findings: &[&'f Finding]) -> Vec<&'f str> {
+pub(super) fn groups<'f>(findings: &[&'f Problem]) -> Vec<&'f str> {
     let ids = findings
         .iter()
         .flat_map(|finding| finding.groups.iter().take(SAMPLE_MAX));
@@ -24,7 +24,7 @@ pub(super) fn groups<'f>(findings: &[&'f Finding]) -> Vec<&'f str> {
 }
 
 /// Returns the reasons and the steps for the findings. `is_named` is true if the conclusion already names the groups.
-pub(super) fn explain(findings: &[&Finding], is_named: bool) -> (Vec<Message>, Vec<Step>) {
+pub(super) fn explain(findings: &[&Problem], is_named: bool) -> (Vec<Message>, Vec<Step>) {
     let (mut reasons, steps) = match findings {
         [] => return Default::default(),
         [first, .., last]
@@ -69,7 +69,7 @@ pub(crate) fn listing(key: Key, ids: &[impl AsRef<str>]) -> Option<Message> {
     counted.naming("items", items)
 }
 
-fn pin(finding: &Finding) -> Message {
+fn pin(finding: &Problem) -> Message {
     let is_dead = finding.kind.id == Id::ENTRY_NAMES_DEAD_BROKER;
     Message::new(keys::VERDICT_PIN)
         .with("group", finding.group().unwrap_or_default())

@@ -4,7 +4,8 @@ use orrery_input::copy::Extras;
 use orrery_model::base::names::split_number;
 
 use crate::answer::{Action, Known, Step, shared};
-use crate::ignore::{BROKER_NOT_BACK, Field, ROLLOUT_UNFINISHED, Subject};
+use crate::ignore::{Field, Subject};
+use crate::registry;
 
 /// An upgrade that waits for these pods. One snapshot does not show whether they are still starting.
 #[derive(Clone)]
@@ -48,7 +49,7 @@ impl WaitingUpgrade {
     }
 
     pub fn steps(&self, is_redacted: bool) -> Vec<Step> {
-        let not_back = Subject::of(Field::Code, BROKER_NOT_BACK);
+        let not_back = Subject::of(Field::Code, registry::BROKER_NOT_BACK.name);
         let mut accepted = match is_redacted {
             true => vec![not_back],
             false => Vec::from_iter(
@@ -59,7 +60,7 @@ impl WaitingUpgrade {
         };
         accepted.extend(
             self.has_old_pods
-                .then(|| Subject::of(Field::Code, ROLLOUT_UNFINISHED)),
+                .then(|| Subject::of(Field::Code, registry::ROLLOUT_UNFINISHED.name)),
         );
         let command = |action: Action| {
             action.command(

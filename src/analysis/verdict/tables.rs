@@ -1,9 +1,9 @@
 //! Decides which tables of a report bear on its answer. The others are shown only on request.
 
+use crate::answer::Urgency;
 use serde::Serialize;
 
 use super::ReportAnswer;
-use crate::overview::Effect;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
@@ -15,23 +15,23 @@ pub enum Table {
 }
 
 impl ReportAnswer {
-    /// All tables, unless the conclusion is about a finding.
-    #[must_use]
+    /// All tables, unless the conclusion is about a finding that needs action. Then they are those that have its subjects.
     pub fn tables(&self) -> Vec<Table> {
         use Table::{Brokers, Groups, Lag, Transactions};
-        match self.finding.as_ref().map(|finding| finding.kind.effect) {
-            None | Some(Effect::Note | Effect::Latent | Effect::Unknown) => {
-                vec![Lag, Brokers, Groups, Transactions]
-            }
-            Some(Effect::Unconsumed | Effect::Lag | Effect::WrongOffsets | Effect::Rebalancing) => {
-                vec![Lag, Groups]
-            }
-            Some(Effect::Transactions | Effect::Producers) => vec![Transactions],
-            Some(Effect::OffsetsAtRisk | Effect::Unstored) => vec![Groups],
-            Some(Effect::Unavailable | Effect::Fragile) => vec![Brokers],
-            Some(
-                Effect::NoCoordinator | Effect::CommitsFail | Effect::NoCommits | Effect::Uneven,
-            ) => vec![Brokers, Groups],
+        let Some(finding) = self
+            .finding
+            .as_ref()
+            .filter(|one| one.kind.urgency < Urgency::Review)
+        else {
+            return vec![Lag, Brokers, Groups, Transactions];
+        };
+        if finding.facts().transaction.is_some() {
+            return vec![Transactions];
+        }
+        match (finding.group(), finding.broker()) {
+            (Some(_), None) => vec![Lag, Groups],
+            _ if finding.groups.is_empty() => vec![Brokers],
+            _ => vec![Brokers, Groups],
         }
     }
 }

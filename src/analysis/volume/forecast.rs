@@ -13,12 +13,12 @@ use orrery_model::kaas::movement::{Move, moves};
 use orrery_model::kaas::ownership::View;
 use orrery_model::protocol::rules::Rules;
 
-use super::Finding;
+use super::Problem;
 use crate::answer::{MOVED_NAMED_MAX, Step, name_moved_groups};
 use crate::detectors::kaas::counts::distinct_brokers;
 use crate::evidence::groups::Group;
 use crate::keys;
-use crate::overview::Effect;
+use crate::registry::{self, Kind};
 use crate::verdict::{Redact, SAMPLE_MAX, listing};
 use crate::volume::report::LazyReport;
 
@@ -51,9 +51,9 @@ impl RecomputeForecast {
 
     /// A finding's steps, with the groups that they move.
     #[must_use]
-    pub fn steps(&self, finding: &Finding) -> Vec<Step> {
+    pub fn steps(&self, finding: &Problem) -> Vec<Step> {
         let mut steps = finding.steps();
-        name_moved_groups(&mut steps, || self.moved(finding.kind.effect));
+        name_moved_groups(&mut steps, || self.moved(finding.kind));
         steps
     }
 
@@ -65,15 +65,18 @@ impl RecomputeForecast {
         self
     }
 
-    /// The groups, and a sentence on them. `effect` is that of the problem that the recompute repairs.
-    pub(super) fn moved(&self, effect: Effect) -> (Vec<String>, Option<Message>) {
-        (self.0.clone().unwrap_or_default(), self.message(effect))
+    /// The groups, and a sentence on them. `kind` is that of the problem that the recompute repairs.
+    pub(super) fn moved(&self, kind: &Kind) -> (Vec<String>, Option<Message>) {
+        (self.0.clone().unwrap_or_default(), self.message(kind))
     }
 
-    fn message(&self, effect: Effect) -> Option<Message> {
+    fn message(&self, kind: &Kind) -> Option<Message> {
         match &self.0 {
             None => Some(keys::STEP_MOVES_UNKNOWN.into()),
-            Some(ids) if effect == Effect::NoCoordinator && ids.len() <= MOVED_NAMED_MAX => {
+            Some(ids)
+                if kind.is_like(registry::ENTRY_NAMES_DEAD_BROKER)
+                    && ids.len() <= MOVED_NAMED_MAX =>
+            {
                 listing(keys::STEP_ALSO_MOVES, ids)
             }
             Some(ids) => listing(keys::STEP_MOVES, ids),

@@ -16,8 +16,8 @@ pub use orrery_input::volume::{
 
 pub use crate::detectors::kaas::assignment::{lint, lint_under};
 pub use crate::detectors::kaas::list::KindSummary;
-pub use crate::problem::Finding;
-pub use crate::registry::{Kind as FindingKind, Severity, kinds as finding_kinds};
+pub use crate::problem::Problem;
+pub use crate::registry::Severity;
 pub use crate::released::commands::command_legend;
 pub use crate::wording::shell_word;
 pub use forecast::{RecomputeForecast, next_recompute};

@@ -7,7 +7,7 @@ mod tasks;
 mod terms;
 
 use orrery_analysis::answer::{Procedure, Step, System, Target, shared, steps_of};
-use orrery_analysis::problems::{self, DeclaredProblem};
+use orrery_analysis::registry::{self, Evidenced, Kind};
 use orrery_diagnose::incident::{Cause, Remedy, essential_remedies, remedies, remedies_of_entry};
 use orrery_input::log::{KafkaError, Program};
 use orrery_model::base::messages::{Catalogue, Locale, Message};
@@ -87,11 +87,7 @@ fn entries(locale: Locale) -> Vec<RunbookEntry> {
     }
     entries.extend(ALERTS.map(|(id, name, steps)| RunbookEntry::of_alert(id, name, steps, locale)));
     entries.extend(tasks::entries(locale));
-    entries.extend(
-        problems::declared()
-            .into_iter()
-            .map(|problem| RunbookEntry::of_problem(&problem, locale)),
-    );
+    entries.extend(registry::harms().map(|problem| RunbookEntry::of_problem(problem, locale)));
     entries
 }
 
@@ -254,23 +250,23 @@ impl RunbookEntry {
         }
     }
 
-    fn of_problem(problem: &DeclaredProblem, locale: Locale) -> Self {
+    fn of_problem(problem: &Kind, locale: Locale) -> Self {
         let systems = match problem.system {
             None => keys::RUNBOOK_BOTH,
             Some(System::Kafka) => keys::RUNBOOK_KAFKA,
             Some(System::Kaas) => keys::RUNBOOK_KAAS,
         };
-        let check = match problem.is_finding {
+        let check = match problem.seen_in == Evidenced::OneSnapshot {
             true => keys::RUNBOOK_CHECK_FINDING,
             false => keys::RUNBOOK_CHECK_HARM,
         };
         Self {
             id: problem.name,
-            title: problem.label.text_in(locale),
+            title: problem.label().text_in(locale),
             systems: Message::new(systems).text_in(locale),
             errors: Vec::new(),
-            explanation: problem.explanation.text_in(locale),
-            remedies: paragraphs(&problem.steps, locale),
+            explanation: problem.explanation().text_in(locale),
+            remedies: paragraphs(&problem.step_templates(), locale),
             checks: vec![
                 Message::new(check)
                     .with("name", problem.name)

@@ -2,7 +2,8 @@
 
 use std::sync::LazyLock;
 
-use orrery_analysis::volume::finding_kinds;
+use orrery_analysis::answer::System;
+use orrery_analysis::registry;
 use orrery_content::{lessons, runbook};
 use orrery_diagnose::incident::{Cause, Detail, Facts, advice};
 use orrery_model::base::messages::{Catalogue, Locale};
@@ -13,11 +14,7 @@ const LOCALES: [Locale; 2] = [Locale::English, Locale::Chinese];
 /// The advice of the runbook, lessons, findings and `explain`, and that for a framework with its
 /// own offsets. Each text is in English and in Chinese.
 fn all_advice() -> Vec<(String, String)> {
-    let declared = Vec::from_iter(
-        orrery_analysis::problems::declared()
-            .iter()
-            .map(|one| one.name),
-    );
+    let declared = Vec::from_iter(registry::harms().map(|one| one.name));
     let [english, chinese] = LOCALES.map(|locale| {
         let mut texts: Vec<String> = Vec::new();
         for entry in runbook("", locale) {
@@ -37,8 +34,8 @@ fn all_advice() -> Vec<(String, String)> {
                 texts.push(step.text.get(locale).to_owned());
             }
         }
-        for kind in finding_kinds() {
-            texts.push(kind.advice.format(locale, &[]));
+        for kind in registry::findings_in(System::Kaas) {
+            texts.extend(kind.texts.map(|[_, advice]| advice.format(locale, &[])));
         }
         let id = "explain-transactional-offsets";
         let messages = orrery_analysis::keys::translations(Catalogue::Core).unwrap();

@@ -1,7 +1,7 @@
 //! Looks up real errors in the runbook, and generates docs/reference/ONCALL*.md; `ORRERY_BLESS=1` rewrites them.
 
 use indexmap::IndexMap;
-use orrery_analysis::problems::declared;
+use orrery_analysis::registry;
 use orrery_content::{RunbookEntry, lessons, runbook, search_runbook};
 use orrery_diagnose::incident::Cause;
 use orrery_model::base::messages::Locale;
@@ -187,7 +187,7 @@ fn every_entry_has_symptoms_in_both_languages_that_find_it() {
     let sections = text.split("\n[").skip(1);
     let sections = Vec::from_iter(sections.map(|section| section.split_once("]\n").unwrap()));
     // An answer prints the code of a declared problem, so that needs no symptoms.
-    let declared = Vec::from_iter(declared().iter().map(|problem| problem.name));
+    let declared = Vec::from_iter(registry::harms().map(|problem| problem.name));
     let mut expected = ids("");
     expected.retain(|id| !declared.contains(id) || sections.iter().any(|(own, _)| own == id));
     let mut listed = Vec::from_iter(sections.iter().map(|(id, _)| *id));
@@ -231,8 +231,8 @@ fn every_cause_and_lesson_has_an_entry() {
 #[test]
 fn every_declared_problem_has_one_entry_with_its_steps() {
     let all = ids("");
-    assert!(declared().len() > 60);
-    for problem in declared() {
+    assert!(registry::harms().count() > 60);
+    for problem in registry::harms() {
         assert_eq!(
             all.iter().filter(|id| **id == problem.name).count(),
             1,
@@ -242,12 +242,12 @@ fn every_declared_problem_has_one_entry_with_its_steps() {
         for locale in [Locale::English, Locale::Chinese] {
             let entry = runbook(problem.name, locale).remove(0);
             assert!(
-                !problem.steps.is_empty() && !entry.explanation.is_empty(),
+                !problem.step_templates().is_empty() && !entry.explanation.is_empty(),
                 "{}",
                 entry.id
             );
-            assert_eq!(entry.remedies.len(), problem.steps.len());
-            for (text, step) in entry.remedies.iter().zip(&problem.steps) {
+            assert_eq!(entry.remedies.len(), problem.step_templates().len());
+            for (text, step) in entry.remedies.iter().zip(&problem.step_templates()) {
                 assert!(
                     text.contains(&step.action.text_in(locale)) && !text.contains("{$"),
                     "{text}"

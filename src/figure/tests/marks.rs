@@ -1,7 +1,7 @@
 //! A group has one mark at a time, on the card that the mark is about.
 
 use orrery_analysis::answer::Tone;
-use orrery_analysis::overview::{Diagnosed, Effect};
+use orrery_analysis::overview::Diagnosed;
 use orrery_figure::cluster::{self, ClusterOptions, ClusterState, Density};
 use orrery_figure::{Figure, Frame, Subject};
 use orrery_model::base::messages::Locale;
@@ -115,7 +115,12 @@ fn a_group_that_has_lost_offsets_stays_harmed() {
 
 #[test]
 fn every_group_and_broker_that_a_diagnosis_finds_is_marked() {
-    let found = |id: &str, tone| (id.to_owned(), (tone, Effect::Lag.label()));
+    let found = |id: &str, tone| {
+        (
+            id.to_owned(),
+            (tone, orrery_analysis::registry::LAG.label()),
+        )
+    };
     let diagnosed = Diagnosed {
         named: None,
         groups: [
@@ -127,7 +132,7 @@ fn every_group_and_broker_that_a_diagnosis_finds_is_marked() {
         brokers: [found("kaas-0", Tone::Error)].into(),
     };
     let figure = draw(&example(), Some(&diagnosed), Density::Chips);
-    let label = Effect::Lag.label().text();
+    let label = orrery_analysis::registry::LAG.label().text();
     let labels = Drawing::of(&figure)
         .texts
         .into_iter()

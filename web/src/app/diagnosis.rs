@@ -8,7 +8,7 @@ use orrery::analysis::overview::Overview;
 use orrery::input::copy::Extras;
 use orrery::kaas::offsets::Fence;
 use orrery::volume::report::{Analysis, GroupReport, LazyReport, Options, Report, ReportAnswer};
-use orrery::volume::{Finding, RecomputeForecast, Severity, Volume};
+use orrery::volume::{Problem, RecomputeForecast, Severity, Volume};
 
 use crate::app::progress::{Task, TaskResult};
 use crate::widgets::same::Same;
@@ -23,7 +23,7 @@ pub struct Diagnosis {
     /// Sorted by id.
     pub groups: Vec<GroupRow>,
     /// In file order.
-    pub findings: Vec<Finding>,
+    pub findings: Vec<Problem>,
     /// Indexes of the findings of each kind, worst kind first.
     pub kinds: Vec<Vec<usize>>,
     pub forecast: RecomputeForecast,
@@ -72,7 +72,7 @@ impl Diagnosis {
                     fence: offsets
                         .map(|file| file.fence)
                         .filter(|fence| fence.is_set()),
-                    worst: kinds.iter().map(|kind| (kind.severity, kind.name())).min(),
+                    worst: kinds.iter().map(|kind| (kind.severity, kind.name)).min(),
                     finding_count: kinds.len(),
                 });
             }
@@ -102,7 +102,7 @@ impl Diagnosis {
     }
 
     /// The findings with their indexes, worst first.
-    pub fn ranked(&self) -> impl Iterator<Item = (usize, &Finding)> {
+    pub fn ranked(&self) -> impl Iterator<Item = (usize, &Problem)> {
         self.kinds
             .iter()
             .flatten()

@@ -1,6 +1,7 @@
 //! The commands of declared steps, without their names.
 
-use crate::answer::{BrokerAction, Command, HarmKind, ResetTo, System};
+use crate::answer::{BrokerAction, Command, ResetTo, System};
+use crate::registry;
 
 /// What the command of a declared step does. The problem supplies the names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -87,7 +88,7 @@ impl Action {
             Self::Pods => Command::ListPods,
             Self::Pod => Command::DescribePod(broker),
             // Another broker that is not back must not keep this one from being replaced.
-            Self::ReplacePod => delete_pod(broker, Some(HarmKind::BrokerNotBack.code())),
+            Self::ReplacePod => delete_pod(broker, Some(registry::BROKER_NOT_BACK.name)),
             Self::RestartDespite(code) => delete_pod(broker, Some(code)),
             Self::RollBack => BrokerAction::RollBackRelease.guarded(System::Kaas, accepts),
             Self::Undo => BrokerAction::UndoRollout.guarded(System::Kaas, accepts),

@@ -15,14 +15,15 @@ use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
 
+use super::{BrokerAction, Command, Election, Fix, Step, System};
+use crate::wording::{counted, listed};
+use crate::{keys, registry};
+
 pub use self::action::Action;
 pub use self::cause::CauseRemedy;
 pub(crate) use self::procedure::{FileRepair, Known, actions};
 pub use self::procedure::{Operation, Procedure, steps_of};
 pub(crate) use self::restore::{Files, Restoration};
-use super::{BrokerAction, Command, Election, Fix, HarmKind, Step, System};
-use crate::keys;
-use crate::wording::{counted, listed};
 
 const NAMES_SHOWN: usize = 12;
 /// The sentence on the groups that a recompute moves names this many.
@@ -195,7 +196,7 @@ impl Remedy<'_> {
             }
             Self::CompareWhenBack => Self::CompareAgain(System::Kaas)
                 .step()
-                .under(HarmKind::BrokerNotBack.repair()),
+                .under(registry::BROKER_NOT_BACK.repair()),
             Self::CheckGap => Step::new(keys::WORSE_DO_CHECK_GAP).under(keys::HEADING_EVIDENCE),
             Self::CheckResets => {
                 run(keys::WORSE_DO_CHECK_RESETS, Command::Diagnose).under(keys::HEADING_EVIDENCE)

@@ -3,7 +3,7 @@
 use orrery_model::base::messages::{Key, Message};
 
 use super::{Action, Remedy, Restoration, Throttle};
-use crate::answer::{Command, HarmKind, Step, System};
+use crate::answer::{Command, Step, System};
 use crate::keys;
 
 /// The steps of a repair in their order.
@@ -89,11 +89,6 @@ impl Known<'_> {
             .iter()
             .map(|one| Remedy::RemoveThrottle(one).step());
         throttles.chain(self.follow(procedure)).collect()
-    }
-
-    /// The steps of a harm that no finding shows.
-    pub fn steps_of(&self, harm: HarmKind) -> Vec<Step> {
-        self.steps(harm.steps().unwrap_or_default())
     }
 
     fn follow(&self, procedure: Procedure) -> Vec<Step> {

@@ -5,8 +5,10 @@ use std::collections::BTreeSet;
 use orrery_input::tables::Tables;
 use orrery_input::volume::Volume;
 
-use super::problem::{Problem, Skip};
+use crate::detectors::changes::maybe_skipped;
 use crate::ignore::Ignore;
+use crate::problem::Problem;
+use crate::{keys, registry};
 
 pub fn in_tables([before, after]: [&Tables; 2]) -> Option<Problem> {
     problem(after.groups.iter().filter_map(|(id, new)| {
@@ -81,7 +83,11 @@ pub fn unread_in_volumes(
 }
 
 fn unread<'a>(ids: impl Iterator<Item = &'a String>) -> Option<Problem> {
-    Problem::maybe_skipped(Skip::UnreadPartitions, ids.map(String::as_str))
+    maybe_skipped(
+        registry::PARTITIONS_UNREAD,
+        keys::WORSE_UNREAD_PARTITIONS,
+        ids.map(String::as_str),
+    )
 }
 
 pub fn in_volumes([before, after]: [&Volume; 2], ignore: &Ignore) -> Option<Problem> {
@@ -108,5 +114,9 @@ fn has_more<T: Ord, P: Ord>(
 }
 
 fn problem<'a>(ids: impl Iterator<Item = &'a String>) -> Option<Problem> {
-    Problem::maybe_skipped(Skip::AddedPartitions, ids.map(String::as_str))
+    maybe_skipped(
+        registry::PARTITIONS_ADDED,
+        keys::WORSE_ADDED_PARTITIONS,
+        ids.map(String::as_str),
+    )
 }

@@ -7,13 +7,14 @@ use orrery_input::tables::Tables;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
 
-use super::problem::{Fault, Problem, Status};
-use crate::answer::Step;
+use crate::answer::{Remedy, Step};
+use crate::detectors::changes::change;
 use crate::evidence::replicas::Replicas;
 use crate::evidence::tally;
 use crate::ignore::Ignore;
-use crate::keys;
+use crate::problem::{Detail, Problem, Standing};
 use crate::wording::listed;
+use crate::{keys, registry};
 
 /// The kaas brokers that are not alive, or have no Ready pod. Removing a dead broker from the list is no problem,
 /// and a scale-down is only a change.
@@ -21,7 +22,7 @@ pub fn of_views(
     old: &View,
     new: &View,
     extras: [&Extras; 2],
-    repair: impl Fn(&str) -> Vec<Step>,
+    repair: impl Fn(&str) -> Option<Vec<Step>>,
     ignore: &mut Ignore,
 ) -> Vec<Problem> {
     let rows = [old, new].map(|view| &view.assignment().brokers);
@@ -41,31 +42,36 @@ pub fn of_views(
             (_, Some(Health::Alive)) if is_ready => continue,
             _ if was_removed && is_removed => continue,
             // The step has added this broker.
-            _ if was_removed => Status::Worse,
+            _ if was_removed => Standing::Worse,
             (Some(Health::Dead), None) if !has_pod => continue,
-            (Some(Health::Dead), _) => Status::Known,
-            _ if is_leaving => Status::Unknown,
-            (_, Some(Health::Alive)) if was_ready => Status::Worse,
-            (was, is) if was == is => Status::Known,
-            _ => Status::Worse,
+            (Some(Health::Dead), _) => Standing::Known,
+            _ if is_leaving => Standing::Unknown,
+            (_, Some(Health::Alive)) if was_ready => Standing::Worse,
+            (was, is) if was == is => Standing::Known,
+            _ => Standing::Worse,
         };
-        let problem = Problem::new(
-            status,
-            Fault::KaasBroker {
-                id: id.clone(),
-                health,
-                is_leaving,
-                repair: repair(&id),
-            },
-        );
+        let problem = Problem::of(registry::BROKER_NOT_BACK, status, keys::WORSE_KAAS_BROKER)
+            .with_broker(&id)
+            .with("state", health.map_or("gone", |health| health.as_str()))
+            .named(&id)
+            .detailed(Detail::KaasBroker { health, is_leaving });
+        let problem = match is_leaving {
+            true => problem
+                .worded(keys::WORSE_BROKER_LEAVING)
+                .headed(keys::WORSE_ROLLOUT)
+                .repaired_by(registry::ROLLOUT_UNFINISHED.step_templates()),
+            false => problem
+                .headed(keys::WORSE_BROKER)
+                .repaired_by(repair(&id).unwrap_or_else(|| vec![Remedy::CheckPods.step()])),
+        };
         if !is_removed {
             problems.push(problem);
-        } else if !ignore.exempt_all(&problem.subjects) {
+        } else if !ignore.exempt_all(&problem.subjects()) {
             removed.push(id);
         }
     }
-    problems.extend(Problem::change(
-        "brokers-removed",
+    problems.extend(change(
+        registry::BROKERS_REMOVED,
         keys::WORSE_BROKERS_REMOVED,
         Some(listed(removed)),
     ));
@@ -101,12 +107,27 @@ pub fn of_tables(
         if only_follows && !is_unsynced && shows_all_topics {
             followers.push(id);
         } else if is_unsynced || only_follows {
-            let fault = Fault::KafkaBroker {
-                id,
-                is_unsynced,
-                preferred,
+            let remedy = if is_unsynced {
+                Remedy::StartBrokers(vec![id])
+            } else {
+                Remedy::ElectLeaders
             };
-            problems.push(Problem::new(Status::Worse, fault));
+            let problem = Problem::of(
+                registry::BROKER_NOT_BACK,
+                Standing::Worse,
+                keys::WORSE_KAFKA_BROKER,
+            )
+            .with_broker(&id.to_string())
+            .with("state", if is_unsynced { "unsynced" } else { "follower" })
+            .with("count", preferred)
+            .with_out_of_sync(Vec::from_iter(is_unsynced.then_some(id)), Vec::new());
+            problems.push(
+                problem
+                    .headed(keys::WORSE_BROKER)
+                    .named(id.to_string())
+                    .detailed(Detail::KafkaBroker { is_unsynced })
+                    .repaired_by([remedy.step()]),
+            );
         }
     }
     (problems, followers)

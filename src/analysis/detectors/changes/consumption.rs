@@ -36,15 +36,20 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_input::tables::{Group, Tables};
+use orrery_model::base::duration;
+use orrery_model::base::json::quoted;
 
-use super::Status;
 use super::baseline::{Baseline, Pace};
+use crate::answer::{Remedy, System};
 use crate::evidence::LAG_MIN;
 use crate::evidence::changes::progress::{
     COMMIT_MS_MAX, Change, Flow, GroupPair, MARKER_LAG, Rows, WAITING_MIN, by_member, flow,
     hides_owners, is_rebalancing, names, paired_rows,
 };
+use crate::ignore::{Field, Subject};
+use crate::problem::{Detail, Problem, Standing};
 use crate::wording::listed_partitions;
+use crate::{keys, registry};
 
 /// A lag of this age in the first table is a backlog, and says nothing about the step.
 const BACKLOG_MS: u64 = 120_000;
@@ -57,7 +62,7 @@ const CRAWL_SHARE: u64 = 10;
 
 /// A row of the table above.
 #[derive(Clone, Copy)]
-pub enum Case {
+enum Case {
     NoOwner,
     OldLag,
     Slower,
@@ -69,21 +74,6 @@ pub enum Case {
     NeverCommits,
     Growing,
     Behind,
-}
-
-impl Case {
-    pub const fn status(self) -> Status {
-        match self {
-            Self::NoOwner | Self::OldLag | Self::Slower => Status::Worse,
-            Self::MaybeSlower
-            | Self::Uncommitted
-            | Self::NoInterval
-            | Self::TooClose
-            | Self::Crawling => Status::Unknown,
-            Self::NeverCommits | Self::Growing => Status::Changed,
-            Self::Behind => Status::Known,
-        }
-    }
 }
 
 /// A case, with the names and the flow of the partitions that show it.
@@ -219,20 +209,62 @@ impl TopicFacts<'_> {
 /// What one group's progress means for the gate.
 #[derive(Default)]
 pub struct Consumption {
-    pub lagging: Vec<Lagging>,
+    pub lagging: Vec<Problem>,
     /// Whether the members have left and no record waits, as when a job has finished.
     pub has_finished: bool,
 }
 
-/// A topic of a group to which a [`Case`] applies.
-pub struct Lagging {
-    pub case: Case,
-    pub group: String,
-    pub topic: Arc<str>,
-    /// The first few partitions that show the case.
-    pub partitions: String,
-    pub(crate) flow: Flow,
-    pub asks_for_times: bool,
+impl Case {
+    fn problem(
+        self,
+        [group, topic]: [&str; 2],
+        partitions: &str,
+        flow: Flow,
+        asks_for_times: bool,
+    ) -> Problem {
+        let stopped = |key| Problem::of(registry::CONSUMPTION_STOPPED, Standing::Worse, key);
+        let unknown = |key, remedy: Option<Remedy<'_>>| {
+            Problem::of(registry::PROGRESS_UNKNOWN, Standing::Unknown, key)
+                .repaired_by(remedy.map(|one| one.step()))
+        };
+        let later = Some(Remedy::CopyLater(System::Kafka));
+        let mut problem = match self {
+            Self::NoOwner => stopped(keys::WORSE_NO_OWNER),
+            Self::OldLag => stopped(keys::WORSE_OLD_LAG),
+            Self::Slower => stopped(keys::WORSE_SLOWER),
+            Self::MaybeSlower => unknown(keys::WORSE_SLOWER, later),
+            Self::Uncommitted => unknown(keys::WORSE_UNCOMMITTED, later),
+            Self::NoInterval if asks_for_times => {
+                unknown(keys::WORSE_NO_TIMES, Some(Remedy::EnterInterval))
+            }
+            Self::NoInterval => unknown(keys::WORSE_NO_INTERVAL, None),
+            Self::TooClose => unknown(keys::WORSE_TOO_CLOSE, later),
+            Self::Crawling => unknown(keys::WORSE_CRAWL, later),
+            Self::NeverCommits => Problem::of(
+                registry::LAG_GREW,
+                Standing::Changed,
+                keys::WORSE_UNCOMMITTED,
+            ),
+            Self::Growing => Problem::of(registry::LAG_GREW, Standing::Changed, keys::WORSE_LAG),
+            Self::Behind => Problem::of(registry::BEHIND, Standing::Known, keys::WORSE_LAG),
+        };
+        problem = problem.with("group", group).with("topic", topic);
+        if problem.standing == Standing::Worse {
+            problem = problem.headed(keys::WORSE_STOPPED).named(quoted(group));
+        }
+        problem
+            .with("items", partitions)
+            .with("before", flow.before)
+            .with("after", flow.after)
+            .with("consumed", flow.consumed)
+            .with("produced", flow.produced)
+            .with("time", vec![duration::approximate(COMMIT_MS_MAX)])
+            .about([Subject::of(Field::Group, group).with(Field::Topic, topic)])
+            .detailed(Detail::Lag {
+                flow,
+                needs_interval: matches!(self, Self::NoInterval),
+            })
+    }
 }
 
 impl Consumption {
@@ -253,14 +285,7 @@ impl Consumption {
                 interval_ms: pair.interval_ms,
             };
             if has_waiting_records && let Some((case, partitions, flow)) = facts.first_case() {
-                lagging.push(Lagging {
-                    case,
-                    group: pair.id.to_owned(),
-                    topic: name.clone(),
-                    partitions,
-                    flow,
-                    asks_for_times,
-                });
+                lagging.push(case.problem([pair.id, name], &partitions, flow, asks_for_times));
             }
         }
         let have_members_left = pair.new.is_stopped() && !without_owner.is_empty();

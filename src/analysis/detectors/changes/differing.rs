@@ -6,11 +6,13 @@ use orrery_input::copy::Extras;
 use orrery_input::tables::Tables;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
-use super::problem::{Fault, Problem, Status};
+use crate::detectors::changes::TOPICS_NAMED_MAX;
 use crate::evidence::LAG_MIN;
-use crate::evidence::changes::differences::{Cause, Difference, Rank};
+use crate::evidence::changes::differences::{Cause, Difference};
 use crate::evidence::changes::progress::MARKER_LAG;
 use crate::ignore::{Field, Ignore};
+use crate::problem::{Detail, Problem, Standing};
+use crate::{keys, registry};
 
 /// One problem for each cause. A dangerous setting fails the gate if it `does_harm`.
 pub fn problems(
@@ -20,17 +22,36 @@ pub fn problems(
 ) -> Vec<Problem> {
     let mut problems = Vec::new();
     for cause in Cause::all(differences) {
-        let status = match cause.first.rank() == Rank::Danger && does_harm(&cause) {
-            true => Status::Worse,
-            false => Status::Changed,
+        let status = match cause.first.kind() == registry::DANGEROUS_SETTING && does_harm(&cause) {
+            true => Standing::Worse,
+            false => Standing::Changed,
         };
         let open = cause
             .differences()
             .filter(|one| !ignore.exempt(&one.subject()));
         let open = Cause::all(open.cloned().collect());
-        problems.extend(open.map(|cause| Problem::new(status, Fault::Differs(cause))));
+        problems.extend(open.map(|cause| problem(&cause, status)));
     }
     problems
+}
+
+fn problem(cause: &Cause, standing: Standing) -> Problem {
+    let (kind, all) = (
+        cause.first.kind(),
+        Vec::from_iter(cause.differences().cloned()),
+    );
+    let mut problem =
+        Problem::of(kind, standing, cause.message()).repaired_by(kind.step_templates());
+    problem.headline = Some(keys::WORSE_SETTING.into());
+    // One entry accepts a broker's setting in all topics.
+    if all.len() <= TOPICS_NAMED_MAX {
+        problem = problem.about(all.iter().map(Difference::subject));
+    }
+    problem.detailed(if cause.first.is_setting() {
+        Detail::Settings(all)
+    } else {
+        Detail::None
+    })
 }
 
 /// Whether the setting makes Kafka delete records sooner in a topic in which a group has a backlog.

@@ -6,39 +6,37 @@ use std::sync::Arc;
 use orrery_input::tables::Tables;
 use orrery_input::volume::{Gap, Volume};
 
-use super::problem::{Fault, Problem, Status};
 use crate::detectors::changes::TableFacts;
 use crate::detectors::kafka::checks::remaining;
 use crate::detectors::kafka::{controllers, replication};
 use crate::evidence::replicas::Replicas;
 use crate::ignore::{Field, Ignore, Subject, entries};
-use crate::overview::Effect;
-use crate::registry;
+use crate::problem::{Problem, Standing};
+use crate::registry::{self, Kind};
+use crate::volume::Severity;
 use crate::volume::report::LazyReport;
-use crate::volume::{Finding, FindingKind, Severity};
 
 /// The findings about the replicas of an offsets partition, worst first. A change to a milder one is not a new problem.
-const OF_REPLICAS: [&FindingKind; 4] = [
+const OF_REPLICAS: [&Kind; 4] = [
     registry::OFFSETS_PARTITION_OFFLINE,
     registry::OFFSETS_BELOW_MIN_ISR,
     registry::OFFSETS_UNDER_REPLICATED,
     registry::OFFSETS_NO_REDUNDANCY,
 ];
 /// The findings about lag come and go with each commit, so the progress between the tables decides in their place.
-const OF_LAG: [&FindingKind; 2] = [registry::STOPPED_GROUP_LAG, registry::LAG_SKEWED];
+const OF_LAG: [&Kind; 2] = [registry::STOPPED_GROUP_LAG, registry::LAG_SKEWED];
 
 /// Turns a finding into a problem. If it has subjects that are not in `old`, the problem is `Worse` and lists only those.
-fn compare(finding: Finding, old: &BTreeSet<Subject>) -> Problem {
-    let mut problem = Problem::new(Status::Known, Fault::Finding(Box::new(finding)));
+fn compare(mut problem: Problem, old: &BTreeSet<Subject>) -> Problem {
     let is_new = |subject: &Subject| !old.contains(subject);
-    if problem.subjects.iter().any(is_new) {
-        problem.status = Status::Worse;
-        problem.subjects.retain(is_new);
-        if problem.fault.is_outage() {
+    if problem.subjects().iter().any(is_new) {
+        problem.standing = Standing::Worse;
+        problem.subjects_mut().retain(is_new);
+        if problem.kind.is_outage() {
             // An `--ignore` entry that names no partition would exempt only the partitions that were already failing.
             let confined = BTreeSet::from_iter(entries(old));
             for subject in problem
-                .subjects
+                .subjects_mut()
                 .iter_mut()
                 .filter(|one| confined.contains(&one.entry()))
             {
@@ -53,68 +51,62 @@ fn compare(finding: Finding, old: &BTreeSet<Subject>) -> Problem {
 pub fn lasting_subjects(problems: &[Problem]) -> impl Iterator<Item = Subject> {
     let findings = problems
         .iter()
-        .filter(|problem| kind(problem).is_some() && !problem.blocks_restart());
-    findings.flat_map(|problem| problem.fault.subjects())
+        .filter(|problem| problem.is_finding && !problem.holds_restart());
+    findings.flat_map(Problem::subjects)
 }
 
 /// A finding is no harm of the step if a copy from before the first has shown it.
 pub fn excuse(findings: &mut [Problem], former: &BTreeSet<Subject>) {
-    for problem in findings
-        .iter_mut()
-        .filter(|one| one.subjects.iter().all(|subject| former.contains(subject)))
-    {
-        problem.status = Status::Known;
+    for problem in findings.iter_mut().filter(|one| {
+        one.subjects()
+            .iter()
+            .all(|subject| former.contains(subject))
+    }) {
+        problem.standing = Standing::Known;
     }
 }
 
 /// Puts the errors among `findings` before `others`, and the warnings after them.
 pub fn around(findings: Vec<Problem>, others: Vec<Problem>) -> impl Iterator<Item = Problem> {
-    let is_error =
-        |problem: &Problem| kind(problem).is_some_and(|kind| kind.severity == Severity::Error);
+    let is_error = |problem: &Problem| problem.kind.severity == Severity::Error;
     let (errors, warnings): (Vec<_>, Vec<_>) = findings.into_iter().partition(is_error);
     errors.into_iter().chain(others).chain(warnings)
 }
 
 /// The groups whose lag one of these findings reports.
-pub fn lagging_groups(findings: &[Problem]) -> BTreeSet<&str> {
+pub fn lagging_groups(findings: &[Problem]) -> BTreeSet<String> {
     findings
         .iter()
-        .filter(|problem| kind(problem).is_some_and(|kind| OF_LAG.contains(&kind)))
-        .flat_map(|problem| &problem.subjects)
-        .filter_map(|subject| subject.get(Field::Group))
+        .filter(|problem| OF_LAG.contains(&problem.kind))
+        .filter_map(|problem| Some(problem.group()?.to_owned()))
         .collect()
-}
-
-fn kind(problem: &Problem) -> Option<&'static FindingKind> {
-    match &problem.fault {
-        Fault::Finding(finding) => Some(finding.kind.released()),
-        _ => None,
-    }
 }
 
 /// The errors and warnings of the second volume. Two copies show better than a finding that a broker has become silent.
 pub fn of_volumes(copies: [(&Volume, &LazyReport); 2]) -> Vec<Problem> {
     // `brokers.rs` reports a broker that is not back.
-    let is_compared =
-        |kind: &FindingKind| kind.severity != Severity::Info && !kind.is_broker_not_back();
+    let is_compared = |kind: &Kind| kind.severity != Severity::Info && !kind.is_of_pod();
     let [old, new] = copies.map(|(volume, report)| report.findings_of(volume, is_compared));
     let old = BTreeSet::from_iter(old.flat_map(|finding| finding.subjects()));
     let mut problems = Vec::from_iter(new.map(|finding| compare(finding, &old)));
-    problems.retain(|problem| {
-        problem.status == Status::Known
-            || kind(problem) != Some(registry::BROKER_STOPPED_COMMITTING)
-    });
+    problems.retain(|problem| problem.standing == Standing::Known || !problem.is_about_activity());
     // The gate names the damage of a copy. A finding may be new only because that copy lacks a file.
     let [is_old_damaged, is_new_damaged] =
         copies.map(|(volume, _)| volume.gaps().iter().any(Gap::is_damage));
     problems.retain(|problem| {
-        let is_of_gap = |kind: &FindingKind| {
-            kind.effect == Effect::Unknown || kind == registry::PRODUCER_IDS_MISSING
+        let is_of_gap = |kind: &Kind| {
+            [
+                registry::ASSIGNMENT_UNREADABLE,
+                registry::FILE_UNREADABLE,
+                registry::FOLDER_UNREADABLE,
+                registry::PRODUCER_IDS_MISSING,
+            ]
+            .contains(&kind)
         };
-        !(is_new_damaged && kind(problem).is_some_and(is_of_gap))
+        !(is_new_damaged && is_of_gap(problem.kind))
     });
     for problem in problems.iter_mut().filter(|_| is_old_damaged) {
-        problem.status = problem.status.max(Status::Unknown);
+        problem.standing = problem.standing.max(Standing::Unknown);
     }
     problems
 }
@@ -122,14 +114,16 @@ pub fn of_volumes(copies: [(&Volume, &LazyReport); 2]) -> Vec<Problem> {
 /// The offsets that remain of a topic that has vanished are no further problem.
 pub fn drop_offsets_of(topics: &BTreeSet<Arc<str>>, findings: &mut Vec<Problem>) {
     findings.retain_mut(|problem| {
-        if kind(problem) == Some(registry::OFFSET_OF_UNKNOWN_PARTITION) {
+        if problem.kind == registry::OFFSET_OF_UNKNOWN_PARTITION {
             let has_vanished = |one: &Subject| {
                 one.get(Field::Topic)
                     .is_some_and(|name| topics.contains(name))
             };
-            problem.subjects.retain(|subject| !has_vanished(subject));
+            problem
+                .subjects_mut()
+                .retain(|subject| !has_vanished(subject));
         }
-        !problem.subjects.is_empty()
+        !problem.subjects().is_empty()
     });
 }
 
@@ -143,34 +137,38 @@ pub fn of_tables(facts: TableFacts<'_>, absent: &[Problem]) -> Vec<Problem> {
     let old =
         BTreeSet::from_iter(findings(before, judged_before).flat_map(|finding| implied(&finding)));
     let is_explained = |subject: &Subject| {
-        let mut absent = absent.iter().flat_map(|problem| &problem.subjects);
+        let mut absent = absent.iter().flat_map(Problem::subjects);
         let broker = subject.get(Field::Broker);
         absent.any(|absent| broker.is_none() || absent.get(Field::Broker) == broker)
     };
     let mut problems = Vec::new();
     for finding in findings(after, judged_after) {
-        let kind = finding.kind.released();
+        let kind = finding.kind;
         // Groups are skewed by chance, and leaders after any restart, until the next preferred election.
-        let is_expected = kind == registry::COORDINATORS_SKEWED
+        let is_expected = kind.is_like(registry::COORDINATORS_SKEWED)
             && (!finding.is_skew_of_leaders()
                 || facts.shows_all_topics() && !has_preferred_leaders(after));
         let mut problem = compare(finding, &old);
-        if problem.status == Status::Worse {
+        if problem.standing == Standing::Worse {
             if OF_LAG.contains(&kind) || is_expected {
                 continue;
             }
-            if kind == registry::OFFSETS_UNDER_REPLICATED || kind == registry::COORDINATORS_SKEWED {
-                problem.subjects.retain(|subject| !is_explained(subject));
+            if kind == registry::OFFSETS_UNDER_REPLICATED
+                || kind.is_like(registry::COORDINATORS_SKEWED)
+            {
+                problem
+                    .subjects_mut()
+                    .retain(|subject| !is_explained(subject));
             }
             // With an earlier copy, the progress of any group shows whether its rebalance does harm.
             if kind == registry::IDLE_MEMBERS
                 || kind == registry::GROUP_REBALANCING && facts.earlier.is_some()
-                || kind == registry::COORDINATORS_SKEWED && has_preferred_leaders(after)
+                || kind.is_like(registry::COORDINATORS_SKEWED) && has_preferred_leaders(after)
             {
-                problem.status = Status::Changed;
+                problem.standing = Standing::Changed;
             }
         }
-        if !problem.subjects.is_empty() {
+        if !problem.subjects().is_empty() {
             problems.push(problem);
         }
     }
@@ -188,11 +186,11 @@ pub fn of_topics(
     let old = BTreeSet::from_iter(old.iter().flat_map(implied));
     let mut new = replication::of_topics(after, new, ignore);
     new.retain(|finding| finding.kind != registry::UNDER_REPLICATED);
-    let problem = |finding: Finding| {
+    let problem = |finding: Problem| {
         let is_reassignment = finding.kind == registry::REASSIGNMENT_RUNNING;
         let mut problem = compare(finding, &old);
         if is_reassignment {
-            problem.status = problem.status.max(Status::Changed);
+            problem.standing = problem.standing.max(Standing::Changed);
         }
         problem
     };
@@ -203,11 +201,11 @@ pub fn of_topics(
 pub fn of_controllers(facts: TableFacts<'_>, ignore: &mut Ignore) -> Vec<Problem> {
     let [before, after] = facts.extras;
     let old = controllers::findings(before, &mut Ignore::default());
-    let old = BTreeSet::from_iter(old.iter().flat_map(Finding::subjects));
+    let old = BTreeSet::from_iter(old.iter().flat_map(Problem::subjects));
     let new = controllers::findings(after, ignore).into_iter();
     let mut problems = Vec::from_iter(new.map(|finding| compare(finding, &old)));
     for problem in problems.iter_mut().filter(|_| before.quorum.is_none()) {
-        problem.status = problem.status.max(Status::Unknown);
+        problem.standing = problem.standing.max(Standing::Unknown);
     }
     problems
 }
@@ -222,11 +220,11 @@ fn has_preferred_leaders(tables: &Tables) -> bool {
 }
 
 /// The subjects of a finding, and those of the milder ones that it hides.
-fn implied(finding: &Finding) -> Vec<Subject> {
+fn implied(finding: &Problem) -> Vec<Subject> {
     let mut subjects = finding.subjects();
     let hidden = match OF_REPLICAS
         .iter()
-        .position(|kind| *kind == finding.kind.released())
+        .position(|kind| kind.is_like(finding.kind))
     {
         Some(at) => OF_REPLICAS.get(at..).unwrap_or_default(),
         None if finding.kind == registry::PARTITION_OFFLINE => {
@@ -234,7 +232,7 @@ fn implied(finding: &Finding) -> Vec<Subject> {
         }
         None if finding.kind == registry::BELOW_MIN_ISR => &[registry::TOO_FEW_REPLICAS],
         None if finding.kind == registry::GROUP_REBALANCING => &[registry::IDLE_MEMBERS],
-        None if finding.kind.released() == registry::COORDINATORS_SKEWED
+        None if finding.kind.is_like(registry::COORDINATORS_SKEWED)
             && !finding.is_skew_of_leaders() =>
         {
             return Vec::new();
@@ -243,7 +241,7 @@ fn implied(finding: &Finding) -> Vec<Subject> {
     };
     for subject in subjects.clone() {
         for kind in hidden {
-            let milder = subject.clone().with(Field::Code, kind.code());
+            let milder = subject.clone().of_kind(kind);
             subjects.extend([milder.clone().without(Field::Broker), milder]);
         }
     }

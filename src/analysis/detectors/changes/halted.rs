@@ -4,47 +4,73 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_input::volume::Volume;
+use orrery_model::base::duration;
+use orrery_model::base::messages::Message;
 use orrery_model::kaas::offsets::OffsetsFile;
 
-use super::problem::{CONSUMPTION_STOPPED, Fault, Problem, Status};
 use super::standstill::Positions;
+use crate::answer::Remedy;
+use crate::detectors::changes::groups_phrase;
 use crate::evidence::LAG_MIN;
 use crate::evidence::changes::progress::{
     COMMIT_MS_MAX, Change, GroupPair, MARKER_LAG, WAITING_MIN,
 };
 use crate::evidence::replicas::Replicas;
 use crate::ignore::{Field, Ignore, Subject};
+use crate::problem::{Detail, Problem, Standing};
+use crate::wording::listed_partitions;
+use crate::{keys, registry};
 
 /// A partition that has been stuck for longer, while its leader serves others, is an old fault of its application.
 const RECENT_MS: u64 = 1_800_000;
 
 #[derive(Default)]
-pub struct Halted {
+struct Halted {
     /// Each group, topic and partition.
-    pub places: BTreeSet<(Arc<str>, Arc<str>, u32)>,
+    places: BTreeSet<(Arc<str>, Arc<str>, u32)>,
     /// The leader of all these partitions, if no group advances in any that it leads.
-    pub broker: Option<u32>,
-    pub ms: u64,
+    broker: Option<u32>,
+    ms: u64,
 }
 
 impl Halted {
-    pub fn subjects(&self) -> Vec<Subject> {
-        let pairs = BTreeSet::from_iter(self.places.iter().map(|(group, topic, _)| (group, topic)));
-        Vec::from_iter(
+    fn problem(self) -> Option<Problem> {
+        let Self { places, broker, ms } = self;
+        if places.is_empty() || ms < COMMIT_MS_MAX {
+            return None;
+        }
+        let pairs = BTreeSet::from_iter(places.iter().map(|(group, topic, _)| (group, topic)));
+        let partitions =
+            BTreeSet::from_iter(places.iter().map(|(_, topic, index)| (&**topic, *index)));
+        let mut problem = Problem::of(
+            registry::CONSUMPTION_STOPPED,
+            Standing::Worse,
+            keys::WORSE_HALTED_REASON,
+        )
+        .with(
+            "rest",
+            vec![groups_phrase(BTreeSet::from_iter(
+                pairs.iter().map(|(group, _)| group),
+            ))],
+        )
+        .with("items", listed_partitions(partitions))
+        .with("time", vec![duration::approximate(ms - ms % 1_000)])
+        .headed(keys::WORSE_HALTED)
+        .followed_by(
+            broker.map(|id| Message::new(keys::WORSE_HALTED_LEADER).with("broker", id.to_string())),
+        )
+        .about(
             pairs
                 .into_iter()
                 .map(|(group, topic)| subject(group, topic)),
-        )
-    }
-
-    fn problem(self) -> Option<Problem> {
-        (!self.places.is_empty() && self.ms >= COMMIT_MS_MAX)
-            .then(|| Problem::new(Status::Worse, Fault::Halted(self)))
+        );
+        problem.repair = broker.map(|id| vec![Remedy::CheckListener(id).step()]);
+        Some(problem.detailed(Detail::Halted))
     }
 }
 
 fn subject(group: &str, topic: &str) -> Subject {
-    Subject::of_group(group, CONSUMPTION_STOPPED).with(Field::Topic, topic)
+    Subject::of_group(group, registry::CONSUMPTION_STOPPED).with(Field::Topic, topic)
 }
 
 /// An aborted transaction can leave records for good, so a lag that does not grow counts only if the leader explains it,

@@ -1,19 +1,24 @@
 //! Finds the outages of a step that have ended, and the stretches without evidence. An outage that lasts is a finding of the last copy.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use orrery_input::copy::Tool;
-use orrery_model::base::cast::u64_of;
+use orrery_model::base::cast::{u32_of, u64_of};
+use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
+use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
-use super::problem::{CONTROLLER_UNSTABLE, Fault, Problem, Status};
 use crate::answer::System;
-use crate::detectors::changes::TableFacts;
+use crate::detectors::changes::{TableFacts, places};
 use crate::evidence::changes::gaps::Sign;
 use crate::evidence::changes::interruptions::{Interruption, Interruptions};
 use crate::evidence::controllers::{Controllers, is_quorum_lost};
 use crate::evidence::replicas::{Replicas, State};
 use crate::keys;
+use crate::problem::{Problem, Standing};
+use crate::registry::{self, Kind};
+use crate::wording::{listed, listed_partitions, utc_time};
 
 /// `restarted` has the brokers with a sign of a restart in the last copy.
 pub fn problems(
@@ -40,19 +45,14 @@ pub fn problems(
             ended.entry(outage).or_default().insert(place);
         }
     }
-    let partitions = ended.into_iter().rev().map(|((kind, state), partitions)| {
-        Problem::new(status_of(kind), Fault::Interrupted { state, partitions })
-    });
+    let partitions = ended
+        .into_iter()
+        .rev()
+        .map(|((kind, state), partitions)| interrupted(status_of(kind), state, &partitions));
     // A lost quorum explains why the tools did not answer.
     let quorum = match interruptions.quorum {
         _ if is_quorum_lost(extras) => None,
-        Some(kind) => {
-            let is_certain = kind != Interruption::Suspected;
-            Some(Problem::new(
-                status_of(kind),
-                Fault::QuorumInterrupted { is_certain },
-            ))
-        }
+        Some(kind) => Some(interrupted_quorum(kind)),
         None => gap(facts, first, &interruptions),
     };
     partitions
@@ -64,6 +64,60 @@ pub fn problems(
             u64_of(interruptions.restarted.len()),
         ))
         .collect()
+}
+
+fn interrupted(
+    standing: Standing,
+    state: State,
+    partitions: &BTreeSet<(Arc<str>, u32)>,
+) -> Problem {
+    // Producers notice the partitions of their own topics.
+    let mut names = Vec::from_iter(partitions.iter().map(|(topic, index)| (&**topic, *index)));
+    names.sort_by_key(|(topic, _)| *topic == OFFSETS_TOPIC);
+    let problem = Problem::of(
+        registry::INTERRUPTED,
+        standing,
+        keys::WORSE_INTERRUPTED_REASON,
+    )
+    .with("count", u32_of(partitions.len()))
+    .with("state", <&str>::from(state))
+    .with("items", listed_partitions(names))
+    .headed(keys::WORSE_INTERRUPTED)
+    .about(places(partitions));
+    accepted_as(
+        problem,
+        if state == State::BelowMinIsr {
+            registry::BELOW_MIN_ISR
+        } else {
+            registry::PARTITION_OFFLINE
+        },
+    )
+}
+
+fn interrupted_quorum(interruption: Interruption) -> Problem {
+    let problem = Problem::of(
+        registry::INTERRUPTED,
+        status_of(interruption),
+        keys::WORSE_QUORUM_SUSPECTED,
+    )
+    .repaired_by(registry::CONTROLLER_BEHIND.step_templates());
+    accepted_as(
+        match interruption {
+            Interruption::Suspected => problem,
+            _ => problem
+                .worded(keys::WORSE_QUORUM_INTERRUPTED_REASON)
+                .headed(keys::WORSE_QUORUM_INTERRUPTED),
+        },
+        registry::QUORUM_LOST,
+    )
+}
+
+/// An entry that accepts an outage also accepts it after it has ended.
+fn accepted_as(mut problem: Problem, outage: &Kind) -> Problem {
+    for subject in problem.subjects_mut() {
+        *subject = subject.clone().stored_as(Some(outage.name));
+    }
+    problem
 }
 
 /// A gap is only a change to review if the restart of one node explains it, or if other tools have shown the cluster meanwhile.
@@ -83,29 +137,44 @@ fn gap(facts: TableFacts<'_>, first: &Replicas, interruptions: &Interruptions) -
         && (nodes, brokers) == (1, 1);
     let was_watched = gap.sign == Sign::Unanswered(Tool::Groups) && !extras.uses_exec();
     let status = match is_too_small && brokers <= 1 || was_cut_off || was_watched {
-        true => Status::Changed,
-        false => Status::Unknown,
+        true => Standing::Changed,
+        false => Standing::Unknown,
     };
-    Some(Problem::new(status, Fault::Gap(gap)))
+    let which = match gap.sign {
+        Sign::Unanswered(Tool::Groups) => "groups",
+        Sign::Unanswered(Tool::Topics) => "topics",
+        Sign::Unanswered(Tool::Quorum) => "quorum",
+        Sign::IdleLog => "log",
+    };
+    let problem = Problem::of(registry::NO_EVIDENCE, status, keys::WORSE_GAP)
+        .with("which", which)
+        .with("stamp", utc_time(gap.until_ms).unwrap_or_default())
+        .with("time", vec![duration::approximate(gap.ms - gap.ms % 1_000)]);
+    Some(
+        problem
+            .headed(keys::WORSE_NO_EVIDENCE)
+            .followed_by((gap.sign != Sign::IdleLog).then(|| keys::WORSE_GAP_SLOW_HOST.into())),
+    )
 }
 
 pub fn down_together(interruptions: &Interruptions) -> Option<Problem> {
-    let brokers = interruptions.unexplained_brokers()?.clone();
-    Some(Problem::new(Status::Worse, Fault::DownTogether(brokers)))
+    let problem = Problem::of(
+        registry::DOWN_TOGETHER,
+        Standing::Worse,
+        keys::WORSE_DOWN_TOGETHER,
+    );
+    Some(
+        problem
+            .with("items", listed(interruptions.unexplained_brokers()?))
+            .headed(keys::WORSE_TOO_MANY),
+    )
 }
 
 /// Each restart explains one change of the active controller, and its election can need a second round.
 pub fn unstable_controller(changes: u64, restarts: u64) -> Option<Problem> {
     let message = Message::new(keys::WORSE_CONTROLLER_UNSTABLE).with("count", changes);
-    (changes > restarts.max(1) + 1).then(|| {
-        Problem::new(
-            Status::Changed,
-            Fault::Change {
-                code: CONTROLLER_UNSTABLE,
-                message,
-            },
-        )
-    })
+    (changes > restarts.max(1) + 1)
+        .then(|| Problem::of(registry::CONTROLLER_UNSTABLE, Standing::Changed, message))
 }
 
 /// `stops` says how often each broker has gone down.
@@ -115,14 +184,23 @@ pub fn restarted_again(
 ) -> impl Iterator<Item = Problem> {
     let repeated = stops.into_iter().filter(|(_, count)| *count > 1);
     repeated.map(move |(id, count)| {
-        Problem::new(Status::Worse, Fault::RestartedAgain { id, count, system })
+        Problem::of(
+            registry::RESTARTED_AGAIN,
+            Standing::Worse,
+            keys::WORSE_RESTARTED_REASON,
+        )
+        .with_broker(&id)
+        .with("count", count)
+        .with("which", system.variant())
+        .headed(keys::WORSE_RESTARTED)
+        .named(id)
     })
 }
 
-const fn status_of(interruption: Interruption) -> Status {
+const fn status_of(interruption: Interruption) -> Standing {
     match interruption {
-        Interruption::Unavoidable => Status::Changed,
-        Interruption::Suspected => Status::Unknown,
-        Interruption::Avoidable => Status::Worse,
+        Interruption::Unavoidable => Standing::Changed,
+        Interruption::Suspected => Standing::Unknown,
+        Interruption::Avoidable => Standing::Worse,
     }
 }

@@ -4,24 +4,44 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::copy::Extras;
 use orrery_input::tables::Tables;
+use orrery_model::base::cast::u32_of;
 use orrery_model::kaas::ownership::View;
 
-use super::problem::{Fault, Problem, Status};
 use crate::evidence::controllers::Controllers;
+use crate::problem::{Problem, Standing};
+use crate::wording::listed;
+use crate::{keys, registry};
 
 /// A broker reads the number of offsets partitions when it starts, and hashes the group ids by it.
 pub fn grown_offsets_topic(tables: [&Tables; 2]) -> Option<Problem> {
     let [before, after] = tables.map(|tables| Some(tables.offsets_topic.as_ref()?.count?.get()));
     let (before, after) = before.zip(after)?;
-    (before < after)
-        .then(|| Problem::new(Status::Worse, Fault::OffsetsTopicGrown { before, after }))
+    (before < after).then(|| {
+        Problem::of(
+            registry::OFFSETS_TOPIC_GROWN,
+            Standing::Worse,
+            keys::WORSE_GROWN_REASON,
+        )
+        .with("before", before)
+        .with("after", after)
+        .headed(keys::WORSE_GROWN)
+    })
 }
 
 pub fn removed_voters(extras: [&Extras; 2]) -> Option<Problem> {
     let [before, after] = extras.map(|extras| Some(Controllers::of(extras)?.voters));
     let (before, after) = before.zip(after)?;
-    (after.len() < before.len())
-        .then(|| Problem::new(Status::Worse, Fault::VotersRemoved { before, after }))
+    (after.len() < before.len()).then(|| {
+        Problem::of(
+            registry::VOTERS_REMOVED,
+            Standing::Worse,
+            keys::WORSE_VOTERS_REASON,
+        )
+        .with("before", listed(&before))
+        .with("after", listed(&after))
+        .headed(keys::WORSE_VOTERS)
+        .with_out_of_sync(Vec::from_iter(&before - &after), Vec::new())
+    })
 }
 
 /// One problem for each kaas broker that leads partitions, although the assignment does not list it.
@@ -46,10 +66,25 @@ pub fn unlisted_leaders(views: [&View; 2]) -> impl Iterator<Item = Problem> {
             .get(&broker)
             .is_some_and(|former| partitions.is_subset(former));
         let status = if is_known {
-            Status::Known
+            Standing::Known
         } else {
-            Status::Worse
+            Standing::Worse
         };
-        Problem::new(status, Fault::UnlistedLeader { broker, partitions })
+        Problem::of(
+            registry::UNLISTED_LEADER,
+            status,
+            keys::WORSE_UNLISTED_LEADER_REASON,
+        )
+        .with_broker(&broker)
+        .with("count", u32_of(partitions.len()))
+        .with(
+            "items",
+            listed(
+                partitions
+                    .iter()
+                    .map(|(topic, index)| format!("{topic}/{index}")),
+            ),
+        )
+        .headed(keys::WORSE_UNLISTED_LEADER)
     })
 }

@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
-use super::problem::{Fault, LogDamage, Problem, Status};
-use crate::answer::System;
+use crate::answer::{Known, Remedy, System, shared, steps_of};
 use crate::detectors::changes::TableFacts;
 use crate::evidence::LAG_MIN;
 use crate::evidence::changes::deletions::Proof;
@@ -15,7 +15,18 @@ use crate::evidence::changes::progress::paired_rows;
 use crate::evidence::changes::topics::LostTopics;
 use crate::evidence::replicas::Replicas;
 use crate::ignore::{Field, Ignore, Subject};
-use crate::keys;
+use crate::problem::{Detail, Problem, Standing};
+use crate::wording::{listed, listed_partitions};
+use crate::{keys, registry};
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, strum::IntoStaticStr)]
+#[strum(serialize_all = "lowercase")]
+enum LogDamage {
+    /// The topic has a new id.
+    Recreated,
+    Truncated,
+    Offline,
+}
 
 /// One problem for each kind of damage to a topic, however many groups show it.
 pub fn problems(facts: TableFacts<'_>, replicas: &Replicas) -> impl Iterator<Item = Problem> {
@@ -54,12 +65,30 @@ pub fn problems(facts: TableFacts<'_>, replicas: &Replicas) -> impl Iterator<Ite
         partitions.insert(*partition);
     }
     damaged.into_iter().map(|((damage, topic), partitions)| {
-        let fault = Fault::Log {
-            damage,
-            topic,
-            partitions,
+        let (kind, steps) = match damage {
+            LogDamage::Recreated => (registry::LOG_TRUNCATED, steps_of(shared::RESEND_RECORDS)),
+            LogDamage::Truncated => (
+                registry::LOG_TRUNCATED,
+                registry::LOG_TRUNCATED.step_templates(),
+            ),
+            LogDamage::Offline => (
+                registry::PARTITION_OFFLINE,
+                vec![Remedy::StartBrokers(Vec::new()).step()],
+            ),
         };
-        Problem::new(Status::Worse, fault)
+        Problem::of(kind, Standing::Worse, keys::WORSE_LOG_REASON)
+            .with("code", kind.name)
+            .with("topic", &*topic)
+            .headed(keys::WORSE_LOG)
+            .with("which", <&str>::from(damage))
+            .with(
+                "items",
+                listed_partitions(partitions.iter().map(|index| (&*topic, *index))),
+            )
+            .named(&*topic)
+            .about_each(Field::Topic, [&topic])
+            .detailed(Detail::Log)
+            .repaired_by(steps)
     })
 }
 
@@ -71,20 +100,28 @@ pub fn deleted_records(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
         .unread()
         .filter(|((group, _), ..)| before.groups.contains_key(&**group));
     unread.map(|((group, topic), proof, partitions)| {
-        let fault = Fault::Deleted {
-            group: group.clone(),
-            topic: topic.clone(),
-            partitions: partitions.clone(),
-            is_seen: proof != Proof::Pace,
+        let standing = if proof == Proof::Old {
+            Standing::Known
+        } else {
+            Standing::Worse
         };
-        Problem::new(
-            if proof == Proof::Old {
-                Status::Known
-            } else {
-                Status::Worse
-            },
-            fault,
-        )
+        let key = if proof == Proof::Pace {
+            keys::WORSE_BACKLOG_DELETED
+        } else {
+            keys::WORSE_DELETED_REASON
+        };
+        Problem::of(registry::RECORDS_DELETED, standing, key)
+            .with("group", &**group)
+            .with(
+                "count",
+                partitions.values().copied().fold(0, u64::saturating_add),
+            )
+            .with(
+                "items",
+                listed_partitions(partitions.keys().map(|index| (&**topic, *index))),
+            )
+            .headed(keys::WORSE_DELETED)
+            .about([Subject::of(Field::Group, group.clone()).with(Field::Topic, topic.clone())])
     })
 }
 
@@ -123,13 +160,26 @@ pub fn unless_exempt(
     system: System,
     ignore: &mut Ignore,
 ) -> Option<Problem> {
-    let subject = Subject::of(Field::Code, crate::answer::HarmKind::TopicLost.code());
+    let subject = Subject::of(Field::Code, registry::TOPIC_LOST.name);
     names.retain(|name| !ignore.exempt(&subject.clone().with(Field::Topic, name.clone())));
-    let is_any = !names.is_empty();
-    let fault = Fault::Topics {
-        names,
-        is_wiped,
-        system,
-    };
-    is_any.then(|| Problem::new(Status::Worse, fault))
+    let steps = Known {
+        system: Some(system),
+        ..Known::default()
+    }
+    .steps(registry::TOPIC_LOST.steps);
+    let problem = Problem::of(
+        registry::TOPIC_LOST,
+        Standing::Worse,
+        keys::WORSE_TOPICS_REASON,
+    )
+    .with("which", system.variant())
+    .with("count", u32_of(names.len()))
+    .with("items", listed(&names))
+    .with("wiped", u32::from(is_wiped));
+    (!names.is_empty()).then(|| {
+        problem
+            .headed(keys::WORSE_TOPICS)
+            .about_each(Field::Topic, &names)
+            .repaired_by(steps)
+    })
 }

@@ -1,45 +1,6 @@
-//! The condition `worse`: what a step has made worse, apart from what the first copy already had.
+//! The detectors that compare snapshots: what a step has made worse, apart from what the first snapshot already had.
 //!
-//! The gate fails if a problem has the status `Worse`. Otherwise it cannot tell if a problem is
-//! `Unknown`, or if the copies are incomplete or reversed. Otherwise it passes. Exempt problems do not
-//! count. Problems of one status are ordered as in this table, and the conclusion is the first.
-//!
-//! | Code | In the second copy | Decided in |
-//! |---|---|---|
-//! | `topic-lost` | A topic is gone or has a new id | `logs.rs` |
-//! | `log-truncated` | A log end offset is lower | `logs.rs` |
-//! | `records-deleted` | A log starts after a committed offset | `changes/deletions.rs` |
-//! | `offset-lost`, `offset-reset` | A committed offset is gone or lower | `changes/history.rs` |
-//! | `rollout-unfinished` | Kubernetes has pods of kaas left to create, replace or delete | `rollout.rs` |
-//! | `partition-offline`, `below-min-isr` | A partition is described without a leader, or refuses writes | `findings.rs` |
-//! | `offsets-topic-grown` | `__consumer_offsets` has more partitions | `layout.rs` |
-//! | `partition-offline`, `below-min-isr`, `quorum-lost` | An outage during the step has ended | `interruptions.rs` |
-//! | `no-evidence`, `restarted-again`, `down-together` | Kafka's tools hung, or brokers were down more than the step explains | `interruptions.rs` |
-//! | `volume-went-back` | The volume is older, although the copy is later | `volumes.rs` |
-//! | `broker-not-back` | A broker is not alive, not in sync or not leading | `brokers.rs` |
-//! | `brokers-removed` | A scale-down has removed kaas brokers | `brokers.rs` |
-//! | `unlisted-leader` | A kaas broker that is not listed leads partitions | `layout.rs` |
-//! | `quorum-lost`, `controller-behind` | Controllers of Kafka are down or behind | `findings.rs` |
-//! | `under-replicated` | A replica of another topic is not in sync | `replicas.rs` |
-//! | `producer-ids-reset` | The next producer id of a kaas broker is lower | `changes/counters.rs` |
-//! | `partition-offline` | A log end offset is gone | `logs.rs` |
-//! | That of a finding | `analyze` finds an error | `findings.rs` |
-//! | `consumption-stopped`, `progress-unknown`, `lag-grew`, `behind` | A group does not keep up with a topic | `consumption.rs` |
-//! | `broker-stopped-committing`, `commits-stopped`, `times-unknown` | A live kaas broker or its groups store no commits | `silence.rs` |
-//! | `partition-stopped` | A partition stands still for all its readers | `standstill.rs` |
-//! | `consumption-stopped` | A running kaas group has stopped in a partition | `halted.rs` |
-//! | `voters-removed` | The quorum has fewer voters | `layout.rs` |
-//! | `dangerous-setting`, `unexplained-difference`, those of routine | A value differs, and no restart explains that | `differing.rs` |
-//! | `partitions-added`, `partitions-unread` | A group has offsets in further partitions of a topic, or lacks new ones | `added.rs` |
-//! | `backlog-vanished`, `writes-stopped` | Reads are far faster than before the step, or writes far slower | `traffic.rs` |
-//! | `controller-unstable` | The controller has changed more often than nodes have restarted | `interruptions.rs` |
-//! | `moved-without-restart` | kaas groups have moved, and no pod has restarted | `volumes.rs` |
-//! | `idle-group-moved` | A kaas group has a new coordinator and no new commit | `volumes.rs` |
-//! | That of a finding | `analyze` finds a warning | `findings.rs` |
-//! | `replicas-reduced` | Partitions of Kafka have fewer replicas | `replicas.rs` |
-//! | `transaction-state-lost` | kaas no longer has the state of a transactional id, or has an older one | `changes/counters.rs` |
-//! | `offsets-at-risk` | A running kaas group has moved between two distant copies | `changes/moves.rs` |
-//! | `not-compared`, `brokers-unknown` | A group's offsets, or the brokers, cannot be compared | `tables.rs`, `volumes.rs` |
+//! `volumes.rs` and `tables.rs` list them for kaas and for Kafka. Problems with one standing keep the order of that list.
 
 mod added;
 pub mod baseline;
@@ -51,10 +12,10 @@ pub mod halted;
 mod interruptions;
 mod layout;
 mod logs;
-pub mod problem;
+
 mod replicas;
 mod rollout;
-mod sentences;
+
 mod silence;
 mod standstill;
 mod tables;
@@ -63,14 +24,15 @@ mod volumes;
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
+use std::sync::Arc;
 
 use orrery_input::copy::{Extras, Rollout};
 use orrery_input::tables::Tables;
-use orrery_model::base::messages::Message;
+use orrery_model::base::messages::{Key, Message};
 use orrery_model::localize_fields;
 use serde::Serialize;
 
-use self::problem::{Fault, Problem};
+use crate::answer::sentence;
 use crate::evidence::changes::counters::Counters;
 use crate::evidence::changes::deletions::Deletions;
 use crate::evidence::changes::gaps::Gaps;
@@ -80,12 +42,17 @@ use crate::evidence::changes::tables::TableChanges;
 use crate::evidence::changes::trend::GroupLag;
 use crate::evidence::coverage::Coverage;
 use crate::gate::Gate;
-use crate::ignore::{Ignore, Subject, entries};
+use crate::ignore::{Field, Ignore, Subject, entries};
 use crate::keys;
+use crate::problem::{Detail, Problem, Standing};
 use crate::redact::Redaction;
+use crate::registry::{self, Kind};
+use crate::wording::listed_groups;
 
 pub use self::consumption::Consumption;
-pub use self::problem::Status;
+
+/// If a problem is in more topics than this, one entry of `--ignore` stands for all.
+const TOPICS_NAMED_MAX: usize = 5;
 
 /// A gate's reasons name at most this many problems of each status.
 const REASONS_MAX: usize = 20;
@@ -114,7 +81,7 @@ pub struct Regressions {
 /// A problem as the JSON result lists it.
 #[derive(Clone, Debug, Serialize)]
 pub struct ProblemReport {
-    pub status: Status,
+    pub status: Standing,
     pub code: &'static str,
     #[serde(serialize_with = "Message::as_text")]
     pub text: Message,
@@ -132,63 +99,77 @@ impl Regressions {
         others: impl Iterator<Item = Problem>,
         ignore: &mut Ignore,
     ) {
-        for (first, count) in by_topic(&offsets.lost).chain(by_topic(&offsets.reset)) {
-            let first = first.clone();
+        for (kind, changes) in [
+            (registry::OFFSET_LOST, &offsets.lost),
+            (registry::OFFSET_RESET, &offsets.reset),
+        ] {
             self.problems
-                .push(Problem::new(Status::Worse, Fault::Offsets { first, count }));
+                .extend(by_topic(changes).map(|(first, count)| {
+                    let message = Message::new(keys::WORSE_OFFSETS)
+                        .with("code", kind.name)
+                        .with("group", &*first.group_id)
+                        .with("topic", &*first.topic)
+                        .with("count", count);
+                    Problem::of(kind, Standing::Worse, sentence(message))
+                        .about([first.subject(kind)])
+                }));
         }
         for mut problem in others {
-            problem.subjects.retain(|subject| !ignore.exempt(subject));
-            if !problem.subjects.is_empty() {
+            problem
+                .subjects_mut()
+                .retain(|subject| !ignore.exempt(subject));
+            if !problem.subjects().is_empty() {
                 self.problems.push(problem);
             }
         }
-        self.problems.sort_by_key(|Problem { status, fault, .. }| {
-            let rank = (*status == Status::Changed).then(|| fault.rank());
-            (*status, !fault.loses_records(), rank)
+        self.problems.sort_by_key(|Problem { standing, kind, .. }| {
+            let review =
+                (*standing == Standing::Changed).then(|| (!can_harm(kind), is_routine(kind)));
+            (*standing, !kind.loses_records(), review)
         });
         let Coverage { read, assumed, .. } = &mut self.coverage;
         read.push(Message::new(keys::COVERAGE_OFFSETS).with("count", offsets.compared));
         assumed.push(keys::GATE_OFFSETS_REPLACED.into());
     }
 
-    pub fn with(&self, status: Status) -> impl Iterator<Item = &Problem> {
+    pub fn with(&self, status: Standing) -> impl Iterator<Item = &Problem> + Clone {
         self.problems
             .iter()
-            .filter(move |problem| problem.status == status)
+            .filter(move |problem| problem.standing == status)
     }
 
     pub fn gate(&self) -> Gate {
         let texts = |status| {
             let problems = self.with(status).take(REASONS_MAX);
-            problems.map(|problem| self.redacted(problem.fault.message()))
+            problems.map(|problem| self.redacted(problem.cited()))
         };
         let mut coverage = self.coverage.clone();
-        coverage.missing.extend(texts(Status::Unknown));
+        coverage.missing.extend(texts(Standing::Unknown));
         coverage.assumed.extend_from_slice(&self.limits);
-        Gate::new(texts(Status::Worse).collect(), coverage)
+        Gate::new(texts(Standing::Worse).collect(), coverage)
     }
 
     /// Whether nothing but running consumers keeps a step from starting.
     pub fn awaits_only_consumers(&self) -> bool {
-        let is_running = |one: &Problem| matches!(one.fault, Fault::StillRunning(_));
+        let is_running = |one: &Problem| one.standing == Standing::Risked;
         self.coverage.missing.is_empty() && matches!(&*self.problems, [one] if is_running(one))
     }
 
     /// What would have to be exempt for a pass.
-    pub fn culprits(&self) -> impl Iterator<Item = &Subject> {
-        self.open().flat_map(|problem| &problem.subjects)
+    pub fn culprits(&self) -> impl Iterator<Item = Subject> {
+        self.open().flat_map(Problem::subjects)
     }
 
     /// The problems that keep the gate from passing.
     pub fn open(&self) -> impl Iterator<Item = &Problem> {
-        self.with(Status::Worse).chain(self.with(Status::Unknown))
+        self.with(Standing::Worse)
+            .chain(self.with(Standing::Unknown))
     }
 
     /// The change of kaas' `StatefulSet` that keeps the gate from passing.
     pub fn unfinished_rollout(&self) -> Option<&Rollout> {
-        self.open().find_map(|problem| match &problem.fault {
-            Fault::Rollout(rollout) => Some(rollout),
+        self.open().find_map(|problem| match &problem.detail {
+            Detail::Rollout(rollout) => Some(&**rollout),
             _ => None,
         })
     }
@@ -200,10 +181,10 @@ impl Regressions {
 
     pub fn reports(&self) -> Vec<ProblemReport> {
         let report = |problem: &Problem| ProblemReport {
-            status: problem.status,
-            code: problem.fault.code(),
-            text: self.redacted(problem.fault.message()),
-            ignore: entries(&problem.subjects),
+            status: problem.standing,
+            code: problem.kind.name,
+            text: self.redacted(problem.cited()),
+            ignore: entries(&problem.subjects()),
         };
         self.problems.iter().map(report).collect()
     }
@@ -214,9 +195,9 @@ impl Regressions {
         }
         // A list of changes would name their subjects.
         for problem in &mut self.problems {
-            problem
-                .subjects
-                .retain(|_| problem.status != Status::Changed);
+            if problem.standing == Standing::Changed {
+                problem.subjects_mut().clear();
+            }
         }
         self.redaction = Some(redaction.clone());
     }
@@ -255,4 +236,74 @@ impl TableFacts<'_> {
         let [_, after] = self.extras;
         after.under_replicated.is_some()
     }
+}
+
+/// A change to review in the listed `items`, if there are any.
+fn change(kind: &'static Kind, key: Key, items: Option<String>) -> Option<Problem> {
+    Some(Problem::of(
+        kind,
+        Standing::Changed,
+        Message::new(key).naming("items", items?)?,
+    ))
+}
+
+/// The doubt whether these groups skip records, if there are any.
+fn maybe_skipped<'a>(
+    kind: &'static Kind,
+    key: Key,
+    ids: impl Iterator<Item = &'a str>,
+) -> Option<Problem> {
+    let ids = BTreeSet::from_iter(ids);
+    let problem = Problem::of(kind, Standing::Unknown, key).with("items", listed_groups(&ids)?);
+    Some(
+        problem
+            .headed(keys::WORSE_MAYBE_SKIPPED)
+            .about_each(Field::Group, ids),
+    )
+}
+
+fn not_compared(group: &str) -> Problem {
+    Problem::of(
+        registry::NOT_COMPARED,
+        Standing::Unknown,
+        keys::WORSE_NOT_COMPARED,
+    )
+    .with_group(group)
+}
+
+/// The changes that are reviewed first.
+fn can_harm(kind: &Kind) -> bool {
+    use registry::{BACKLOG_VANISHED, CONTROLLER_UNSTABLE, DANGEROUS_SETTING, PARTITION_STOPPED};
+    [
+        DANGEROUS_SETTING,
+        PARTITION_STOPPED,
+        BACKLOG_VANISHED,
+        CONTROLLER_UNSTABLE,
+    ]
+    .contains(&kind)
+}
+
+/// Whether it is what other teams do while a step runs.
+pub fn is_routine(kind: &Kind) -> bool {
+    use registry::{GROUP_ADDED, GROUP_REMOVED, MEMBERS_CHANGED, TOPIC_ADDED, TRANSACTION_ADDED};
+    [
+        TOPIC_ADDED,
+        GROUP_ADDED,
+        GROUP_REMOVED,
+        MEMBERS_CHANGED,
+        TRANSACTION_ADDED,
+    ]
+    .contains(&kind)
+}
+
+/// The groups, for a sentence whose `items` are other names.
+fn groups_phrase(ids: impl IntoIterator<Item = impl AsRef<str>>) -> Message {
+    Message::new(keys::DIFFERS_TEXT).with("items", listed_groups(ids).unwrap_or_default())
+}
+
+/// A subject for each partition.
+fn places(partitions: &BTreeSet<(Arc<str>, u32)>) -> impl Iterator<Item = Subject> {
+    partitions
+        .iter()
+        .map(|(topic, index)| Subject::partition(topic, *index).naming_partition())
 }

@@ -5,12 +5,14 @@ use std::sync::Arc;
 
 use orrery_model::base::cast::u32_of;
 
-use super::problem::{Fault, Problem, Status};
-use crate::answer::Assigned;
-use crate::detectors::changes::TableFacts;
-use crate::detectors::kafka::replication::subject_of_replica;
+use crate::answer::{Assigned, Remedy};
+use crate::detectors::changes::{TOPICS_NAMED_MAX, TableFacts};
+use crate::detectors::kafka::replication::{subject_of_replica, subject_of_replicas};
 use crate::evidence::replicas::{Partition, Replicas, missing};
-use crate::ignore::{Ignore, Subject};
+use crate::ignore::{Field, Ignore, Subject};
+use crate::problem::{Detail, Problem, Standing};
+use crate::wording::listed_partitions;
+use crate::{keys, registry};
 
 /// One problem for each broker and status, without the brokers that are `absent` altogether.
 pub fn problems(
@@ -22,39 +24,54 @@ pub fn problems(
     let ([old, new], [old_extras, _]) = (replicas.map(lagging), facts.extras);
     let mut brokers = BTreeMap::<_, BTreeSet<_>>::new();
     for replica @ (broker, topic, partition) in new {
-        let is_absent = absent.iter().any(|problem| {
-            matches!(problem.fault, Fault::KafkaBroker { id, is_unsynced: true, .. } if id == broker)
-        });
+        let is_absent = absent
+            .iter()
+            .any(|problem| problem.facts().out_of_sync == [broker]);
         let status = if is_absent || ignore.exempt(&subject_of_replica(broker, (topic, partition)))
         {
             continue;
         } else if old.contains(&replica) {
-            Status::Known
+            Standing::Known
         } else if old_extras.under_replicated.is_some() || old_extras.topics.contains_key(topic) {
-            Status::Worse
+            Standing::Worse
         } else {
-            Status::Unknown
+            Standing::Unknown
         };
         brokers
             .entry((status, broker))
             .or_default()
             .insert((topic.clone(), partition));
     }
-    let problem = |((status, broker), partitions): (_, BTreeSet<(Arc<str>, u32)>)| {
+    let problem = |((status, broker), partitions): ((_, u32), BTreeSet<(Arc<str>, u32)>)| {
         let [_, now] = replicas;
-        let throttles = now.throttles_of(&partitions.iter().map(|(topic, _)| &**topic).collect());
-        let mut problem = Problem::new(
-            status,
-            Fault::Replicas {
-                broker,
-                partitions,
-                throttles,
-            },
-        );
+        let topics = BTreeSet::from_iter(partitions.iter().map(|(topic, _)| &**topic));
+        let places = || partitions.iter().map(|(topic, index)| (&**topic, *index));
+        let subjects = match topics.len() <= TOPICS_NAMED_MAX {
+            true => Vec::from_iter(
+                topics
+                    .iter()
+                    .map(|topic| subject_of_replicas(broker, Some(topic))),
+            ),
+            false => vec![subject_of_replicas(broker, None)],
+        };
+        let mut problem = Problem::of(registry::UNDER_REPLICATED, status, keys::WORSE_REPLICAS)
+            .with_broker(&broker.to_string())
+            .with("state", "lagging")
+            .headed(keys::WORSE_BROKER)
+            .with("items", listed_partitions(places()))
+            .named(broker.to_string())
+            .about(subjects)
+            .with_out_of_sync(vec![broker], now.throttles_of(&topics))
+            .repaired_by([Remedy::StartBrokers(vec![broker]).step()])
+            .detailed(Detail::Replicas(
+                places()
+                    .map(|place| subject_of_replica(broker, place))
+                    .collect(),
+            ));
         // An entry without a partition would accept only what the broker was lacking before.
-        if status != Status::Known && old.iter().any(|(id, ..)| *id == broker) {
+        if status != Standing::Known && old.iter().any(|(id, ..)| *id == broker) {
             let each = problem.subjects_by_partition().into_iter();
-            problem.subjects = each.map(Subject::naming_partition).collect();
+            *problem.subjects_mut() = each.map(Subject::naming_partition).collect();
         }
         problem
     };
@@ -95,15 +112,18 @@ pub fn reduced([old, new]: [&Replicas; 2], is_redacted: bool) -> impl Iterator<I
     topics
         .into_iter()
         .map(|(topic, ((after, before), former))| {
-            Problem::new(
-                Status::Worse,
-                Fault::FewerReplicas {
-                    topic,
-                    before,
-                    after,
-                    former,
-                },
+            Problem::of(
+                registry::REPLICAS_REDUCED,
+                Standing::Worse,
+                keys::WORSE_FEWER_REPLICAS_REASON,
             )
+            .with("topic", &*topic)
+            .with("before", before)
+            .with("after", after)
+            .headed(keys::WORSE_FEWER_REPLICAS)
+            .named(&*topic)
+            .about_each(Field::Topic, [&topic])
+            .detailed(Detail::FormerReplicas(former))
         })
 }
 

@@ -14,18 +14,21 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::volume::{GroupFile, Volume};
+use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
 
-use super::problem::{Fault, Problem, Status};
+use crate::answer::Remedy;
+use crate::detectors::changes::change;
 use crate::difference::Inputs;
 use crate::evidence::changes::offsets::OffsetDiff;
 use crate::evidence::changes::progress::COMMIT_MS_MAX;
 use crate::evidence::clock::Clock;
 use crate::ignore::Ignore;
-use crate::keys;
+use crate::problem::{Problem, Standing};
 use crate::wording::listed_groups;
+use crate::{keys, registry};
 
 /// Hardly any step of a rollout takes longer than this.
 const STEP_MS_MAX: i64 = 900_000;
@@ -71,19 +74,31 @@ pub fn silent_brokers(
         .iter()
         .filter(|(id, activity)| is_silent(id, activity, view, second, commits.now_ms));
     let problems = silent.filter_map(|(id, activity)| {
-        let fault = Fault::SilentBroker {
-            id: (*id).to_owned(),
-            is_ready: is_ready(inputs, id),
-            age_ms: commits
-                .now_ms
-                .saturating_sub(activity.last_write_ms?)
-                .unsigned_abs(),
-            groups: listed_groups(&activity.active)?,
+        let (kind, headline, remedy) = match is_ready(inputs, id) {
+            true => (
+                registry::GROUPS_STOPPED_COMMITTING,
+                keys::WORSE_NO_COMMITS,
+                Remedy::CheckConsumers,
+            ),
+            false => (
+                registry::BROKER_STOPPED_COMMITTING,
+                keys::WORSE_FROZEN,
+                Remedy::CheckBroker(id),
+            ),
         };
-        Some(Problem::new(commits.status(activity)?, fault))
+        let age_ms = commits
+            .now_ms
+            .saturating_sub(activity.last_write_ms?)
+            .unsigned_abs();
+        let problem = Problem::of(kind, commits.status(activity)?, keys::WORSE_SILENT)
+            .with_broker(id)
+            .headed(headline)
+            .with("age", vec![duration::approximate(age_ms)])
+            .with("items", listed_groups(&activity.active)?);
+        Some(problem.named(*id).repaired_by([remedy.step()]))
     });
-    let stopped = Problem::change(
-        "commits-stopped",
+    let stopped = change(
+        registry::COMMITS_STOPPED,
         keys::WORSE_SILENT_GROUPS,
         listed_groups(&commits.stopped),
     );
@@ -160,13 +175,13 @@ impl<'v> Commits<'v> {
     }
 
     /// What the silence of a broker means for the gate. `None` if it is no problem.
-    fn status(&self, broker: &Activity<'_>) -> Option<Status> {
+    fn status(&self, broker: &Activity<'_>) -> Option<Standing> {
         match broker.active.len() {
-            1.. if !self.is_dated && !broker.has_advanced => Some(Status::Unknown),
-            2.. => Some(Status::Worse),
-            1 if !self.has_writer && self.active_groups() > 1 => Some(Status::Worse),
+            1.. if !self.is_dated && !broker.has_advanced => Some(Standing::Unknown),
+            2.. => Some(Standing::Worse),
+            1 if !self.has_writer && self.active_groups() > 1 => Some(Standing::Worse),
             1 if self.has_writer || broker.has_advanced || self.shows_activity => {
-                Some(Status::Unknown)
+                Some(Standing::Unknown)
             }
             _ => None,
         }

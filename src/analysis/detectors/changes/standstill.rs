@@ -7,13 +7,18 @@
 //! A volume shows only commits. There, a partition with a single reader is only named too, like a single group that stops.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use orrery_input::copy::Extras;
 use orrery_input::tables::Tables;
 use orrery_input::volume::Volume;
+use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
 
-use super::problem::{Fault, Problem, Status};
+use crate::detectors::changes::places;
+use crate::problem::{Problem, Standing};
+use crate::wording::listed_partitions;
+use crate::{keys, registry};
 
 const DROP: u64 = 5;
 const NAMED_MIN: u64 = 10;
@@ -112,7 +117,7 @@ pub fn problems([earlier, before, after]: [&Positions<'_>; 3]) -> Vec<Problem> {
         for (index, own) in &advances {
             if let Some(status) = topic_advances.status(*own, times_ms) {
                 let status = if after.read_by_one.contains(&(topic, *index)) {
-                    Status::Changed
+                    Standing::Changed
                 } else {
                     status
                 };
@@ -123,11 +128,20 @@ pub fn problems([earlier, before, after]: [&Positions<'_>; 3]) -> Vec<Problem> {
             }
         }
     }
-    Vec::from_iter(
-        found
-            .into_iter()
-            .map(|(status, partitions)| Problem::new(status, Fault::Standstill(partitions))),
-    )
+    Vec::from_iter(found.into_iter().map(|(status, partitions)| {
+        let names = partitions
+            .iter()
+            .map(|(topic, index): &(Arc<str>, u32)| (&**topic, *index));
+        Problem::of(
+            registry::PARTITION_STOPPED,
+            status,
+            keys::WORSE_STANDSTILL_REASON,
+        )
+        .with("count", u32_of(partitions.len()))
+        .with("items", listed_partitions(names))
+        .headed(keys::WORSE_STANDSTILL)
+        .about(places(&partitions))
+    }))
 }
 
 /// The partitions of one topic.
@@ -147,7 +161,7 @@ impl Advances {
     }
 
     /// A burst in another partition predicts no more than the own earlier pace.
-    fn status(&self, own: Advance, times_ms: Option<(u64, u64)>) -> Option<Status> {
+    fn status(&self, own: Advance, times_ms: Option<(u64, u64)>) -> Option<Standing> {
         let at_pace = times_ms
             .and_then(|(former_ms, ms)| own.former.saturating_mul(ms).checked_div(former_ms));
         if own.former == 0
@@ -170,11 +184,11 @@ impl Advances {
                 .clone()
                 .any(|other| in_step.contains(&other.former) && is_still_beside(other, FAILED_MIN))
         {
-            return Some(Status::Worse);
+            return Some(Standing::Worse);
         }
         others
             .any(|other| is_still_beside(other, NAMED_MIN))
-            .then_some(Status::Changed)
+            .then_some(Standing::Changed)
     }
 }
 
@@ -183,7 +197,7 @@ mod tests {
     use super::*;
 
     /// The status of partition 0, for the advances of each partition in two intervals of a minute.
-    fn status(advances: &[(u64, u64)]) -> Option<Status> {
+    fn status(advances: &[(u64, u64)]) -> Option<Standing> {
         let all = Vec::from_iter(
             advances
                 .iter()
@@ -194,13 +208,13 @@ mod tests {
 
     #[test]
     fn only_a_steady_partition_that_stops_beside_another_fails() {
-        assert_eq!(status(&[(100, 5), (102, 99)]), Some(Status::Worse));
-        assert_eq!(status(&[(100, 0), (40, 160)]), Some(Status::Changed));
-        assert_eq!(status(&[(15, 0), (15, 17)]), Some(Status::Changed));
+        assert_eq!(status(&[(100, 5), (102, 99)]), Some(Standing::Worse));
+        assert_eq!(status(&[(100, 0), (40, 160)]), Some(Standing::Changed));
+        assert_eq!(status(&[(15, 0), (15, 17)]), Some(Standing::Changed));
         // Two batches of one size have happened to go to these two partitions.
         assert_eq!(
             status(&[(100, 0), (100, 100), (0, 100), (0, 0)]),
-            Some(Status::Changed)
+            Some(Standing::Changed)
         );
         for harmless in [
             [(100, 0), (100, 0)],

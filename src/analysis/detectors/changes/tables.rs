@@ -4,16 +4,16 @@ use std::collections::BTreeSet;
 
 use orrery_input::tables::Group;
 use orrery_model::base::duration;
+use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 
-use super::problem::{Fault, Problem, Status};
 use super::standstill::{self, Positions};
 use super::{
     Consumption, Regressions, added, brokers, differing, findings, interruptions, layout, logs,
     replicas, traffic,
 };
 use crate::answer::sentence;
-use crate::detectors::changes::TableFacts;
+use crate::detectors::changes::{TableFacts, not_compared};
 use crate::evidence::changes::differences;
 use crate::evidence::changes::progress::COMMIT_MS_MAX;
 use crate::evidence::changes::reading::{cut_group, is_uncut};
@@ -21,9 +21,10 @@ use crate::evidence::lacking_tables::unchecked;
 use crate::evidence::replicas::{Replicas, missing};
 use crate::evidence::unseen;
 use crate::ignore::Ignore;
-use crate::keys;
+use crate::problem::{Problem, Standing};
 use crate::tables::{GroupData, Unchecked};
 use crate::wording::{counted, listed_groups};
+use crate::{keys, registry};
 
 impl Regressions {
     /// `consumption` has an item for each of the groups in `facts`.
@@ -56,7 +57,7 @@ impl Regressions {
         let (brokers, followers) = brokers::of_tables(facts.judged, both, facts.shows_all_topics());
         let absent = brokers
             .iter()
-            .filter_map(|problem| problem.fault.kafka_broker());
+            .filter_map(|problem| problem.broker()?.parse().ok());
         let interruptions =
             interruptions::problems(facts, both, followers.iter().copied().chain(absent));
         worse.followers = followers;
@@ -83,9 +84,8 @@ impl Regressions {
             }
             for lagging in consumption.lagging {
                 // A backlog that a finding reports is not listed a second time.
-                let status = lagging.case.status();
-                if status != Status::Known || !reported.contains(group.id.as_str()) {
-                    progress.push(Problem::new(status, Fault::Lagging(lagging)));
+                if lagging.standing != Standing::Known || !reported.contains(group.id.as_str()) {
+                    progress.push(lagging);
                 }
             }
         }
@@ -140,7 +140,7 @@ impl Regressions {
         let ([old, new], [_, after], [_, extras]) =
             (facts.judged.map(unchecked), facts.whole, facts.extras);
         for check in new {
-            // Unread lines are among the gaps already, and a missing topic is `Fault::BrokersUnknown`.
+            // Unread lines are among the gaps already, and a missing topic is `brokers-unknown`.
             if check.is_unread() || matches!(check, Unchecked::Topic) {
                 continue;
             }
@@ -257,14 +257,27 @@ fn doubts(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
                 .get(&*id)
                 .is_some_and(|group| !group.is_stopped());
         if has_stopped && new_extras.streams_without_offsets.contains(&*id) {
-            return Problem::new(Status::Worse, Fault::StreamsStopped(id));
+            return Problem::of(
+                registry::CONSUMPTION_STOPPED,
+                Standing::Worse,
+                keys::WORSE_STREAMS_EMPTY,
+            )
+            .with_group(&id)
+            .headed(keys::WORSE_STREAMS_STOPPED)
+            .named(quoted(&id));
         }
-        Problem::new(Status::Unknown, Fault::NotCompared(id))
+        not_compared(&id)
     });
     // Kafka creates `__consumer_offsets` for its first group.
     let is_unused = before.groups.is_empty() && before.has_all_groups && facts.shows_all_topics();
     let lacks_topic = !is_unused
         && (before.offsets_topic.is_none()
             || after.offsets_topic.is_none() && !new_extras.has_all_topics);
-    groups.chain(lacks_topic.then(|| Problem::new(Status::Unknown, Fault::BrokersUnknown)))
+    groups.chain(lacks_topic.then(|| {
+        Problem::of(
+            registry::BROKERS_UNKNOWN,
+            Standing::Unknown,
+            keys::WORSE_NEEDS_TOPIC,
+        )
+    }))
 }

@@ -2,13 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::problem::{BACKLOG_VANISHED, Problem, Skip};
-use crate::detectors::changes::TableFacts;
+use crate::detectors::changes::{TableFacts, change, maybe_skipped};
 use crate::evidence::LAG_MIN;
 use crate::evidence::changes::deletions::Proof;
 use crate::evidence::changes::progress::{COMMIT_MS_MAX, Flow, GroupPair, WAITING_MIN};
-use crate::keys;
+use crate::problem::Problem;
 use crate::wording::{listed, listed_groups};
+use crate::{keys, registry};
 
 /// Writes have stopped if they fall by this factor. Some still arrive between the first copy and the step.
 const DROP: u64 = 5;
@@ -51,10 +51,18 @@ pub fn problems(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
     {
         jumped.remove(&**group);
     }
-    let jumps = Problem::maybe_skipped(Skip::Jump, jumped.into_iter());
-    let drops = Problem::change("writes-stopped", keys::WORSE_WRITES, Some(listed(quiet)));
-    let idle = Problem::change(
-        BACKLOG_VANISHED,
+    let jumps = maybe_skipped(
+        registry::BACKLOG_VANISHED,
+        keys::WORSE_JUMPED,
+        jumped.into_iter(),
+    );
+    let drops = change(
+        registry::WRITES_STOPPED,
+        keys::WORSE_WRITES,
+        Some(listed(quiet)),
+    );
+    let idle = change(
+        registry::BACKLOG_VANISHED,
         keys::WORSE_JUMPED_IDLE,
         listed_groups(jumped_without_members(facts)),
     );

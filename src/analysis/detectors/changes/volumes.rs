@@ -4,28 +4,30 @@ use std::collections::BTreeSet;
 
 use orrery_input::copy::Extras;
 use orrery_input::volume::{Content, Volume};
-use orrery_model::base::cast::u64_of;
+use orrery_model::base::cast::{u32_of, u64_of};
+use orrery_model::base::duration;
+use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::WallTime;
 
-use super::problem::{Fault, Problem, Status};
-use super::sentences::groups_phrase;
 use super::silence::{has_advanced, silent_brokers};
 use super::standstill::{self, Positions};
 use super::{
     Regressions, added, brokers, differing, findings, halted, interruptions, layout, logs,
 };
-use crate::answer::{System, sentence};
+use crate::answer::{Known, Remedy, System, sentence};
+use crate::detectors::changes::{change, groups_phrase, not_compared};
 use crate::difference::{Inputs, OffsetHistory, Request};
 use crate::evidence::changes::differences;
 use crate::evidence::changes::offsets::OffsetDiff;
 use crate::evidence::changes::topics::deleted_in_kaas;
 use crate::evidence::changes::volumes::{LazyDiff, has_gone_back, is_older};
 use crate::evidence::clock::Clock;
-use crate::ignore::{Ignore, Subject};
+use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
+use crate::problem::{Problem, Standing};
+use crate::registry::{self, Kind};
 use crate::verdict::WaitingUpgrade;
-use crate::volume::FindingKind;
 use crate::volume::report::{LazyReport, Options};
 use crate::wording::{listed, listed_groups};
 
@@ -110,15 +112,15 @@ impl Regressions {
             let vanished = deleted_in_kaas([old.assignment(), new.assignment()]);
             findings::drop_offsets_of(&vanished, &mut findings);
             (worse.problems).extend(logs::unless_exempt(vanished, false, System::Kaas, ignore));
-            let is_not_ready = |kind: &FindingKind| kind.is_broker_not_back() && !is_redacted;
+            let is_not_ready = |kind: &Kind| kind.is_of_pod() && !is_redacted;
             let not_ready = Vec::from_iter(report.findings_of(after, is_not_ready));
             let upgrade = WaitingUpgrade::of(new_extras);
             let repair = |id: &str| match upgrade.as_ref().filter(|upgrade| upgrade.waits_for(id)) {
-                Some(upgrade) => upgrade.steps(is_redacted),
+                Some(upgrade) => Some(upgrade.steps(is_redacted)),
                 None => not_ready
                     .iter()
                     .find(|one| one.broker() == Some(id))
-                    .map_or_else(Vec::new, |one| one.steps()),
+                    .map(Problem::steps),
             };
             absent = brokers::of_views(old, new, inputs.extras, repair, ignore);
             absent.extend(layout::unlisted_leaders([old, new]));
@@ -127,7 +129,11 @@ impl Regressions {
                     silent = problems;
                     worse.limits.extend(limits);
                 }
-                None => silent.push(Problem::new(Status::Unknown, Fault::TimesUnknown)),
+                None => silent.push(Problem::of(
+                    registry::TIMES_UNKNOWN,
+                    Standing::Unknown,
+                    keys::VERDICT_NO_FILE_TIMES,
+                )),
             }
         }
         if now.is_none() {
@@ -144,35 +150,34 @@ impl Regressions {
             let content = before.file_of(id).map(|file| &file.content);
             !matches!(content, Some(Content::Refused(_) | Content::Empty))
         });
-        let producer_ids =
-            counters
-                .reset_blocks
-                .clone()
-                .into_iter()
-                .map(|(id, [before, after])| {
-                    Problem::new(Status::Worse, Fault::ProducerIds { id, before, after })
-                });
-        let lost = counters.lost_transactions.iter().map(|id| (id, None));
-        let fallen = counters
-            .fallen_epochs
+        let producer_ids = counters
+            .reset_blocks
             .iter()
-            .map(|(id, epochs)| (id, Some(*epochs)));
-        let transactions = lost.chain(fallen).map(|(id, epochs)| {
-            Problem::new(
-                Status::Worse,
-                Fault::TransactionLost {
-                    id: id.clone(),
-                    epochs,
-                },
-            )
-        });
+            .map(|(id, blocks)| reset_producer_ids(id, *blocks));
+        let lost = counters
+            .lost_transactions
+            .iter()
+            .map(|id| lost_transaction(id));
+        let transactions = lost.chain(counters.fallen_epochs.iter().map(|(id, [high, low])| {
+            lost_transaction(id)
+                .worded(keys::WORSE_EPOCH_FELL)
+                .with("high", high.to_string())
+                .with("low", low.to_string())
+        }));
         let [first, last] = [(before, old_extras), (after, new_extras)]
             .map(|(volume, extras)| Positions::of_volume(volume, extras));
         let earlier = inputs
             .earlier
             .map(|(volume, extras)| Positions::of_volume(volume, extras));
         let problems = has_gone_back(before, after)
-            .then(|| Problem::new(Status::Worse, Fault::VolumeWentBack))
+            .then(|| {
+                Problem::of(
+                    registry::VOLUME_WENT_BACK,
+                    Standing::Worse,
+                    keys::WORSE_WENT_BACK_REASON,
+                )
+                .headed(keys::WORSE_WENT_BACK)
+            })
             .into_iter()
             .chain(absent)
             .chain(producer_ids)
@@ -200,10 +205,40 @@ impl Regressions {
             .chain(added::in_volumes(inputs.pair, ignore))
             .chain(moves_without_restart(inputs.extras, diff, ignore))
             .chain(idle_moves(inputs.pair, diff, ignore))
-            .chain(unknown.map(|id| Problem::new(Status::Unknown, Fault::NotCompared(id.clone()))));
+            .chain(unknown.map(|id| not_compared(id)));
         worse.add_problems(offsets, problems, ignore);
         worse
     }
+}
+
+fn reset_producer_ids(broker: &str, [before, after]: [i64; 2]) -> Problem {
+    let known = Known {
+        arguments: vec![("broker", broker.to_owned()), ("high", before.to_string())],
+        command: Some(&|action| action.command([None, None, Some(broker.to_owned())], Vec::new())),
+        ..Known::default()
+    };
+    Problem::of(
+        registry::PRODUCER_IDS_RESET,
+        Standing::Worse,
+        keys::WORSE_NEXT_BLOCK,
+    )
+    .with_broker(broker)
+    .with("high", before.to_string())
+    .with("low", after.to_string())
+    .headed(keys::WORSE_PRODUCER_IDS)
+    .named(broker)
+    .repaired_by(known.steps(registry::PRODUCER_IDS_RESET.steps))
+}
+
+fn lost_transaction(id: &str) -> Problem {
+    Problem::of(
+        registry::TRANSACTION_STATE_LOST,
+        Standing::Worse,
+        keys::WORSE_TRANSACTION_REASON,
+    )
+    .with_transaction(id)
+    .headed(keys::WORSE_TRANSACTION)
+    .named(quoted(id))
 }
 
 /// Each new controller raises the epoch. Without the pods, every broker may have restarted once.
@@ -225,8 +260,21 @@ fn not_cleared(history: &OffsetHistory, ignore: &mut Ignore) -> Option<Problem> 
         .filter(|(id, _)| !ignore.exempt(&Subject::at_risk(id)));
     let (groups, apart): (BTreeSet<_>, Vec<_>) = open.map(|(id, ms)| (id.clone(), ms)).unzip();
     let apart_ms = apart.into_iter().flatten().max();
-    (!groups.is_empty())
-        .then(|| Problem::new(Status::Unknown, Fault::NotCleared { groups, apart_ms }))
+    let problem = Problem::of(
+        registry::OFFSETS_AT_RISK,
+        Standing::Unknown,
+        keys::WORSE_NOT_CLEARED,
+    )
+    .with("items", listed_groups(&groups)?)
+    .with("count", u32_of(groups.len()))
+    .with("dated", u32::from(apart_ms.is_some()))
+    .with("time", Vec::from_iter(apart_ms.map(duration::approximate)));
+    Some(
+        problem
+            .headed(keys::WORSE_MAYBE_SKIPPED)
+            .about_each(Field::Group, groups)
+            .repaired_by([Remedy::CheckResets.step()]),
+    )
 }
 
 fn is_same(one: &Volume, other: &Volume) -> bool {
@@ -245,8 +293,8 @@ fn idle_moves(volumes: [&Volume; 2], diff: &LazyDiff, ignore: &Ignore) -> Option
         matches!(volumes.map(|volume| volume.file_of(id)), [Some(old), Some(new)] if !has_advanced(old, new))
             && !ignore.covers_group(id)
     });
-    Problem::change(
-        "idle-group-moved",
+    change(
+        registry::IDLE_GROUP_MOVED,
         keys::WORSE_IDLE_MOVES,
         listed_groups(idle),
     )
@@ -278,11 +326,9 @@ fn moves_without_restart(
     let message = Message::new(keys::WORSE_MOVED_WITHOUT_RESTART)
         .with("rest", vec![groups_phrase(moved)])
         .naming("items", listed(brokers))?;
-    Some(Problem::new(
-        Status::Changed,
-        Fault::Change {
-            code: "moved-without-restart",
-            message,
-        },
+    Some(Problem::of(
+        registry::MOVED_WITHOUT_RESTART,
+        Standing::Changed,
+        message,
     ))
 }

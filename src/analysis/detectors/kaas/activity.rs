@@ -15,7 +15,7 @@ use orrery_model::kaas::ownership::View;
 use super::assignment::broker_finding;
 use crate::detectors::kaas::counts::distinct_brokers;
 use crate::evidence::clock::{Clock, SILENCE_MIN_MS};
-use crate::problem::Finding;
+use crate::problem::Problem;
 use crate::registry::{
     BROKER_LISTED_DEAD, BROKER_NOT_READY, BROKER_STOPPED_COMMITTING, BROKER_WITHOUT_RECENT_COMMITS,
     GROUPS_STOPPED_COMMITTING,
@@ -34,7 +34,7 @@ pub(super) fn findings(
     view: &View,
     clock: &Clock,
     extras: &Extras,
-) -> Vec<Finding> {
+) -> Vec<Problem> {
     // The files that a partial copy lacks may be the recent ones.
     let (Some(Content::Loaded(file)), true) = (&volume.assignment, volume.has_all_groups()) else {
         return Vec::new();
@@ -103,7 +103,7 @@ pub(super) fn listed_dead(
     view: &View,
     clock: &Clock,
     extras: &Extras,
-) -> Vec<Finding> {
+) -> Vec<Problem> {
     let age_ms = clock.assignment_ms.and_then(|since| clock.age_ms(since));
     let (Some(Content::Loaded(file)), Some(age_ms @ SILENCE_MIN_MS..)) =
         (&volume.assignment, age_ms)
@@ -127,11 +127,11 @@ pub(super) fn listed_dead(
 
 /// A broker that does not answer stops the groups that it coordinates, and those that read its partitions.
 fn with_extent<'a>(
-    finding: Finding,
+    finding: Problem,
     coordinated: impl Iterator<Item = &'a str>,
     volume: &'a Volume,
     view: &View,
-) -> Finding {
+) -> Problem {
     let rows = view.assignment().partitions.iter();
     let led = rows.filter(|row| Some(&*row.broker) == finding.broker());
     let led = BTreeSet::from_iter(led.map(|row| (&*row.topic, i64::from(row.partition))));

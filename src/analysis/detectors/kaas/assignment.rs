@@ -14,34 +14,34 @@ use super::entries::EntryIssue;
 use crate::detectors::kaas::counts::{GroupCounts, ProjectedLoad, distinct_brokers};
 use crate::evidence::groups::entries_by_group;
 use crate::keys;
-use crate::problem::Finding;
+use crate::problem::Problem;
 use crate::registry::*;
 
-pub(super) fn findings(volume: &Volume, view: Option<&View>, counts: &GroupCounts) -> Vec<Finding> {
+pub(super) fn findings(volume: &Volume, view: Option<&View>, counts: &GroupCounts) -> Vec<Problem> {
     let unread = volume.unread.iter().map(|(folder, reason)| {
-        let finding = Finding::new(FOLDER_UNREADABLE, folder).with("folder", folder.as_str());
+        let finding = Problem::new(FOLDER_UNREADABLE, folder).with("folder", folder.as_str());
         match reason {
             Some(reason) => finding.with("reason", reason.as_str()),
             None => finding.with_reason(keys::FILE_IS_NO_DIRECTORY),
         }
     });
-    let mut found: Vec<Finding> = unread.collect();
+    let mut found: Vec<Problem> = unread.collect();
     match &volume.assignment {
-        None => found.push(Finding::new(ASSIGNMENT_MISSING, ASSIGNMENT)),
+        None => found.push(Problem::new(ASSIGNMENT_MISSING, ASSIGNMENT)),
         Some(Content::Refused(error)) => {
-            found.push(Finding::new(ASSIGNMENT_REFUSED, ASSIGNMENT).with_error(error));
+            found.push(Problem::new(ASSIGNMENT_REFUSED, ASSIGNMENT).with_error(error));
         }
         Some(Content::Empty) => {
-            found.push(Finding::new(ASSIGNMENT_REFUSED, ASSIGNMENT).with_reason(keys::JSON_EMPTY));
+            found.push(Problem::new(ASSIGNMENT_REFUSED, ASSIGNMENT).with_reason(keys::JSON_EMPTY));
         }
         Some(Content::Directory) => {
             found.push(
-                Finding::new(ASSIGNMENT_REFUSED, ASSIGNMENT).with_reason(keys::FILE_IS_A_DIRECTORY),
+                Problem::new(ASSIGNMENT_REFUSED, ASSIGNMENT).with_reason(keys::FILE_IS_A_DIRECTORY),
             );
         }
         Some(Content::Unreadable(reason)) => {
             found.push(
-                Finding::new(ASSIGNMENT_UNREADABLE, ASSIGNMENT).with("reason", reason.as_str()),
+                Problem::new(ASSIGNMENT_UNREADABLE, ASSIGNMENT).with("reason", reason.as_str()),
             );
         }
         Some(Content::Loaded(file)) => {
@@ -53,7 +53,7 @@ pub(super) fn findings(volume: &Volume, view: Option<&View>, counts: &GroupCount
     }
     found.extend(check_temporary_file(volume));
     if !volume.outside.is_empty() && !volume.root.is_empty() {
-        let finding = Finding::new(PATHS_OUTSIDE, "").with("root", volume.root.as_str());
+        let finding = Problem::new(PATHS_OUTSIDE, "").with("root", volume.root.as_str());
         found.push(finding.items(&volume.outside));
     }
     found
@@ -64,13 +64,13 @@ pub(super) fn findings(volume: &Volume, view: Option<&View>, counts: &GroupCount
 ///
 /// # Errors
 /// Brokers would reject the text.
-pub fn lint(text: &str, rules: &Rules) -> Result<Vec<Finding>, JsonError> {
+pub fn lint(text: &str, rules: &Rules) -> Result<Vec<Problem>, JsonError> {
     lint_under(text, (*rules).into())
 }
 
 /// Like [`lint`], with proposed rules too.
 #[doc(hidden)]
-pub fn lint_under(text: &str, design: Design) -> Result<Vec<Finding>, JsonError> {
+pub fn lint_under(text: &str, design: Design) -> Result<Vec<Problem>, JsonError> {
     let file = AssignmentFile::parse(text)?;
     let view = View::under(file.assignment.clone(), design);
     let mut found = check_brokers_and_fields(&file, &view);
@@ -86,7 +86,7 @@ pub fn lint_under(text: &str, design: Design) -> Result<Vec<Finding>, JsonError>
 }
 
 /// Checks the broker list and looks for unknown fields.
-fn check_brokers_and_fields(file: &AssignmentFile, view: &View) -> Vec<Finding> {
+fn check_brokers_and_fields(file: &AssignmentFile, view: &View) -> Vec<Problem> {
     let mut found = Vec::new();
     let assignment = &file.assignment;
     let brokers = Path::root().member("brokers");
@@ -96,7 +96,7 @@ fn check_brokers_and_fields(file: &AssignmentFile, view: &View) -> Vec<Finding> 
     }
     for (id, indexes) in seen {
         if let [_, second, ..] = indexes.as_slice() {
-            let finding = Finding::new(BROKER_ROW_TWICE, ASSIGNMENT)
+            let finding = Problem::new(BROKER_ROW_TWICE, ASSIGNMENT)
                 .located_in(&file.json, &brokers.element(*second))
                 .with_broker(id)
                 .with("rows", u32_of(indexes.len()));
@@ -104,7 +104,7 @@ fn check_brokers_and_fields(file: &AssignmentFile, view: &View) -> Vec<Finding> 
         }
     }
     if view.brokers().alive().is_empty() {
-        let finding = Finding::new(NO_BROKER_ALIVE, ASSIGNMENT)
+        let finding = Problem::new(NO_BROKER_ALIVE, ASSIGNMENT)
             .located_in(&file.json, &brokers)
             .with("rows", u32_of(assignment.brokers.len()));
         found.push(finding);
@@ -116,7 +116,7 @@ fn check_brokers_and_fields(file: &AssignmentFile, view: &View) -> Vec<Finding> 
             .map(|(path, _)| path.to_string()),
     );
     if !unknown.is_empty() {
-        let finding = Finding::new(ASSIGNMENT_UNKNOWN_FIELD, ASSIGNMENT);
+        let finding = Problem::new(ASSIGNMENT_UNKNOWN_FIELD, ASSIGNMENT);
         found.push(
             finding
                 .located_in(&file.json, &Path::root())
@@ -127,11 +127,11 @@ fn check_brokers_and_fields(file: &AssignmentFile, view: &View) -> Vec<Finding> 
 }
 
 /// Summarizes group counts, fallback placement, and current and projected broker load.
-fn summaries(view: &View, file: &AssignmentFile, counts: &GroupCounts) -> Vec<Finding> {
+fn summaries(view: &View, file: &AssignmentFile, counts: &GroupCounts) -> Vec<Problem> {
     let groups_path = Path::root().member("consumerGroups");
     let brokers_path = Path::root().member("brokers");
     let mut found = vec![
-        Finding::new(GROUPS_IN_ALL, ASSIGNMENT)
+        Problem::new(GROUPS_IN_ALL, ASSIGNMENT)
             .located_in(&file.json, &groups_path)
             .with("groups", counts.totals.groups)
             .with("explicit", counts.totals.explicit)
@@ -141,14 +141,14 @@ fn summaries(view: &View, file: &AssignmentFile, counts: &GroupCounts) -> Vec<Fi
     ];
     if counts.by_hash.count() > 0 {
         found.push(
-            Finding::new(GROUPS_BY_HASH, ASSIGNMENT)
+            Problem::new(GROUPS_BY_HASH, ASSIGNMENT)
                 .located_in(&file.json, &groups_path)
                 .with_list(&counts.by_hash),
         );
     }
     let id = |at: u32| view.brokers().id(at).unwrap_or_default();
     for ((home, broker), groups) in counts.on_fallback.iter() {
-        let finding = Finding::new(GROUPS_ON_FALLBACK, ASSIGNMENT)
+        let finding = Problem::new(GROUPS_ON_FALLBACK, ASSIGNMENT)
             .located_in(&file.json, &brokers_path)
             .with_home(id(*home))
             .with_broker(id(*broker));
@@ -166,7 +166,7 @@ fn summaries(view: &View, file: &AssignmentFile, counts: &GroupCounts) -> Vec<Fi
         .map(|(broker, count)| format!("{broker} {count}"))
         .collect();
     found.push(
-        Finding::new(LOAD_BY_BROKER, ASSIGNMENT)
+        Problem::new(LOAD_BY_BROKER, ASSIGNMENT)
             .located_in(&file.json, &brokers_path)
             .items(&shown),
     );
@@ -181,14 +181,14 @@ fn summaries(view: &View, file: &AssignmentFile, counts: &GroupCounts) -> Vec<Fi
 }
 
 /// Reports how many groups a broker would coordinate once it is alive again.
-fn projected_load(file: &AssignmentFile, projection: &ProjectedLoad) -> Finding {
+fn projected_load(file: &AssignmentFile, projection: &ProjectedLoad) -> Problem {
     broker_finding(file, RETURNING_BROKER_STAYS_LIGHT, &projection.broker)
         .with("health", projection.health.as_str())
         .with("count", projection.groups)
 }
 
 /// Creates a finding located at the health of a listed broker.
-pub(super) fn broker_finding(file: &AssignmentFile, kind: &'static Kind, broker: &str) -> Finding {
+pub(super) fn broker_finding(file: &AssignmentFile, kind: &'static Kind, broker: &str) -> Problem {
     let index = file
         .assignment
         .brokers
@@ -197,14 +197,14 @@ pub(super) fn broker_finding(file: &AssignmentFile, kind: &'static Kind, broker:
     let row = Path::root()
         .member("brokers")
         .element(index.unwrap_or_default());
-    Finding::new(kind, ASSIGNMENT)
+    Problem::new(kind, ASSIGNMENT)
         .located_at_field(file, &row, "health")
         .with_broker(broker)
 }
 
 /// Reports `assignment.json.tmp`. The version is found by text search because the JSON may be
 /// truncated.
-fn check_temporary_file(volume: &Volume) -> Option<Finding> {
+fn check_temporary_file(volume: &Volume) -> Option<Problem> {
     let stray = volume
         .strays
         .iter()
@@ -223,7 +223,7 @@ fn check_temporary_file(volume: &Volume) -> Option<Finding> {
     } else {
         digits
     };
-    Some(Finding::new(ASSIGNMENT_LEFTOVER, LEFTOVER).with("version", version))
+    Some(Problem::new(ASSIGNMENT_LEFTOVER, LEFTOVER).with("version", version))
 }
 
 const LEFTOVER: &str = "assignment.json.tmp";

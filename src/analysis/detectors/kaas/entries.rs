@@ -1,7 +1,7 @@
 //! Checks of a group's entries in `assignment.json`.
 //!
 //! Each of a million entries can have several findings, so a check only names a kind and an entry.
-//! The [`Finding`] is built when it is shown.
+//! The [`Problem`] is built when it is shown.
 
 use orrery_input::volume::AssignmentFile;
 use orrery_model::base::cast::usize_of;
@@ -11,7 +11,7 @@ use orrery_model::kaas::files::ASSIGNMENT;
 use orrery_model::kaas::ownership::View;
 
 use crate::evidence::groups::EntryIndexes;
-use crate::problem::{Finding, NO_BROKER};
+use crate::problem::{NO_BROKER, Problem};
 use crate::registry::*;
 
 /// A problem with an entry, ordered as the fields concerned are in a file that kaas wrote.
@@ -88,7 +88,7 @@ impl EntryIssue {
         file: &AssignmentFile,
         view: &View,
         entries: EntryIndexes,
-    ) -> Option<Finding> {
+    ) -> Option<Problem> {
         let (first, last) = first_and_last(view, entries)?;
         let group = &*first.group_id;
         let at =
@@ -116,11 +116,11 @@ pub(super) fn entry_finding(
     kind: &'static Kind,
     index: u32,
     field: Option<&str>,
-) -> Finding {
+) -> Problem {
     let entry = Path::root()
         .member("consumerGroups")
         .element(usize_of(index));
-    let finding = Finding::new(kind, ASSIGNMENT);
+    let finding = Problem::new(kind, ASSIGNMENT);
     match field {
         Some(field) => finding.located_at_field(file, &entry, field),
         None => finding.located_in(&file.json, &entry),

@@ -8,7 +8,7 @@ use orrery_model::kaas::ownership::View;
 
 use crate::detectors::kaas::list::Source;
 use crate::ignore::Subject;
-use crate::problem::Finding;
+use crate::problem::Problem;
 
 /// With more groups, a step describes them, because each finding would repeat the list.
 const GROUPS_MAX: usize = 200;
@@ -25,8 +25,8 @@ struct Restart {
 }
 
 impl Exposure {
-    pub fn of(findings: &[Finding], source: Source<'_>) -> Self {
-        let brokers = BTreeSet::from_iter(findings.iter().filter_map(Finding::restarted_broker));
+    pub fn of(findings: &[Problem], source: Source<'_>) -> Self {
+        let brokers = BTreeSet::from_iter(findings.iter().filter_map(Problem::restarted_broker));
         let view = source.view.filter(|_| source.has_all_groups);
         let of_broker = |id: &Arc<str>| {
             let groups = source
@@ -44,7 +44,7 @@ impl Exposure {
         Self(brokers.into_iter().map(of_broker).collect())
     }
 
-    pub fn added_to(&self, mut finding: Finding) -> Finding {
+    pub fn added_to(&self, mut finding: Problem) -> Problem {
         if let Some(restart) = finding.restarted_broker().and_then(|id| self.0.get(id)) {
             finding.set_restart(restart.groups.clone(), restart.accepts.clone());
         }
@@ -54,10 +54,10 @@ impl Exposure {
 
 /// A broker reads only its own producer id file. The repair of another broker's file ends with that broker's restart,
 /// so two of them would otherwise hold each other.
-fn producer_ids_of_others(findings: &[Finding], broker: &str) -> Vec<String> {
+fn producer_ids_of_others(findings: &[Problem], broker: &str) -> Vec<String> {
     let others = (findings.iter())
         .filter(|one| one.kind.reuses_producer_ids() && one.broker() != Some(broker));
-    let subjects = Vec::from_iter(others.flat_map(Finding::subjects).take(ENTRIES_MAX + 1));
+    let subjects = Vec::from_iter(others.flat_map(Problem::subjects).take(ENTRIES_MAX + 1));
     match subjects.len() <= ENTRIES_MAX {
         true => Vec::from_iter(BTreeSet::from_iter(subjects.iter().map(Subject::entry))),
         false => Vec::new(),

@@ -12,7 +12,7 @@ use super::exposure::Exposure;
 use crate::evidence::groups::{Group, GroupRef};
 use crate::ignore::Ignore;
 use crate::problem::preconditions::Preconditions;
-use crate::problem::{Finding, WorstProblem, worst_problem};
+use crate::problem::{Problem, WorstProblem, worst_problem};
 use crate::registry::{BROKER_WITHOUT_RECENT_COMMITS, Kind, NO_BROKER_ALIVE, TRANSACTION_ONGOING};
 
 /// The findings of one kind.
@@ -50,7 +50,7 @@ pub(super) struct Deferred {
 #[derive(Default)]
 pub(crate) struct FindingList {
     /// The findings that are not an [`EntryIssue`].
-    pub built: Vec<Finding>,
+    pub built: Vec<Problem>,
     pub preconditions: Preconditions,
     exposure: Exposure,
     deferred: Vec<Deferred>,
@@ -97,7 +97,7 @@ impl Source<'_> {
         found
     }
 
-    fn build(self, deferred: &Deferred) -> Option<Finding> {
+    fn build(self, deferred: &Deferred) -> Option<Problem> {
         let file = self.volume.assignment.as_ref()?.loaded()?;
         let entries = self.group(usize_of(deferred.group))?.entries?;
         deferred.issue.finding(file, self.view?, entries)
@@ -106,7 +106,7 @@ impl Source<'_> {
 
 impl FindingList {
     /// `built` must be sorted. Call [`Self::index_step`] to the end before reading the list.
-    pub(super) fn new(built: Vec<Finding>, mut deferred: Vec<Deferred>) -> Self {
+    pub(super) fn new(built: Vec<Problem>, mut deferred: Vec<Deferred>) -> Self {
         deferred.sort_unstable();
         Self {
             built,
@@ -117,7 +117,7 @@ impl FindingList {
 
     /// Removes the exempt findings. Call it before [`Self::index_step`].
     pub fn exempt(&mut self, source: Source<'_>, ignore: &mut Ignore) {
-        let mut is_kept = |finding: &Finding| !ignore.exempt_all(&finding.subjects());
+        let mut is_kept = |finding: &Problem| !ignore.exempt_all(&finding.subjects());
         self.built.retain(&mut is_kept);
         (self.deferred).retain(|deferred| source.build(deferred).as_ref().is_none_or(&mut is_kept));
     }
@@ -180,7 +180,7 @@ impl FindingList {
         self.built.len() + self.deferred.len()
     }
 
-    pub fn get(&self, source: Source<'_>, index: usize) -> Option<Finding> {
+    pub fn get(&self, source: Source<'_>, index: usize) -> Option<Problem> {
         let finding = match self.positions.binary_search(&index) {
             Ok(at) => self.built.get(at)?.clone(),
             Err(built_before) => source.build(self.deferred.get(index - built_before)?)?,
@@ -189,7 +189,7 @@ impl FindingList {
     }
 
     /// Adds what a finding's steps need from the other findings and from the groups.
-    fn completed(&self, finding: Finding) -> Finding {
+    fn completed(&self, finding: Problem) -> Problem {
         self.exposure.added_to(self.preconditions.added_to(finding))
     }
 
@@ -218,7 +218,7 @@ impl FindingList {
             }
         }
         let mut summaries = Vec::from_iter(summaries.into_values());
-        summaries.sort_by_key(|summary| summary.kind.rank());
+        summaries.sort_by_key(|summary| summary.kind.id);
         summaries
     }
 
@@ -234,12 +234,12 @@ impl FindingList {
         let mut kinds: Vec<_> = built
             .chain(deferred.iter().map(|deferred| deferred.issue.kind()))
             .collect();
-        kinds.sort_by_key(|kind| kind.code());
+        kinds.sort_by_key(|kind| kind.name);
         kinds
     }
 
     /// The findings about a group, which need not have an entry or a file. Worst first.
-    pub fn of_group(&self, source: Source<'_>, id: &str) -> Vec<Finding> {
+    pub fn of_group(&self, source: Source<'_>, id: &str) -> Vec<Problem> {
         let deferred = source
             .group_index(id)
             .map(|index| source.deferred_of(index));
@@ -253,13 +253,13 @@ impl FindingList {
             .filter(|finding| finding.groups.iter().any(|group| group == id));
         let all = deferred.chain(built.cloned());
         let mut found = Vec::from_iter(all.map(|finding| self.completed(finding)));
-        found.sort_by_key(|finding| finding.kind.rank());
+        found.sort_by_key(|finding| finding.kind.id);
         found
     }
 }
 
 /// How many of `deferred` sort before `finding`.
-fn count_before(source: Source<'_>, deferred: &[Deferred], finding: &Finding) -> usize {
+fn count_before(source: Source<'_>, deferred: &[Deferred], finding: &Problem) -> usize {
     let is_before = |deferred: &Deferred| match finding.file.as_str() {
         ASSIGNMENT => source
             .build(deferred)

@@ -12,11 +12,11 @@ use orrery_model::kaas::transaction_files::{Marker, Transaction};
 
 use super::transactions::{partitions, transactions};
 use crate::evidence::slots::SlotCount;
-use crate::problem::Finding;
+use crate::problem::Problem;
 use crate::problem::facts::MarkerType::{Abort, Commit};
 use crate::registry::*;
 
-pub(super) fn findings(volume: &Volume, view: Option<&View>, slots: SlotCount) -> Vec<Finding> {
+pub(super) fn findings(volume: &Volume, view: Option<&View>, slots: SlotCount) -> Vec<Problem> {
     let states: BTreeMap<_, _> = transactions(volume, slots)
         .map(|txn| ((txn.id, txn.state.producer_id), txn.state))
         .collect();
@@ -48,7 +48,7 @@ fn check_recipient(
     marker: &Marker,
     view: &View,
     state: Option<&Transaction>,
-) -> Option<Finding> {
+) -> Option<Problem> {
     let finding = match view.health(&file.broker) {
         Some(Health::Alive) => return None,
         Some(health) => new_finding(MARKER_FOR_DOWN_BROKER, file).with("health", health.as_str()),
@@ -63,7 +63,7 @@ fn check_recipient(
     Some(finding.items(&partitions(&marker.partitions)))
 }
 
-fn check_epoch(file: &BrokerFile<Marker>, marker: &Marker, state: &Transaction) -> Option<Finding> {
+fn check_epoch(file: &BrokerFile<Marker>, marker: &Marker, state: &Transaction) -> Option<Problem> {
     (state.epoch > marker.producer_epoch).then(|| {
         new_finding(MARKER_SUPERSEDED, file)
             .with_transaction(&marker.transactional_id)
@@ -72,6 +72,6 @@ fn check_epoch(file: &BrokerFile<Marker>, marker: &Marker, state: &Transaction) 
     })
 }
 
-fn new_finding(kind: &'static Kind, file: &BrokerFile<Marker>) -> Finding {
-    Finding::new(kind, &file.path).with_broker(&file.broker)
+fn new_finding(kind: &'static Kind, file: &BrokerFile<Marker>) -> Problem {
+    Problem::new(kind, &file.path).with_broker(&file.broker)
 }

@@ -10,7 +10,7 @@ use orrery_model::kaas::files::{ASSIGNMENT, NAME_MAX};
 use super::entries::entry_finding;
 use super::unicode::{decomposed, folded};
 use crate::evidence::groups::{Group, GroupRef};
-use crate::problem::Finding;
+use crate::problem::Problem;
 use crate::registry::*;
 
 /// Detects group ids that collide on case-insensitive or normalizing file systems.
@@ -29,7 +29,7 @@ impl NameChecker {
         }
     }
 
-    pub fn check_group(&mut self, volume: &Volume, group: &Group<'_>) -> Vec<Finding> {
+    pub fn check_group(&mut self, volume: &Volume, group: &Group<'_>) -> Vec<Problem> {
         if group.id.is_ascii() {
             group.id.clone_into(&mut self.buffer);
             self.buffer.make_ascii_lowercase();
@@ -42,7 +42,7 @@ impl NameChecker {
     }
 
     /// Reports colliding ids, nested offsets files and stray files.
-    pub fn findings(&mut self, volume: &Volume, groups: &[GroupRef]) -> Vec<Finding> {
+    pub fn findings(&mut self, volume: &Volume, groups: &[GroupRef]) -> Vec<Problem> {
         self.forms.sort_unstable();
         let mut found = Vec::new();
         let same_hash = self.forms.chunk_by(|left, right| left.0 == right.0);
@@ -52,7 +52,7 @@ impl NameChecker {
             found.extend(collisions(volume, &same));
         }
         for file in &volume.nested_groups {
-            found.push(Finding::new(GROUP_IN_SUBDIRECTORY, &file.path).with_group(&file.group_id));
+            found.push(Problem::new(GROUP_IN_SUBDIRECTORY, &file.path).with_group(&file.group_id));
         }
         found.extend(volume.strays.iter().filter_map(check_stray));
         found
@@ -60,20 +60,20 @@ impl NameChecker {
 }
 
 /// Creates a finding located at the group's offsets file, or else at its entry.
-fn new_finding(volume: &Volume, kind: &'static Kind, group: &Group<'_>) -> Finding {
+fn new_finding(volume: &Volume, kind: &'static Kind, group: &Group<'_>) -> Problem {
     if let Some(file) = group.file {
-        return Finding::new(kind, &file.path).with_group(group.id);
+        return Problem::new(kind, &file.path).with_group(group.id);
     }
     let finding = match (group.entries, &volume.assignment) {
         (Some(entries), Some(Content::Loaded(file))) => {
             entry_finding(file, kind, entries.first, Some("groupId"))
         }
-        _ => Finding::new(kind, ASSIGNMENT),
+        _ => Problem::new(kind, ASSIGNMENT),
     };
     finding.with_group(group.id)
 }
 
-fn check_group(volume: &Volume, group: &Group<'_>) -> Vec<Finding> {
+fn check_group(volume: &Volume, group: &Group<'_>) -> Vec<Problem> {
     let (id, mut found) = (group.id, Vec::new());
     let mut add = |kind: &'static Kind| found.push(new_finding(volume, kind, group));
     if (id.is_empty() || id.starts_with('.')) && group.file.is_some() {
@@ -102,7 +102,7 @@ fn check_group(volume: &Volume, group: &Group<'_>) -> Vec<Finding> {
 }
 
 /// Reports ids that some file systems map to the same file. `groups` is sorted by id.
-fn collisions(volume: &Volume, groups: &[Group<'_>]) -> Vec<Finding> {
+fn collisions(volume: &Volume, groups: &[Group<'_>]) -> Vec<Problem> {
     let mut by_case: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
     let mut by_form: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
     for group in groups.iter().map(|group| group.id) {
@@ -118,7 +118,7 @@ fn collisions(volume: &Volume, groups: &[Group<'_>]) -> Vec<Finding> {
         Some(finding.with("codes", codes.join(" / ")))
     };
     let forms = by_form.values().filter(|same| same.len() > 1);
-    let mut found: Vec<Finding> = forms
+    let mut found: Vec<Problem> = forms
         .filter_map(|same| finding(GROUPS_LOOK_ALIKE, same))
         .collect();
     for same in by_case.values().filter(|same| same.len() > 1) {
@@ -146,11 +146,11 @@ fn code_points(text: &str) -> String {
     codes.join(" ")
 }
 
-fn check_stray(stray: &Stray) -> Option<Finding> {
+fn check_stray(stray: &Stray) -> Option<Problem> {
     let path = stray.path.as_str();
     let offsets = path.starts_with("__consumer_offsets/");
     if let Some(reason) = &stray.problem {
-        return Some(Finding::new(FILE_UNREADABLE, path).with("reason", reason.as_str()));
+        return Some(Problem::new(FILE_UNREADABLE, path).with("reason", reason.as_str()));
     }
     match stray.kind {
         StrayKind::Leftover if path == "assignment.json.tmp" => None,
@@ -158,11 +158,11 @@ fn check_stray(stray: &Stray) -> Option<Finding> {
             let target = path
                 .strip_suffix(".tmp")
                 .and_then(|path| path.rsplit('/').next());
-            let finding = Finding::new(LEFTOVER_TEMPORARY_FILE, path);
+            let finding = Problem::new(LEFTOVER_TEMPORARY_FILE, path);
             Some(finding.with("target", target.unwrap_or_default()))
         }
-        StrayKind::NfsTombstone => Some(Finding::new(NFS_TOMBSTONE, path)),
-        StrayKind::Other if offsets => Some(Finding::new(NOT_A_GROUP_FILE, path)),
+        StrayKind::NfsTombstone => Some(Problem::new(NFS_TOMBSTONE, path)),
+        StrayKind::Other if offsets => Some(Problem::new(NOT_A_GROUP_FILE, path)),
         // The transaction checks report misnamed slots.
         StrayKind::NoSlot | StrayKind::Other => None,
     }

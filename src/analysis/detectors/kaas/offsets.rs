@@ -15,12 +15,12 @@ use crate::answer::Fix;
 use crate::evidence::clock::{Clock, PRECISION_MS};
 use crate::ignore::Subject;
 use crate::keys;
-use crate::problem::Finding;
+use crate::problem::Problem;
 use crate::registry::*;
 use crate::released::findings::is_byte_order_mark;
 
 pub(super) fn check_file<'v>(
-    found: &mut Vec<Finding>,
+    found: &mut Vec<Problem>,
     file: &GroupFile,
     view: Option<&'v View>,
     topics: Option<&KnownPartitions>,
@@ -69,7 +69,7 @@ pub(super) fn check_file<'v>(
 
 /// Summarizes the range of fences across all files. Files without a fence are reported
 /// individually.
-pub(super) fn fences(volume: &Volume, view: &View) -> Option<Finding> {
+pub(super) fn fences(volume: &Volume, view: &View) -> Option<Problem> {
     let loaded: Vec<Fence> = volume
         .groups
         .iter()
@@ -77,7 +77,7 @@ pub(super) fn fences(volume: &Volume, view: &View) -> Option<Finding> {
         .collect();
     let fenced = || loaded.iter().filter(|fence| fence.is_set());
     let (low, high) = (fenced().min()?, fenced().max()?);
-    let finding = Finding::new(FENCES_IN_ALL, "__consumer_offsets")
+    let finding = Problem::new(FENCES_IN_ALL, "__consumer_offsets")
         .with(
             "stamped",
             orrery_model::base::cast::u32_of(fenced().count()),
@@ -114,11 +114,11 @@ pub(super) fn fence_ahead(volume: &Volume, view: &View, clock: &Clock) -> Option
 
 /// A file of an earlier controller has gone back, and the present one replaces it with its next assignment.
 /// Under the same epoch, the controller itself may be behind the brokers.
-pub(super) fn outdated_assignment(view: &View, ahead: Fence) -> Finding {
+pub(super) fn outdated_assignment(view: &View, ahead: Fence) -> Problem {
     let finding = match ahead.controller_epoch > view.assignment().controller_epoch {
-        true => Finding::new(ASSIGNMENT_WENT_BACK, ASSIGNMENT),
+        true => Problem::new(ASSIGNMENT_WENT_BACK, ASSIGNMENT),
         false => {
-            Finding::new(ASSIGNMENT_IGNORED, ASSIGNMENT).with_broker(&view.assignment().controller)
+            Problem::new(ASSIGNMENT_IGNORED, ASSIGNMENT).with_broker(&view.assignment().controller)
         }
     };
     finding
@@ -149,7 +149,7 @@ fn fix_of(anomaly: &Anomaly, file: &OffsetsFile) -> Option<Fix> {
     .then_some(Fix::WrapOffsets)
 }
 
-fn anomaly_finding(file: &GroupFile, anomaly: &Anomaly) -> Finding {
+fn anomaly_finding(file: &GroupFile, anomaly: &Anomaly) -> Problem {
     let kind = match anomaly.kind {
         AnomalyKind::OldShape => OFFSETS_IN_OLD_SHAPE,
         AnomalyKind::ByPosition => OFFSETS_BY_POSITION,
@@ -177,7 +177,7 @@ fn check_fence(
     offsets: &OffsetsFile,
     view: &View,
     ahead: Option<Fence>,
-) -> Option<Finding> {
+) -> Option<Problem> {
     let current = ahead.unwrap_or_else(|| current_fence(view));
     if offsets.fence <= current {
         return None;
@@ -206,7 +206,7 @@ impl KnownPartitions {
     }
 
     /// Reports well-formed keys whose partition is not in the assignment.
-    fn check_partitions(&self, file: &GroupFile, offsets: &OffsetsFile) -> Option<Finding> {
+    fn check_partitions(&self, file: &GroupFile, offsets: &OffsetsFile) -> Option<Problem> {
         let is_unknown = |committed: &&Committed| {
             self.0.get(committed.key.as_str()).is_none()
                 && committed
@@ -230,6 +230,6 @@ impl KnownPartitions {
     }
 }
 
-fn new_finding(kind: &'static Kind, file: &GroupFile) -> Finding {
-    Finding::new(kind, &file.path).with_group(&file.group_id)
+fn new_finding(kind: &'static Kind, file: &GroupFile) -> Problem {
+    Problem::new(kind, &file.path).with_group(&file.group_id)
 }

@@ -11,11 +11,11 @@ use crate::detectors::kaas::counts::GroupCounts;
 use crate::evidence::clock::Clock;
 use crate::evidence::groups::{Group, GroupRef};
 use crate::evidence::slots::SlotCount;
-use crate::problem::Finding;
+use crate::problem::Problem;
 
 /// Runs the checks: first group by group, then for the volume as a whole.
 pub(crate) struct Scanner {
-    found: Vec<Finding>,
+    found: Vec<Problem>,
     sorted: SortedRuns,
     deferred: Vec<Deferred>,
     topics: Option<offsets::KnownPartitions>,
@@ -96,14 +96,14 @@ impl Scanner {
 /// An incremental merge sort: sorted runs of decreasing length. Sorting 100,000 findings in one
 /// call would block the page.
 #[derive(Default)]
-struct SortedRuns(Vec<Vec<Finding>>);
+struct SortedRuns(Vec<Vec<Problem>>);
 
 impl SortedRuns {
-    fn add(&mut self, mut more: Vec<Finding>) {
+    fn add(&mut self, mut more: Vec<Problem>) {
         if more.is_empty() {
             return;
         }
-        more.sort_by(Finding::order);
+        more.sort_by(Problem::order);
         while let Some(last) = self.0.pop_if(|last| last.len() < 2 * more.len()) {
             more = merge(last, more);
         }
@@ -111,7 +111,7 @@ impl SortedRuns {
     }
 
     /// Merges the last two runs, or returns the result if only one is left.
-    fn merge_step(&mut self) -> Option<Vec<Finding>> {
+    fn merge_step(&mut self) -> Option<Vec<Problem>> {
         let last = self.0.pop().unwrap_or_default();
         let Some(before) = self.0.pop() else {
             return Some(last);
@@ -122,7 +122,7 @@ impl SortedRuns {
 }
 
 /// A stable merge.
-fn merge(earlier: Vec<Finding>, later: Vec<Finding>) -> Vec<Finding> {
+fn merge(earlier: Vec<Problem>, later: Vec<Problem>) -> Vec<Problem> {
     let mut all = Vec::with_capacity(earlier.len() + later.len());
     let mut earlier = earlier.into_iter().peekable();
     for next in later {

@@ -16,7 +16,7 @@ use orrery_model::protocol::api::node_id;
 use crate::evidence::clock::Clock;
 use crate::evidence::slots::SlotCount;
 use crate::keys;
-use crate::problem::{Finding, NO_BROKER};
+use crate::problem::{NO_BROKER, Problem};
 use crate::registry::*;
 use crate::wording::age;
 
@@ -25,7 +25,7 @@ pub(super) fn findings(
     view: Option<&View>,
     clock: &Clock,
     slots: SlotCount,
-) -> Vec<Finding> {
+) -> Vec<Problem> {
     let context = Context {
         volume,
         view,
@@ -79,9 +79,9 @@ pub(super) struct SlotEntry<'a> {
 }
 
 impl<'a> Context<'a> {
-    fn check_slot(&self, file: &'a SlotFile) -> Vec<Finding> {
+    fn check_slot(&self, file: &'a SlotFile) -> Vec<Problem> {
         let new_finding =
-            |kind: &'static Kind| Finding::new(kind, &file.path).with("slot", file.slot);
+            |kind: &'static Kind| Problem::new(kind, &file.path).with("slot", file.slot);
         match &file.content {
             Content::Loaded(slot) => slot
                 .entries
@@ -99,7 +99,7 @@ impl<'a> Context<'a> {
         }
     }
 
-    fn check_transaction(&self, txn: SlotEntry<'_>) -> Vec<Finding> {
+    fn check_transaction(&self, txn: SlotEntry<'_>) -> Vec<Problem> {
         let mut found = Vec::new();
         let expected_slot = txn_slot(txn.id, self.slots.count);
         if expected_slot != txn.file.slot {
@@ -124,7 +124,7 @@ impl<'a> Context<'a> {
         found
     }
 
-    fn check_ongoing(&self, txn: SlotEntry<'_>) -> Option<Finding> {
+    fn check_ongoing(&self, txn: SlotEntry<'_>) -> Option<Problem> {
         let Transaction {
             state,
             ongoing_since_ms: since_ms,
@@ -159,7 +159,7 @@ impl<'a> Context<'a> {
         Some(finding.with("groups", if together { "same" } else { "none" }))
     }
 
-    fn check_prepared(&self, txn: SlotEntry<'_>) -> Option<Finding> {
+    fn check_prepared(&self, txn: SlotEntry<'_>) -> Option<Problem> {
         if !txn.state.is_prepared() {
             return None;
         }
@@ -176,7 +176,7 @@ impl<'a> Context<'a> {
     }
 
     /// Reports groups whose pending offsets are on a broker other than the transaction coordinator.
-    fn check_group_coordinators(&self, txn: SlotEntry<'_>) -> Vec<Finding> {
+    fn check_group_coordinators(&self, txn: SlotEntry<'_>) -> Vec<Problem> {
         let is_open = txn.state.state == TransactionState::Ongoing || txn.state.is_prepared();
         let Some(view) = self.view.filter(|_| is_open) else {
             return Vec::new();
@@ -195,7 +195,7 @@ impl<'a> Context<'a> {
     }
 
     /// Reports a producer id that its broker's block file shows as not yet allocated.
-    fn check_allocation(&self, txn: SlotEntry<'_>) -> Option<Finding> {
+    fn check_allocation(&self, txn: SlotEntry<'_>) -> Option<Problem> {
         let (ordinal, number) = slice_of(txn.state.producer_id)?;
         let broker = self.broker_of(ordinal);
         let file = self.blocks.get(broker.as_str())?;
@@ -209,7 +209,7 @@ impl<'a> Context<'a> {
         })
     }
 
-    fn check_shared_ids(&self) -> Vec<Finding> {
+    fn check_shared_ids(&self) -> Vec<Problem> {
         let mut by_id: BTreeMap<i64, Vec<SlotEntry<'_>>> = BTreeMap::new();
         for txn in transactions(self.volume, self.slots) {
             by_id.entry(txn.state.producer_id).or_default().push(txn);
@@ -230,7 +230,7 @@ impl<'a> Context<'a> {
     }
 
     /// Reports each broker that has no block file although a producer id from its range is in use.
-    fn check_missing_blocks(&self) -> Vec<Finding> {
+    fn check_missing_blocks(&self) -> Vec<Problem> {
         let mut missing: BTreeMap<String, &str> = BTreeMap::new();
         for txn in transactions(self.volume, self.slots) {
             let Some((ordinal, _)) = slice_of(txn.state.producer_id) else {
@@ -243,7 +243,7 @@ impl<'a> Context<'a> {
         }
         let finding = |(broker, transaction): (String, &str)| {
             let path = format!("producer_ids/{broker}.json");
-            Finding::new(PRODUCER_IDS_MISSING, &path)
+            Problem::new(PRODUCER_IDS_MISSING, &path)
                 .with("blockfile", path.as_str())
                 .with_broker(&broker)
                 .with_transaction(transaction)
@@ -251,10 +251,10 @@ impl<'a> Context<'a> {
         missing.into_iter().map(finding).collect()
     }
 
-    fn check_fences(&self, file: &BrokerFile<Fences>) -> Vec<Finding> {
+    fn check_fences(&self, file: &BrokerFile<Fences>) -> Vec<Problem> {
         let mut found = Vec::new();
         let new_finding =
-            |kind: &'static Kind| Finding::new(kind, &file.path).with_broker(&file.broker);
+            |kind: &'static Kind| Problem::new(kind, &file.path).with_broker(&file.broker);
         if self
             .view
             .is_some_and(|view| view.health(&file.broker).is_none())
@@ -293,7 +293,7 @@ impl<'a> Context<'a> {
     }
 
     /// Reports slot files that are misnamed or beyond the number of slots.
-    fn check_unread_slots(&self) -> impl Iterator<Item = Finding> {
+    fn check_unread_slots(&self) -> impl Iterator<Item = Problem> {
         let last = self.slots.count.get() - 1;
         let beyond = self
             .volume
@@ -308,7 +308,7 @@ impl<'a> Context<'a> {
         let paths = beyond
             .map(|file| &file.path)
             .chain(misnamed.map(|stray| &stray.path));
-        paths.map(move |path| Finding::new(SLOT_NEVER_READ, path).with("last", last))
+        paths.map(move |path| Problem::new(SLOT_NEVER_READ, path).with("last", last))
     }
 
     /// The broker id for a node id. An unknown broker gets the name prefix of the known ones.
@@ -340,9 +340,9 @@ fn ordinals<'a>(volume: &'a Volume, view: Option<&'a View>) -> BTreeMap<i64, &'a
     ordinals
 }
 
-fn check_block(file: &BrokerFile<ProducerIds>) -> Option<Finding> {
+fn check_block(file: &BrokerFile<ProducerIds>) -> Option<Problem> {
     let new_finding =
-        |kind: &'static Kind| Finding::new(kind, &file.path).with_broker(&file.broker);
+        |kind: &'static Kind| Problem::new(kind, &file.path).with_broker(&file.broker);
     match &file.content {
         Content::Loaded(block) if block.next_block % BLOCK != 0 => {
             let finding = new_finding(PRODUCER_IDS_UNEVEN)
@@ -363,8 +363,8 @@ fn check_block(file: &BrokerFile<ProducerIds>) -> Option<Finding> {
     }
 }
 
-fn new_finding(kind: &'static Kind, txn: SlotEntry<'_>) -> Finding {
-    let mut finding = Finding::new(kind, &txn.file.path);
+fn new_finding(kind: &'static Kind, txn: SlotEntry<'_>) -> Problem {
+    let mut finding = Problem::new(kind, &txn.file.path);
     // A group on another broker gets a finding of its own, which lists no other group.
     if kind != TRANSACTION_GROUP_ELSEWHERE {
         finding.groups.clone_from(&txn.state.groups);

@@ -7,18 +7,18 @@ use super::{lag, replication};
 use crate::evidence::tally;
 use crate::ignore::{Ignore, Subject};
 use crate::problem::Skew;
-use crate::volume::Finding;
+use crate::volume::Problem;
 use crate::wording::listed;
 use crate::{keys, registry};
 
 /// All findings, worst first.
 #[must_use]
-pub fn findings(tables: &Tables) -> Vec<Finding> {
+pub fn findings(tables: &Tables) -> Vec<Problem> {
     remaining(tables, tables, &mut Ignore::default())
 }
 
 /// The findings that are not exempt. `judged` is `tables` without the exempt groups and topics.
-pub(crate) fn remaining(tables: &Tables, judged: &Tables, ignore: &mut Ignore) -> Vec<Finding> {
+pub(crate) fn remaining(tables: &Tables, judged: &Tables, ignore: &mut Ignore) -> Vec<Problem> {
     let mut all = replication::of_offsets(judged);
     all.extend(skewed_leaders(judged).or_else(|| skewed_groups(judged)));
     // Both maps are sorted by id, so one pass pairs their groups.
@@ -28,14 +28,14 @@ pub(crate) fn remaining(tables: &Tables, judged: &Tables, ignore: &mut Ignore) -
             all.extend(of_group(judged, id, group, unfiltered));
         }
     }
-    all.sort_by_cached_key(|finding| finding.kind.rank().0);
+    all.sort_by_cached_key(|finding| finding.kind.id);
     all.retain(|finding| ignore.is_empty() || !ignore.exempt_all(&finding.subjects()));
     all
 }
 
 /// The findings about a group or its offsets partition, even if no table names the group.
 #[must_use]
-pub fn group_findings(tables: &Tables, group: &str) -> Vec<Finding> {
+pub fn group_findings(tables: &Tables, group: &str) -> Vec<Problem> {
     findings_at(tables, group, tables.offsets_partition(group))
 }
 
@@ -43,11 +43,11 @@ pub(crate) fn findings_at(
     tables: &Tables,
     group: &str,
     row: Option<&OffsetsPartition>,
-) -> Vec<Finding> {
+) -> Vec<Problem> {
     let of_partition = row.and_then(|row| {
         let mut all = replication::of_offsets(tables).into_iter();
         let shared = all.find(|finding| finding.partitions().contains(&row.index))?;
-        let mut finding = Finding::in_tables(shared.kind, &row.at);
+        let mut finding = Problem::in_tables(shared.kind, &row.at);
         (finding.message, finding.partitions) = (shared.message, shared.partitions);
         finding.facts = shared.facts;
         finding.groups = vec![group.to_owned()];
@@ -57,7 +57,7 @@ pub(crate) fn findings_at(
     if let Some(known) = tables.groups.get(group) {
         all.extend(of_group(tables, group, known, known));
     }
-    all.sort_by_cached_key(|finding| finding.kind.rank().0);
+    all.sort_by_cached_key(|finding| finding.kind.id);
     all
 }
 
@@ -83,13 +83,14 @@ impl Spread {
         })
     }
 
-    fn finding(&self, skew: Skew, at: &Location) -> Finding {
-        let of_skew = |message| Finding::in_tables_as(registry::COORDINATORS_SKEWED, message, at);
+    fn finding(&self, skew: Skew, at: &Location) -> Problem {
+        let of_skew =
+            |message| Problem::in_tables(registry::COORDINATORS_SKEWED, at).worded(message);
         let finding = match skew {
             Skew::Leaders => of_skew(keys::FINDING_COORDINATORS_SKEWED),
             Skew::Groups => of_skew(keys::TABLES_SKEWED_GROUPS),
             Skew::OneCoordinator => of_skew(keys::TABLES_ONE_COORDINATOR),
-            Skew::HotPartition { .. } => Finding::in_tables(registry::HOT_OFFSETS_PARTITION, at),
+            Skew::HotPartition { .. } => Problem::in_tables(registry::HOT_OFFSETS_PARTITION, at),
         };
         finding
             .with_broker(&self.most.1.to_string())
@@ -102,7 +103,7 @@ impl Spread {
 }
 
 /// Kafka spreads leaders evenly, so a difference of half the mean is not chance.
-fn skewed_leaders(tables: &Tables) -> Option<Finding> {
+fn skewed_leaders(tables: &Tables) -> Option<Problem> {
     let topic = tables.whole_topic()?;
     let spread = Spread::of(tables, topic.partitions.iter().filter_map(|row| row.leader))?;
     let tolerance = (spread.total / spread.brokers / 2).max(2);
@@ -110,7 +111,7 @@ fn skewed_leaders(tables: &Tables) -> Option<Finding> {
 }
 
 /// Groups are placed by hash, so small clusters need a wide margin.
-fn skewed_groups(tables: &Tables) -> Option<Finding> {
+fn skewed_groups(tables: &Tables) -> Option<Problem> {
     if tables.offsets_topic.is_some() && tables.whole_topic().is_none() {
         return None;
     }
@@ -160,7 +161,7 @@ fn hottest_partition(tables: &Tables, broker: u32) -> Option<(u32, Vec<String>)>
 }
 
 /// `unfiltered` is the group with its exempt topics: a member that consumes only those is not idle.
-fn of_group(tables: &Tables, id: &str, group: &Group, unfiltered: &Group) -> Vec<Finding> {
+fn of_group(tables: &Tables, id: &str, group: &Group, unfiltered: &Group) -> Vec<Problem> {
     let mut found = Vec::from_iter(mismatch(group, tables.coordinator_of(group)));
     found.extend(lag::beyond_end(group));
     if let Some(at) = group
@@ -169,7 +170,7 @@ fn of_group(tables: &Tables, id: &str, group: &Group, unfiltered: &Group) -> Vec
         .or(group.is_rebalancing().then_some(&group.at))
     {
         // Idle members and unassigned partitions are normal during a rebalance.
-        found.push(Finding::in_tables(registry::GROUP_REBALANCING, at));
+        found.push(Problem::in_tables(registry::GROUP_REBALANCING, at));
     } else {
         found.extend(lag::stopped(group));
         found.extend(unassigned(group));
@@ -183,12 +184,12 @@ fn of_group(tables: &Tables, id: &str, group: &Group, unfiltered: &Group) -> Vec
     named.collect()
 }
 
-fn mismatch(group: &Group, leader: Option<u32>) -> Option<Finding> {
+fn mismatch(group: &Group, leader: Option<u32>) -> Option<Problem> {
     let (reported, leader) = group
         .coordinator
         .zip(leader)
         .filter(|(reported, leader)| reported != leader)?;
-    let finding = Finding::in_tables(registry::COORDINATOR_MISMATCH, &group.at)
+    let finding = Problem::in_tables(registry::COORDINATOR_MISMATCH, &group.at)
         .with_broker(&reported.to_string())
         .with("leader", leader.to_string())
         .with("partition", group.partition?);
@@ -196,7 +197,7 @@ fn mismatch(group: &Group, leader: Option<u32>) -> Option<Finding> {
 }
 
 /// Ignores topics without any owner: offsets outlive a subscription.
-fn unassigned(group: &Group) -> Option<Finding> {
+fn unassigned(group: &Group) -> Option<Problem> {
     let rows = group.offsets.iter().filter(|row| row.member.is_none());
     if group.lacks_owners || rows.clone().next().is_none() {
         return None;
@@ -209,7 +210,7 @@ fn unassigned(group: &Group) -> Option<Finding> {
     let names = rows
         .iter()
         .map(|(_, (topic, index))| format!("{topic}-{index}"));
-    let finding = Finding::in_tables(registry::PARTITIONS_UNASSIGNED, rows.first()?.0)
+    let finding = Problem::in_tables(registry::PARTITIONS_UNASSIGNED, rows.first()?.0)
         .in_parts(
             rows.iter()
                 .map(|(_, (topic, index))| Subject::partition(topic, *index)),
@@ -219,7 +220,7 @@ fn unassigned(group: &Group) -> Option<Finding> {
     Some(finding)
 }
 
-fn idle(group: &Group) -> Option<Finding> {
+fn idle(group: &Group) -> Option<Problem> {
     let total = group.member_count()?;
     if group.member_rows.is_empty() && (group.is_partial || group.lacks_owners) {
         return None;
@@ -239,7 +240,7 @@ fn idle(group: &Group) -> Option<Finding> {
     }
     let partitions: u64 = busy.iter().map(|member| u64::from(member.partitions)).sum();
     let at = idle.first().map_or(&group.at, |member| &member.at);
-    let finding = Finding::in_tables(registry::IDLE_MEMBERS, at)
+    let finding = Problem::in_tables(registry::IDLE_MEMBERS, at)
         .with("count", count)
         .with("total", total)
         .with("partitions", partitions)

@@ -7,23 +7,23 @@ use orrery_model::base::cast::u32_of;
 use crate::evidence::controllers::{Controllers, is_quorum_lost};
 use crate::ignore::{Field, Ignore, Subject};
 use crate::registry;
-use crate::volume::Finding;
+use crate::volume::Problem;
 use crate::wording::listed;
 
 /// An entry of `--ignore` names a controller as a broker, because both have node ids.
 pub fn subject(id: u32) -> Subject {
-    Subject::of(Field::Broker, id.to_string()).with(Field::Code, registry::CONTROLLER_BEHIND.name())
+    Subject::of(Field::Broker, id.to_string()).of_kind(registry::CONTROLLER_BEHIND)
 }
 
 /// The findings that are not exempt.
-pub fn findings(extras: &Extras, ignore: &mut Ignore) -> Vec<Finding> {
+pub fn findings(extras: &Extras, ignore: &mut Ignore) -> Vec<Problem> {
     let mut all = holds(extras, ignore);
     all.retain(|finding| !ignore.exempt_all(&finding.subjects()));
     all
 }
 
 /// Like [`findings`], for a plan. No leader moves without a quorum, so a plan cannot ignore its loss.
-pub fn holds(extras: &Extras, ignore: &mut Ignore) -> Vec<Finding> {
+pub fn holds(extras: &Extras, ignore: &mut Ignore) -> Vec<Problem> {
     let manifest = Location {
         file: MANIFEST.into(),
         line: 1,
@@ -32,11 +32,11 @@ pub fn holds(extras: &Extras, ignore: &mut Ignore) -> Vec<Finding> {
         .quorum
         .as_ref()
         .map_or(&manifest, |quorum| &quorum.at);
-    let lost = is_quorum_lost(extras).then(|| Finding::in_tables(registry::QUORUM_LOST, at));
+    let lost = is_quorum_lost(extras).then(|| Problem::in_tables(registry::QUORUM_LOST, at));
     let behind = Controllers::of(extras).and_then(|controllers| {
         let mut ids = controllers.behind.clone();
         ids.retain(|id| !ignore.exempt(&subject(*id)));
-        let finding = Finding::in_tables(registry::CONTROLLER_BEHIND, at)
+        let finding = Problem::in_tables(registry::CONTROLLER_BEHIND, at)
             .with_replaced_voters(
                 controllers.with_directories(ids.intersection(&controllers.replaced)),
             )

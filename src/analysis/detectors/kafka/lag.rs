@@ -10,7 +10,7 @@ use serde::Serialize;
 
 use crate::evidence::LAG_MIN;
 use crate::ignore::Subject;
-use crate::volume::Finding;
+use crate::volume::Problem;
 use crate::{keys, registry};
 
 /// A partition or member is skewed from this lag, if it also has [`SKEW_FACTOR`] times the median.
@@ -199,7 +199,7 @@ pub fn has_lag(tables: &Tables) -> bool {
     most_lagging(tables).is_some()
 }
 
-pub(super) fn stopped(group: &Group) -> Option<Finding> {
+pub(super) fn stopped(group: &Group) -> Option<Problem> {
     let lag = group.lag().filter(|lag| *lag > 0 && group.is_stopped())?;
     let kind = match lag {
         LAG_MIN.. => registry::STOPPED_GROUP_LAG,
@@ -209,7 +209,7 @@ pub(super) fn stopped(group: &Group) -> Option<Finding> {
         .offsets
         .iter()
         .find(|row| row.lag.is_some_and(|lag| lag > 0));
-    let finding = Finding::in_tables(kind, row.map_or(&group.at, |row| &row.at))
+    let finding = Problem::in_tables(kind, row.map_or(&group.at, |row| &row.at))
         .with("lag", lag)
         .with(
             "unknown",
@@ -218,12 +218,12 @@ pub(super) fn stopped(group: &Group) -> Option<Finding> {
     Some(finding)
 }
 
-pub(super) fn beyond_end(group: &Group) -> Option<Finding> {
+pub(super) fn beyond_end(group: &Group) -> Option<Problem> {
     let mut rows = group.offsets.iter().filter(|row| row.is_beyond_end());
     let places = rows.clone().flat_map(|row| &row.partition);
     let first = rows.next()?;
     let (topic, partition) = first.partition.as_ref()?;
-    let finding = Finding::in_tables(registry::OFFSET_BEYOND_END, &first.at)
+    let finding = Problem::in_tables(registry::OFFSET_BEYOND_END, &first.at)
         .in_parts(places.map(|(topic, index)| Subject::partition(topic, *index)))
         .with("partition", format!("{topic}-{partition}"))
         .with("committed", first.committed?)
@@ -243,7 +243,7 @@ pub(crate) fn without_commits(tables: &Tables) -> impl Iterator<Item = &String> 
 }
 
 /// Compares the partitions that members consume within one topic, and else the members.
-pub(super) fn skew(group: &Group) -> Option<Finding> {
+pub(super) fn skew(group: &Group) -> Option<Problem> {
     if group.lag()? < SKEW_LAG_MIN || group.is_stopped() {
         return None;
     }
@@ -270,7 +270,7 @@ pub(super) fn skew(group: &Group) -> Option<Finding> {
             .member
             .iter()
             .map(|id| Message::new(keys::TABLES_LAG_OWNER).with("member", &**id));
-        let finding = Finding::in_tables(registry::LAG_SKEWED, &row.at)
+        let finding = Problem::in_tables(registry::LAG_SKEWED, &row.at)
             .with("partition", format!("{topic}-{partition}"))
             .with("owner", Vec::from_iter(owner));
         return Some(lags.added_to(finding));
@@ -281,7 +281,8 @@ pub(super) fn skew(group: &Group) -> Option<Finding> {
         .offsets
         .iter()
         .find(|row| row.member.as_ref() == Some(member))?;
-    let finding = Finding::in_tables_as(registry::LAG_SKEWED, keys::TABLES_SKEWED_MEMBER, &row.at)
+    let finding = Problem::in_tables(registry::LAG_SKEWED, &row.at)
+        .worded(keys::TABLES_SKEWED_MEMBER)
         .with("member", &**member);
     Some(lags.added_to(finding))
 }
@@ -297,7 +298,7 @@ struct Spread {
 }
 
 impl Spread {
-    fn added_to(&self, finding: Finding) -> Finding {
+    fn added_to(&self, finding: Problem) -> Problem {
         finding
             .with_skewed_lag(self.most)
             .with("median", self.median)

@@ -10,12 +10,13 @@ use orrery_model::base::collect::grouped;
 use super::controllers;
 use crate::evidence::replicas::{Partition, Replicas, State, last_in_sync, missing, readers};
 use crate::ignore::{Field, Ignore, Subject};
-use crate::volume::{Finding, FindingKind};
+use crate::keys;
+use crate::registry::{self, Kind};
+use crate::volume::Problem;
 use crate::wording::{listed, listed_partitions};
-use crate::{keys, registry};
 
 /// One finding for all offsets partitions with the same problem.
-pub fn of_offsets(tables: &Tables) -> Vec<Finding> {
+pub fn of_offsets(tables: &Tables) -> Vec<Problem> {
     let rows = tables.partitions().iter();
     let problems = grouped(rows.filter_map(|row| Some((PartitionProblem::of(row)?, row))));
     problems
@@ -25,7 +26,7 @@ pub fn of_offsets(tables: &Tables) -> Vec<Finding> {
 }
 
 /// The findings about the remaining partitions, without those that are exempt.
-pub fn of_topics(tables: &Tables, replicas: &Replicas, ignore: &mut Ignore) -> Vec<Finding> {
+pub fn of_topics(tables: &Tables, replicas: &Replicas, ignore: &mut Ignore) -> Vec<Problem> {
     let is_reported = |partition: &Partition| {
         let offsets = tables
             .offsets_topic
@@ -60,18 +61,16 @@ pub fn of_topics(tables: &Tables, replicas: &Replicas, ignore: &mut Ignore) -> V
 }
 
 /// The partitions that are being reassigned, without those that are exempt.
-pub fn reassignment(replicas: &Replicas, ignore: &mut Ignore) -> Option<Finding> {
+pub fn reassignment(replicas: &Replicas, ignore: &mut Ignore) -> Option<Problem> {
     let kind = registry::REASSIGNMENT_RUNNING;
-    let subject = |one: &Partition| {
-        Subject::partition(&one.topic, one.row.index).with(Field::Code, kind.name())
-    };
+    let subject = |one: &Partition| Subject::partition(&one.topic, one.row.index).of_kind(kind);
     let all = replicas.partitions.iter();
     let moving = Vec::from_iter(
         all.filter(|one| one.is_being_reassigned() && !ignore.exempt(&subject(one))),
     );
     let roles = moving.iter().flat_map(|one| &one.roles);
     let targets = BTreeSet::from_iter(roles.flat_map(|roles| &roles.adding));
-    let finding = Finding::in_tables(kind, &moving.first()?.row.at)
+    let finding = Problem::in_tables(kind, &moving.first()?.row.at)
         .with(
             "items",
             listed_partitions(moving.iter().map(|one| one.place())),
@@ -94,7 +93,7 @@ pub fn lacks_replicas(tables: &Tables, extras: &Extras) -> bool {
 }
 
 /// The findings about missing replicas, without those that are exempt.
-pub fn lacking(tables: &Tables, replicas: &Replicas, ignore: &mut Ignore) -> Vec<Finding> {
+pub fn lacking(tables: &Tables, replicas: &Replicas, ignore: &mut Ignore) -> Vec<Problem> {
     let mut findings = [of_offsets(tables), of_topics(tables, replicas, ignore)].concat();
     findings.retain(|one| one.kind.lacks_replicas() && !ignore.exempt_all(&one.subjects()));
     findings
@@ -103,7 +102,7 @@ pub fn lacking(tables: &Tables, replicas: &Replicas, ignore: &mut Ignore) -> Vec
 /// The missing replicas that would have to be exempt for a restart to begin.
 pub fn holds(tables: &Tables, replicas: &Replicas, ignore: &mut Ignore) -> Vec<Subject> {
     let findings = lacking(tables, replicas, ignore);
-    let subjects = findings.iter().flat_map(Finding::subjects);
+    let subjects = findings.iter().flat_map(Problem::subjects);
     subjects.filter(|one| !ignore.exempt(one)).collect()
 }
 
@@ -128,7 +127,7 @@ pub fn exempt_replicas(replicas: &Replicas, ignore: &Ignore) -> Vec<Vec<u32>> {
         let in_offsets = problem.map(|problem| {
             let kind = problem.finding(&one.row.at).kind;
             let replica = Subject::of(Field::Broker, id.to_string()).in_partition(one.row.index);
-            replica.of_kind(kind.name(), kind.alias())
+            replica.of_kind(kind)
         });
         let mut subjects = in_offsets
             .into_iter()
@@ -158,16 +157,14 @@ fn serving_brokers(tables: &Tables) -> BTreeSet<u32> {
 
 fn unavailable(
     tables: &Tables,
-    kind: &'static FindingKind,
+    kind: &'static Kind,
     mut partitions: Vec<&Partition>,
     ignore: &mut Ignore,
-) -> Option<Finding> {
-    let subject = |one: &&Partition| {
-        Subject::partition(&one.topic, one.row.index).with(Field::Code, kind.code())
-    };
+) -> Option<Problem> {
+    let subject = |one: &&Partition| Subject::partition(&one.topic, one.row.index).of_kind(kind);
     partitions.retain(|one| !ignore.exempt(&subject(one)));
     let brokers = BTreeSet::from_iter(partitions.iter().flat_map(|one| missing(&one.row)));
-    let mut finding = Finding::in_tables(kind, &partitions.first()?.row.at)
+    let mut finding = Problem::in_tables(kind, &partitions.first()?.row.at)
         .in_parts(partitions.iter().map(subject))
         .with("count", u32_of(partitions.len()))
         .with(
@@ -188,7 +185,7 @@ fn under_replicated<'r>(
     partitions: impl Iterator<Item = &'r Partition>,
     replicas: &Replicas,
     ignore: &mut Ignore,
-) -> Option<Finding> {
+) -> Option<Problem> {
     let mut lagging =
         Vec::from_iter(partitions.flat_map(|one| missing(&one.row).map(move |id| (one, *id))));
     let subject = |(one, id): &(&Partition, u32)| subject_of_replicas(*id, Some(&one.topic));
@@ -196,7 +193,7 @@ fn under_replicated<'r>(
     let places = BTreeSet::from_iter(lagging.iter().map(|(one, _)| one.place()));
     let topics = BTreeSet::from_iter(places.iter().map(|(topic, _)| *topic));
     let brokers = BTreeSet::from_iter(lagging.iter().map(|(_, id)| *id));
-    let finding = Finding::in_tables(registry::UNDER_REPLICATED, &lagging.first()?.0.row.at)
+    let finding = Problem::in_tables(registry::UNDER_REPLICATED, &lagging.first()?.0.row.at)
         .with("count", u32_of(places.len()))
         .with("items", listed(&topics))
         .with("hosts", u32_of(brokers.len()))
@@ -214,7 +211,7 @@ pub fn subject_of_replicas(broker: u32, topic: Option<&str>) -> Subject {
     let subject = topic.map_or_else(Subject::default, |topic| Subject::of(Field::Topic, topic));
     subject
         .with(Field::Broker, broker.to_string())
-        .with(Field::Code, registry::UNDER_REPLICATED.code())
+        .of_kind(registry::UNDER_REPLICATED)
 }
 
 /// What is wrong with the replicas of an offsets partition.
@@ -251,7 +248,7 @@ impl PartitionProblem {
         })
     }
 
-    fn finding(self, at: &Location) -> Finding {
+    fn finding(self, at: &Location) -> Problem {
         let kind = match self {
             Self::Offline => registry::OFFSETS_PARTITION_OFFLINE,
             Self::BelowMinIsr => registry::OFFSETS_BELOW_MIN_ISR,
@@ -261,12 +258,12 @@ impl PartitionProblem {
             }
             Self::NoRedundancy | Self::OneReplica => registry::OFFSETS_NO_REDUNDANCY,
         };
-        let message = match self {
-            Self::UnderReplicatedWithUnknownMinIsr => keys::TABLES_UNDER_REPLICATED,
-            Self::OneReplica => keys::TABLES_ONE_REPLICA,
-            _ => kind.message,
-        };
-        Finding::in_tables_as(kind, message, at)
+        let finding = Problem::in_tables(kind, at);
+        match self {
+            Self::UnderReplicatedWithUnknownMinIsr => finding.worded(keys::TABLES_UNDER_REPLICATED),
+            Self::OneReplica => finding.worded(keys::TABLES_ONE_REPLICA),
+            _ => finding,
+        }
     }
 }
 
@@ -274,7 +271,7 @@ fn partition_finding(
     tables: &Tables,
     problem: PartitionProblem,
     rows: &[&OffsetsPartition],
-) -> Option<Finding> {
+) -> Option<Problem> {
     let (first, topic) = (rows.first()?, tables.offsets_topic.as_ref()?);
     let partitions: Vec<_> = rows.iter().map(|row| row.index).collect();
     let absent = rows.iter().flat_map(|row| missing(row));

@@ -10,16 +10,16 @@ use orrery_model::base::collect::grouped;
 use crate::evidence::settings::danger;
 use crate::ignore::{Field, Ignore, Subject};
 use crate::registry;
-use crate::volume::Finding;
+use crate::volume::Problem;
 use crate::wording::listed;
 
 /// With a shorter retention, an ordinary incident of a consumer loses records.
 const RETENTION_MS_MIN: u64 = 3_600_000;
 
 /// The values that are dangerous whatever they were before, in the topics that groups read. One finding has all topics with a value.
-pub fn findings(tables: &Tables, extras: &Extras, ignore: &mut Ignore) -> Vec<Finding> {
+pub fn findings(tables: &Tables, extras: &Extras, ignore: &mut Ignore) -> Vec<Problem> {
     let kind = registry::DANGEROUS_SETTING;
-    let subject = |name: &str| Subject::of(Field::Topic, name).with(Field::Code, kind.name());
+    let subject = |name: &str| Subject::of(Field::Topic, name).of_kind(kind);
     let rows = tables.groups.values().flat_map(|group| &group.offsets);
     let read = BTreeSet::from_iter(rows.filter_map(|row| Some(&row.partition.as_ref()?.0)));
     let mut found = Vec::new();
@@ -44,7 +44,7 @@ pub fn findings(tables: &Tables, extras: &Extras, ignore: &mut Ignore) -> Vec<Fi
     let findings = grouped(found)
         .into_iter()
         .filter_map(|((field, value), topics)| {
-            let finding = Finding::in_tables(kind, topics.first()?.1)
+            let finding = Problem::in_tables(kind, topics.first()?.1)
                 .with("field", field)
                 .with("number", value)
                 .with("count", u32_of(topics.len()))

@@ -15,11 +15,12 @@ use super::Request;
 use super::checks::Checked;
 use super::judgement::Judgement;
 use crate::answer::{Answer, GateStatus, Side, Tone, Urgency, Worse, then};
-use crate::detectors::changes::Status;
-use crate::detectors::changes::problem::{Fault, Problem};
+use crate::detectors::changes::is_routine;
 use crate::evidence::coverage::Conclusion;
 use crate::ignore::Ignore;
 use crate::keys;
+use crate::problem::{Detail, Problem, Standing};
+use crate::registry::{self, Stage};
 use crate::volume::Severity;
 
 /// Builds the answer for the condition that decided the gate. `describe` builds an answer that disregards the condition
@@ -39,12 +40,12 @@ pub fn answer(
     };
     // Every answer names the groups that may have skipped records, and its reason may have done so.
     let doubts = incident.worse.open().filter_map(|problem| {
-        let choice = match problem.fault {
-            Fault::NotCleared { .. } => restore::choice(request),
-            Fault::MaybeSkipped { .. } => None,
+        let choice = match problem.kind {
+            kind if kind == registry::OFFSETS_AT_RISK => restore::choice(request),
+            kind if kind.is_like(registry::BACKLOG_VANISHED) => None,
             _ => return None,
         };
-        let text = Some(incident.worse.redacted(problem.fault.message()));
+        let text = Some(incident.worse.redacted(problem.cited()));
         text.filter(|text| Some(text) != answer.reason.as_ref())
             .into_iter()
             .chain(choice)
@@ -52,11 +53,18 @@ pub fn answer(
     });
     let doubts = Vec::from_iter(doubts);
     // Without the condition, only the differences are changes to review.
-    let is_shown =
-        |problem: &&Problem| request.fails_on_worse() || matches!(problem.fault, Fault::Differs(_));
+    let is_shown = |problem: &&Problem| {
+        request.fails_on_worse()
+            || is_routine(problem.kind)
+            || [
+                registry::DANGEROUS_SETTING,
+                registry::UNEXPLAINED_DIFFERENCE,
+            ]
+            .contains(&problem.kind)
+    };
     let changes = worse::changes(
         incident.worse,
-        incident.worse.with(Status::Changed).filter(is_shown),
+        incident.worse.with(Standing::Changed).filter(is_shown),
     );
     answer.limits.splice(..0, doubts.into_iter().chain(changes));
     request.ignore.noted(answer)
@@ -87,9 +95,9 @@ fn judged(
     let mut answer = with_harms(answer, incident, is_stated);
     if let Some(worse) = &judgement.worse {
         let has = |status| worse.with(status).next().is_some();
-        answer.worse = Some(match worse.coverage.conclude(has(Status::Worse)) {
+        answer.worse = Some(match worse.coverage.conclude(has(Standing::Worse)) {
             Conclusion::Failed => Worse::Side(Side::After),
-            Conclusion::Passed(_) if !has(Status::Unknown) => Worse::Neither,
+            Conclusion::Passed(_) if !has(Standing::Unknown) => Worse::Neither,
             _ => Worse::Unknown,
         });
     }
@@ -111,7 +119,7 @@ fn without_gate(incident: &Incident<'_>, describe: impl FnOnce() -> Answer) -> A
             answer.worse = Some(Worse::Side(Side::After));
             (answer, true)
         }
-        Some(problem) => (describe(), matches!(problem.fault, Fault::Offsets { .. })),
+        Some(problem) => (describe(), problem.kind.stage == Stage::Offsets),
         None => (describe(), false),
     };
     // These harms also fail `worse`. Any other urgency needs that condition.
@@ -122,12 +130,17 @@ fn without_gate(incident: &Incident<'_>, describe: impl FnOnce() -> Answer) -> A
 
 /// Whether a description of offsets, lag and moves already states the effect of this problem on the groups.
 fn is_described_by_changes(problem: &Problem, incident: &Incident<'_>) -> bool {
-    match &problem.fault {
-        Fault::Offsets { .. } | Fault::Lagging(_) => true,
-        Fault::Topics { .. } | Fault::Log { .. } => false,
-        Fault::Finding(finding) if finding.kind.severity == Severity::Error => false,
+    match problem.detail {
+        Detail::Lag { .. } => true,
+        _ if problem.kind.stage == Stage::Offsets => true,
+        Detail::Log => false,
+        _ if problem.kind == registry::TOPIC_LOST
+            || problem.is_finding && problem.kind.severity == Severity::Error =>
+        {
+            false
+        }
         // A missing broker is expected during a restart, and the moves are its effect.
-        _ => incident.has_moves || !harms::is_harm(problem),
+        _ => incident.has_moves,
     }
 }
 

@@ -4,13 +4,13 @@ use orrery_model::base::messages::Message;
 
 use super::trend::{self, Note};
 use super::{gated, offsets};
-use crate::answer::{Answer, Harm, HarmKind, Known, Step, Tone};
+use crate::answer::{Answer, Harm, Known, Step, Tone};
 use crate::difference::checks::{Checked, Doubt};
 use crate::difference::conditions::Condition;
 use crate::evidence::changes::offsets::OffsetDiff;
 use crate::evidence::changes::tables::TableChanges;
 use crate::evidence::changes::trend::{GroupLag, Trend};
-use crate::keys;
+use crate::{keys, registry};
 
 /// `groups` has the worst trend first.
 pub fn answer(
@@ -62,9 +62,9 @@ fn of_trends(groups: &[GroupLag], reversed: bool) -> Answer {
         answer.reason = Some(named(worst));
     }
     if worst.trend() == Trend::Stalled {
-        let steps = Known::default().steps_of(HarmKind::Stalled);
+        let steps = Known::default().steps(registry::CONSUMPTION_STOPPED.steps);
         answer.steps.extend(
-            Harm::of(HarmKind::Stalled, Tone::Error, [])
+            Harm::of(registry::CONSUMPTION_STOPPED, Tone::Error, [])
                 .repaired_by(steps)
                 .steps,
         );

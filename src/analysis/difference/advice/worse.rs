@@ -8,15 +8,13 @@ use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::first_few;
 
 use super::harms;
-use crate::answer::{Amount, Answer, Metric, Remedy, Tone, then};
-use crate::detectors::changes::Regressions;
-use crate::detectors::changes::problem::{Fault, Problem, Status};
-use crate::evidence::changes::differences::{Rank, Routine};
+use crate::answer::{Amount, Answer, Metric, Tone, then};
+use crate::detectors::changes::{Regressions, is_routine};
 use crate::ignore::{self, Ignore, NAMES_SHOWN, by_partition};
 use crate::keys;
-use crate::problem::worst_problem;
+use crate::problem::{Detail, Problem, Standing, worst_problem};
+use crate::registry::Stage;
 use crate::verdict::listing;
-use crate::volume::Finding;
 use crate::wording::listed;
 
 /// An answer describes at most this many changes.
@@ -30,20 +28,16 @@ pub fn answer(worse: &Regressions, ignore: &Ignore, describe: impl FnOnce() -> A
         answer = of_harm(worse, problem, describe);
     } else if let Some(gap) = gaps.next() {
         answer.reason = Some(gap);
-    } else if let Some(problem) = worse.with(Status::Unknown).next() {
+    } else if let Some(problem) = worse.with(Standing::Unknown).next() {
         answer = of_problem(worse, problem);
         // The steps would show the real names.
         if worse.redaction.is_none() {
-            answer.steps = harms::steps(problem);
-        }
-        if matches!(problem.fault, Fault::BrokersUnknown) {
-            answer.steps.push(Remedy::CopyKafka.step());
+            answer.steps = problem.steps();
         }
     } else {
         let ignored = u32::from(ignore.has_exempted());
-        let changes = worse.with(Status::Changed);
-        let (routine, to_review): (Vec<_>, Vec<_>) =
-            changes.partition(|one| routine_of(one).is_some());
+        let changes = worse.with(Standing::Changed);
+        let (routine, to_review): (Vec<_>, Vec<_>) = changes.partition(|one| is_routine(one.kind));
         let which = if routine.is_empty() {
             "nothing"
         } else {
@@ -72,22 +66,17 @@ pub fn changes<'w>(
     worse: &Regressions,
     changes: impl Iterator<Item = &'w Problem>,
 ) -> Vec<Message> {
-    let (routine, to_review): (Vec<_>, Vec<_>) = changes.partition(|one| routine_of(one).is_some());
+    let (routine, to_review): (Vec<_>, Vec<_>) = changes.partition(|one| is_routine(one.kind));
     let mut changes = to_review.into_iter();
     let described = |problem: &Problem| {
-        Message::new(keys::WORSE_CHANGED)
-            .with("rest", vec![worse.redacted(problem.fault.message())])
+        Message::new(keys::WORSE_CHANGED).with("rest", vec![worse.redacted(problem.cited())])
     };
     let mut all = Vec::from_iter(changes.by_ref().take(CHANGES_SHOWN).map(described));
     all.extend(by_code(keys::WORSE_MORE_CHANGES, changes));
-    let kinds = grouped(
-        routine
-            .into_iter()
-            .filter_map(|one| Some((routine_of(one)?, ()))),
-    );
+    let kinds = grouped(routine.into_iter().map(|one| (one.kind.name, ())));
     let counts = kinds.into_iter().map(|(kind, each)| {
         Message::new(keys::WORSE_ROUTINE_KIND)
-            .with("which", <&str>::from(kind))
+            .with("which", kind)
             .with("count", u32_of(each.len()))
     });
     let counts = counts.reduce(|first, rest| {
@@ -99,24 +88,17 @@ pub fn changes<'w>(
     all
 }
 
-fn routine_of(problem: &Problem) -> Option<Routine> {
-    match problem.fault.rank() {
-        Rank::Routine(kind) => Some(kind),
-        Rank::Danger | Rank::Unknown => None,
-    }
-}
-
 /// The answer whose conclusion is a problem that has got worse. `harms.rs` adds the steps.
 pub fn of_harm(
     worse: &Regressions,
     problem: &Problem,
     describe: impl FnOnce() -> Answer,
 ) -> Answer {
-    let is_of_offsets = |problem: &Problem| matches!(problem.fault, Fault::Offsets { .. });
+    let is_of_offsets = |problem: &Problem| problem.kind.stage == Stage::Offsets;
     if !is_of_offsets(problem) {
         let mut answer = of_problem(worse, problem);
         // Scripts get the figures of harmed offsets, whichever harm is the conclusion.
-        if worse.with(Status::Worse).any(is_of_offsets) {
+        if worse.with(Standing::Worse).any(is_of_offsets) {
             let costs = describe().costs;
             answer
                 .costs
@@ -135,7 +117,7 @@ pub fn of_harm(
 
 /// The codes of the problems that both copies have.
 pub fn known(worse: &Regressions) -> Option<Message> {
-    by_code(keys::WORSE_KNOWN, worse.with(Status::Known))
+    by_code(keys::WORSE_KNOWN, worse.with(Standing::Known))
 }
 
 /// Why a guard has not run its command. `worse` has only the problems that block a restart.
@@ -145,11 +127,11 @@ pub fn not_ready(worse: &Regressions) -> Answer {
         false => keys::GUARD_NOT_READY,
     };
     let mut answer = Answer::new(Tone::Error, conclusion);
-    let problems = worse.problems.iter().map(|problem| problem.fault.summary());
+    let problems = worse.problems.iter().map(|problem| problem.message.clone());
     let mut reasons = worse.coverage.missing.iter().cloned().chain(problems);
     answer.reason = reasons.next();
-    let doubts = worse.problems.iter().filter(|one| !harms::is_harm(one));
-    let doubts = doubts.map(|problem| problem.fault.message());
+    let doubts = worse.problems.iter().filter(|one| harms::is_doubt(one));
+    let doubts = doubts.map(|problem| problem.cited());
     let others = worse.coverage.missing.iter().cloned().chain(doubts);
     // The reason is not printed twice.
     let others = others.filter(|text| Some(text) != answer.reason.as_ref());
@@ -159,10 +141,7 @@ pub fn not_ready(worse: &Regressions) -> Answer {
         answer.steps.clear();
         return answer;
     }
-    let subjects = worse
-        .problems
-        .iter()
-        .flat_map(|problem| problem.subjects.clone());
+    let subjects = worse.problems.iter().flat_map(Problem::subjects);
     let each = worse
         .problems
         .iter()
@@ -171,81 +150,44 @@ pub fn not_ready(worse: &Regressions) -> Answer {
 }
 
 fn of_problem(worse: &Regressions, problem: &Problem) -> Answer {
-    let fault = &problem.fault;
-    let named = |key| Some(worse.redacted(fault.named(key)));
-    let peers = || {
-        worse
-            .with(problem.status)
-            .map(|other| &other.fault)
-            .filter(|other| other.name() == fault.name())
+    let peers = worse
+        .with(problem.standing)
+        .filter(|other| other.kind == problem.kind);
+    let names = BTreeSet::from_iter(peers.clone().filter_map(|one| one.name.as_ref()));
+    let conclusion = if names.len() > 1 && problem.standing == Standing::Worse {
+        let several = Message::new(keys::WORSE_SEVERAL)
+            .with("code", problem.kind.name)
+            .with("count", u32_of(names.len()))
+            .with("items", first_few(names, NAMES_SHOWN));
+        Some(worse.redacted(several))
+    } else if problem.is_finding {
+        // The headline of findings has no names to redact.
+        worst_problem(
+            &Vec::from_iter(peers.filter(|one| one.is_finding).cloned()),
+            &[],
+        )
+        .map(|worst| worst.message())
+    } else {
+        problem
+            .headline
+            .clone()
+            .map(|headline| worse.redacted(headline))
     };
-    let affected = BTreeSet::from_iter(peers().filter_map(Fault::affected_name));
-    let effect = match fault {
-        _ if affected.len() > 1 && problem.status == Status::Worse => {
-            let several = Message::new(keys::WORSE_SEVERAL)
-                .with("code", fault.name())
-                .with("count", u32_of(affected.len()))
-                .with("items", first_few(affected, NAMES_SHOWN));
-            Some(worse.redacted(several))
-        }
-        Fault::Rollout(_)
-        | Fault::KaasBroker {
-            is_leaving: true, ..
-        } => Some(keys::WORSE_ROLLOUT.into()),
-        Fault::KaasBroker { .. } | Fault::KafkaBroker { .. } | Fault::Replicas { .. } => {
-            named(keys::WORSE_BROKER)
-        }
-        Fault::Interrupted { .. } => named(keys::WORSE_INTERRUPTED),
-        Fault::QuorumInterrupted { is_certain: true } => {
-            Some(keys::WORSE_QUORUM_INTERRUPTED.into())
-        }
-        Fault::FewerReplicas { .. } => named(keys::WORSE_FEWER_REPLICAS),
-        Fault::TransactionLost { .. } => named(keys::WORSE_TRANSACTION),
-        Fault::UnlistedLeader { .. } => named(keys::WORSE_UNLISTED_LEADER),
-        Fault::VolumeWentBack => named(keys::WORSE_WENT_BACK),
-        Fault::OffsetsTopicGrown { .. } => named(keys::WORSE_GROWN),
-        Fault::VotersRemoved { .. } => named(keys::WORSE_VOTERS),
-        Fault::Gap(_) => named(keys::WORSE_NO_EVIDENCE),
-        Fault::NotCleared { .. } | Fault::MaybeSkipped { .. } => {
-            Some(keys::WORSE_MAYBE_SKIPPED.into())
-        }
-        Fault::Standstill(_) => named(keys::WORSE_STANDSTILL),
-        Fault::Halted(_) => Some(keys::WORSE_HALTED.into()),
-        Fault::RestartedAgain { .. } => named(keys::WORSE_RESTARTED),
-        Fault::DownTogether(_) => named(keys::WORSE_TOO_MANY),
-        Fault::Differs(_) => Some(keys::WORSE_SETTING.into()),
-        Fault::ProducerIds { .. } => named(keys::WORSE_PRODUCER_IDS),
-        Fault::StreamsStopped(_) => named(keys::WORSE_STREAMS_STOPPED),
-        Fault::Topics { .. } => named(keys::WORSE_TOPICS),
-        Fault::Log { .. } => named(keys::WORSE_LOG),
-        Fault::Deleted { .. } => Some(keys::WORSE_DELETED.into()),
-        // The effect of a finding has no names to redact.
-        Fault::Finding(_) => {
-            let findings = peers().filter_map(|peer| match peer {
-                Fault::Finding(finding) => Some(Finding::clone(finding)),
-                _ => None,
-            });
-            worst_problem(&Vec::from_iter(findings), &[]).map(|worst| worst.message())
-        }
-        Fault::Lagging(_) if problem.status == Status::Worse => named(keys::WORSE_STOPPED),
-        Fault::SilentBroker { is_ready: true, .. } => named(keys::WORSE_NO_COMMITS),
-        Fault::SilentBroker { .. } => named(keys::WORSE_FROZEN),
-        _ => None,
-    };
-    let mut answer = Answer::new(Tone::Error, effect.unwrap_or(keys::WORSE_UNKNOWN.into()));
-    answer.reason = Some(worse.redacted(fault.summary()));
-    if let Fault::Finding(finding) = fault
-        && finding.kind.lacks_replicas()
-    {
+    let mut answer = Answer::new(
+        Tone::Error,
+        conclusion.unwrap_or(keys::WORSE_UNKNOWN.into()),
+    );
+    answer.reason = Some(worse.redacted(problem.message.clone()));
+    if problem.kind.lacks_replicas() {
         answer
             .limits
-            .extend(listing(keys::VERDICT_AFFECTED_GROUPS, &finding.groups));
+            .extend(listing(keys::VERDICT_AFFECTED_GROUPS, &problem.groups));
     }
-    if let Fault::Lagging(lagging) = fault {
+    if let Detail::Lag { flow, .. } = problem.detail {
         for (metric, count) in [
-            (Metric::Lag, lagging.flow.after),
-            (Metric::ArrivedRecords, lagging.flow.produced),
-            (Metric::ConsumedRecords, lagging.flow.consumed),
+            (Metric::Lag, flow.after),
+            (Metric::ArrivedRecords, flow.produced),
+            (Metric::ConsumedRecords, flow.consumed),
         ] {
             answer.costs.record(false, metric, [Amount::count(count)]);
         }
@@ -255,6 +197,7 @@ fn of_problem(worse: &Regressions, problem: &Problem) -> Answer {
 
 /// Names each kind of problem once.
 fn by_code<'w>(key: Key, problems: impl Iterator<Item = &'w Problem>) -> Option<Message> {
-    let kinds = ignore::by_code(problems.map(|problem| (problem.fault.name(), &*problem.subjects)));
+    let subjects = Vec::from_iter(problems.map(|problem| (problem.kind.name, problem.subjects())));
+    let kinds = ignore::by_code(subjects.iter().map(|(code, own)| (*code, &**own)));
     Message::new(key).naming("items", listed(kinds))
 }

@@ -15,12 +15,13 @@ use super::advice::harms::most_urgent;
 use super::conditions::TrendConditions;
 use super::{ComparedTables, ComparedVolumes, Inputs, OffsetDiff, Request, Restore};
 use crate::answer::{Answer, GateStatus, Harm, Target, Tone, Urgency};
-use crate::detectors::changes::problem::Fault;
-use crate::detectors::changes::{Regressions, Status};
+use crate::detectors::changes::Regressions;
 use crate::evidence::replicas::Replicas;
 use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
 use crate::overview::{Blockage, Diagnosed};
+use crate::problem::{Detail, Standing};
+use crate::registry::Stage;
 use crate::wording::counted;
 
 pub use self::pair::{Copies, Pair};
@@ -105,9 +106,18 @@ impl Overview {
         let is_order_known = copies.is_reversed().is_some();
         let needs_time = match copies.copies {
             Copies::Volumes(_) => new.time.or(given.now).is_none() && status == GateStatus::Passed,
-            Copies::Tables(_) => worse.open().any(|problem| problem.fault.needs_interval()),
+            Copies::Tables(_) => worse.open().any(|problem| {
+                matches!(
+                    problem.detail,
+                    Detail::Lag {
+                        needs_interval: true,
+                        ..
+                    }
+                )
+            }),
         };
-        let is_sure = is_order_known && !needs_time && worse.with(Status::Changed).next().is_none();
+        let is_sure =
+            is_order_known && !needs_time && worse.with(Standing::Changed).next().is_none();
         answer.urgency = Some(match status {
             GateStatus::Failed => Urgency::StopRollout,
             GateStatus::Passed if worse.is_too_early => Urgency::Wait,
@@ -182,12 +192,13 @@ fn diagnosed(worse: &Regressions, answer: &Answer) -> Diagnosed {
         .chain(worse.open())
         .enumerate()
     {
-        let named = |field| (problem.subjects.iter()).filter_map(move |one| one.get(field));
+        let subjects = problem.subjects();
+        let named = |field| subjects.iter().filter_map(move |one| one.get(field));
         if rank == 0 {
             all.named = named(Field::Group).next().map(str::to_owned);
         }
         let mut harms = answer.harms.iter();
-        let own = harms.find(|harm| harm.kinds.contains(&problem.fault.name()));
+        let own = harms.find(|harm| harm.kinds.contains(&problem.kind.name));
         let Some(harm) = own.or(answer.harms.first().filter(|_| rank == 0)) else {
             continue;
         };
@@ -205,25 +216,30 @@ fn diagnosed(worse: &Regressions, answer: &Answer) -> Diagnosed {
 
 /// The problems that the answer does not tell, and the offsets that are unharmed.
 fn statements(worse: &Regressions, offsets: &OffsetDiff, harms: &[Harm]) -> Vec<Statement> {
-    let has_failed = worse.with(Status::Worse).next().is_some();
+    let has_failed = worse.with(Standing::Worse).next().is_some();
     let is_doubt_told = !has_failed && !worse.lacks_input();
     let mut all = Vec::new();
     for (status, is_told, tone, key) in [
-        (Status::Worse, true, Tone::Error, keys::COPIES_WORSE),
+        (Standing::Worse, true, Tone::Error, keys::COPIES_WORSE),
         (
-            Status::Unknown,
+            Standing::Unknown,
             is_doubt_told,
             Tone::Warning,
             keys::COPIES_UNKNOWN,
         ),
-        (Status::Changed, false, Tone::Neutral, keys::COPIES_CHANGED),
-        (Status::Known, false, Tone::Neutral, keys::COPIES_KNOWN),
+        (
+            Standing::Changed,
+            false,
+            Tone::Neutral,
+            keys::COPIES_CHANGED,
+        ),
+        (Standing::Known, false, Tone::Neutral, keys::COPIES_KNOWN),
     ] {
-        let faults = worse.with(status).map(|problem| &problem.fault);
-        let untold = faults
+        let untold = worse
+            .with(status)
             .skip(is_told.into())
-            .filter(|fault| !matches!(fault, Fault::Offsets { .. }));
-        let items = untold.map(Fault::summary);
+            .filter(|one| one.kind.stage != Stage::Offsets);
+        let items = untold.map(|one| one.message.clone());
         // No sentence is shown twice.
         let is_listed = |text: &Message| harms.iter().any(|harm| harm.facts.contains(text));
         let items = Vec::from_iter(items.filter(|text| !is_listed(text)));

@@ -11,12 +11,14 @@ use orrery_model::kaas::assignment::Health;
 
 use super::Copies;
 use crate::answer::Tone;
-use crate::detectors::changes::problem::{Fault, Problem};
-use crate::detectors::changes::{Regressions, Status};
+use crate::detectors::changes::Regressions;
 use crate::difference::restore::{in_tables, in_volumes, paired};
 use crate::difference::{OffsetDiff, Restore};
 use crate::evidence::changes::progress::WAITING_MIN;
 use crate::evidence::tally;
+use crate::ignore::Field;
+use crate::problem::{Detail, Problem, Standing};
+use crate::registry::Stage;
 use crate::volume::report::{group_ids, view_of};
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -24,7 +26,7 @@ pub enum Measure {
     /// The committed offsets of a group.
     Offsets(Arc<str>),
     /// The lag of a group in each partition of a topic.
-    Lag(String, Arc<str>, Status),
+    Lag(String, Arc<str>, Standing),
     /// The lag of each group.
     Lags,
     /// The log end offsets of a topic.
@@ -80,21 +82,26 @@ pub(crate) struct Source<'a> {
 impl Source<'_> {
     /// The measures that show the new problems, worst first. Without a new problem, the brokers and the lag are shown.
     pub fn measures(&self) -> Vec<Measure> {
-        let has_failed = self.worse.with(Status::Worse).next().is_some();
-        let changes = self.worse.with(Status::Changed).filter(|_| !has_failed);
+        let has_failed = self.worse.with(Standing::Worse).next().is_some();
+        let changes = self.worse.with(Standing::Changed).filter(|_| !has_failed);
         let problems = self.worse.open().chain(changes);
-        let all = problems.filter_map(|problem| match &problem.fault {
-            Fault::Offsets { first, .. } => Some(Measure::Offsets(first.group_id.clone())),
-            Fault::NotCompared(id) | Fault::StreamsStopped(id) => {
-                Some(Measure::Offsets(id.clone()))
+        let all = problems.filter_map(|problem| {
+            let subject = problem.subjects().into_iter().next()?;
+            let name = |field| subject.get(field).map(Arc::<str>::from);
+            match problem.detail {
+                Detail::Lag { .. } => Some(Measure::Lag(
+                    name(Field::Group)?.to_string(),
+                    name(Field::Topic)?,
+                    problem.standing,
+                )),
+                Detail::Log => name(Field::Topic).map(Measure::Ends),
+                _ if problem.kind.stage == Stage::Offsets
+                    || !problem.is_finding && problem.group().is_some() =>
+                {
+                    name(Field::Group).map(Measure::Offsets)
+                }
+                _ => blamed(problem).map(|_| Measure::Brokers),
             }
-            Fault::Lagging(lag) => Some(Measure::Lag(
-                lag.group.clone(),
-                lag.topic.clone(),
-                problem.status,
-            )),
-            Fault::Log { topic, .. } => Some(Measure::Ends(topic.clone())),
-            _ => blamed(problem).map(|_| Measure::Brokers),
         });
         let mut seen = BTreeSet::new();
         let all = Vec::from_iter(all.filter(|measure| seen.insert(measure.clone())));
@@ -125,7 +132,7 @@ impl Source<'_> {
                     .iter_mut()
                     .filter(|row| growth(row).is_some_and(|rise| rise >= least))
                 {
-                    row.tone = Some(if *status == Status::Worse {
+                    row.tone = Some(if *status == Standing::Worse {
                         Tone::Error
                     } else {
                         Tone::Warning
@@ -210,20 +217,18 @@ impl Source<'_> {
 
 /// The broker that a problem is about, and its state if only the problem shows that.
 fn blamed(problem: &Problem) -> Option<(String, Option<State>)> {
-    Some(match &problem.fault {
-        Fault::SilentBroker {
-            id,
-            is_ready: false,
-            ..
-        }
-        | Fault::KaasBroker {
-            id,
-            health: Some(Health::Alive),
-            ..
-        } => (id.clone(), Some(State::Frozen)),
-        Fault::KaasBroker { id, .. } | Fault::SilentBroker { id, .. } => (id.clone(), None),
-        Fault::KafkaBroker { id, .. } => (kafka_name(*id), None),
-        Fault::Replicas { broker, .. } => (kafka_name(*broker), Some(State::OutOfSync)),
+    let id = problem.broker().filter(|_| !problem.is_finding)?;
+    Some(match problem.detail {
+        Detail::KaasBroker { health, .. } => (
+            id.to_owned(),
+            (health == Some(Health::Alive)).then_some(State::Frozen),
+        ),
+        Detail::KafkaBroker { .. } => (kafka_name(id.parse().ok()?), None),
+        Detail::Replicas(_) => (kafka_name(id.parse().ok()?), Some(State::OutOfSync)),
+        _ if problem.is_about_activity() => (
+            id.to_owned(),
+            problem.kind.suspects_freeze().then_some(State::Frozen),
+        ),
         _ => return None,
     })
 }

@@ -8,11 +8,7 @@ use serde::{Serialize, Serializer};
 
 use crate::ignore::{Field, Ignore, Subject};
 use crate::redact::Redaction;
-
-/// The codes under which `--ignore` exempts the three lists.
-pub(crate) const LOST: &str = crate::ignore::OFFSET_LOST;
-pub(crate) const RESET: &str = "offset-reset";
-pub(crate) const NOT_COMPARED: &str = "not-compared";
+use crate::registry::{self, Kind};
 
 /// The committed offsets that differ for the worse. Each list is sorted by group.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -72,10 +68,11 @@ impl OffsetDiff {
                 .map(|change| change.group_id.clone())
                 .collect();
             self.lost
-                .retain(|change| !ignore.exempt(&change.subject(LOST)));
+                .retain(|change| !ignore.exempt(&change.subject(registry::OFFSET_LOST)));
             self.reset
-                .retain(|change| !ignore.exempt(&change.subject(RESET)));
-            (self.not_compared).retain(|id| !ignore.exempt(&Subject::of_group(id, NOT_COMPARED)));
+                .retain(|change| !ignore.exempt(&change.subject(registry::OFFSET_RESET)));
+            (self.not_compared)
+                .retain(|id| !ignore.exempt(&Subject::of_group(id, registry::NOT_COMPARED)));
         }
     }
 
@@ -91,8 +88,8 @@ impl OffsetDiff {
 }
 
 impl OffsetChange {
-    pub(crate) fn subject(&self, code: &str) -> Subject {
-        Subject::of_group(&self.group_id, code).with(Field::Topic, self.topic.clone())
+    pub(crate) fn subject(&self, kind: &Kind) -> Subject {
+        Subject::of_group(&self.group_id, kind).with(Field::Topic, self.topic.clone())
     }
 }
 

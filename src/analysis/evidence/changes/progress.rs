@@ -89,7 +89,7 @@ pub fn paired_rows<'g>(
 }
 
 /// The records of one or more partitions.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Flow {
     /// The lag in the first table.
     pub before: u64,

@@ -8,10 +8,10 @@
 //! Both return `None` for Apache Kafka, and if the time of a copy is unknown.
 
 use super::ClusterCopy;
-use crate::detectors::changes::problem::PROGRESS_UNKNOWN;
 use crate::evidence::changes::progress::COMMIT_MS_MAX;
 use crate::evidence::clock::Clock;
 use crate::ignore::{Ignore, Subject};
+use crate::registry;
 
 /// A consumer that was told to stop before the first copy makes its last commit within this time.
 const CLOSE_MS: i64 = 10_000;
@@ -80,7 +80,7 @@ fn last_committed_between(
 ) -> Vec<String> {
     last_commits(copy)
         .filter(|(_, ms)| after_ms < *ms && *ms <= until_ms)
-        .filter(|(id, _)| !ignore.covers(&Subject::of_group(id, PROGRESS_UNKNOWN)))
+        .filter(|(id, _)| !ignore.covers(&Subject::of_group(id, registry::PROGRESS_UNKNOWN)))
         .map(|(id, _)| id.clone())
         .collect()
 }

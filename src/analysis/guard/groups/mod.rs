@@ -15,10 +15,11 @@ use super::Start;
 use super::copy::ClusterCopy;
 use crate::detectors::changes::baseline::Baseline;
 use crate::detectors::changes::halted;
-use crate::detectors::changes::problem::{CONSUMPTION_STOPPED, PROGRESS_UNKNOWN, Problem};
 use crate::evidence::changes::progress::GroupPair;
 use crate::evidence::replicas::Replicas;
 use crate::ignore::{Field, Ignore, Subject};
+use crate::problem::Problem;
+use crate::registry;
 
 pub(super) use self::kaas::committed_since;
 
@@ -125,5 +126,6 @@ fn pairs<'c>(
 
 fn is_ignored(ignore: &Ignore, group: &str, topic: &str) -> bool {
     let covers = |code| ignore.covers(&Subject::of_group(group, code).with(Field::Topic, topic));
-    !ignore.is_empty() && (covers(CONSUMPTION_STOPPED) || covers(PROGRESS_UNKNOWN))
+    !ignore.is_empty()
+        && (covers(registry::CONSUMPTION_STOPPED) || covers(registry::PROGRESS_UNKNOWN))
 }

@@ -10,6 +10,15 @@ answer-then = { $first } { $rest }
 answer-first = First: { $rest }
 answer-but-urgent = { $rest }. But act now: { $label }
 harm-label = { $variant ->
+    [few-controllers] Too few controllers
+    [rollout] Rollout not finished
+    [progress] Progress unclear
+    [no-evidence] Time without a snapshot
+    [not-compared] Offsets not compared
+    [times-unknown] No modification times
+    [brokers-unknown] Brokers not compared
+    [skipped] Records may be skipped
+    [lag] Lag
     [no-broker] No broker alive
     [no-assignment] assignment.json missing
     [bad-assignment] assignment.json invalid
@@ -87,6 +96,15 @@ harm-label = { $variant ->
    *[stalled] Group stalled
 }
 harm-repair = { $variant ->
+    [few-controllers] Add controllers
+    [rollout] Let the rollout finish
+    [progress] Get more evidence
+    [no-evidence] Get more evidence
+    [not-compared] Get more evidence
+    [times-unknown] Get more evidence
+    [brokers-unknown] Get more evidence
+    [skipped] Get more evidence
+    [lag] Check the consumers
     [no-broker] Start the brokers
     [no-assignment] Have the controller write assignment.json
     [bad-assignment] Have the controller replace assignment.json
@@ -866,47 +884,6 @@ verdict-no-offsets = Not checked: offsets. Groups are pinned, but none has an of
 verdict-no-writes = Not checked: frozen brokers. Nothing was written in the { $duration } before the snapshot time. Unless all groups are idle, check the pods and the shared volume.
 verdict-no-times = Not checked: frozen brokers and recent transaction timeouts. The files' modification times are missing, or do not match generatedAt in assignment.json. kaas-orrery copy saves them.
 verdict-no-file-times = Not checked: frozen brokers. The files' modification times are missing, or do not match generatedAt in assignment.json. kaas-orrery copy saves them.
-effect-groups = { $count ->
-    [0] groups
-   *[other] { verdict-groups }
-}
-effect-title = { $effect ->
-    [no-coordinator] No coordinator for { $groups }
-    [commits-fail] Every commit fails for { $groups }
-    [unavailable] Partitions are offline or refuse writes
-    [unconsumed] Partitions are not consumed in { $groups }
-    [no-commits] No recent commits from { $groups }
-    [offsets-at-risk] { $groups } with offsets that cannot be loaded
-    [unstored] Commits may not be stored for { $groups }
-    [wrong-offsets] { $groups } may resume at a wrong offset
-    [transactions] Transactions can block read_committed reads
-    [producers] Records can be dropped or written twice
-    [fragile] A broker restart can interrupt { $groups }
-    [rebalancing] A rebalance is in progress in { $groups }
-    [lag] Lag in { $groups }
-    [uneven] Load is unevenly spread
-    [unknown] Input is unreadable or inconsistent
-    [latent] Warnings with no visible effect: { $count }
-   *[note] Details that need no action
-}
-effect-label = { $effect ->
-    [no-coordinator] no coordinator
-    [commits-fail] commits fail
-    [unavailable] topic unavailable
-    [unconsumed] not consumed
-    [no-commits] not committing
-    [offsets-at-risk] bad offsets file
-    [unstored] commits at risk
-    [wrong-offsets] suspect offsets
-    [transactions] pending transaction
-    [producers] producer at risk
-    [fragile] restart is risky
-    [rebalancing] rebalancing
-    [lag] lagging
-    [uneven] uneven load
-    [unknown] not checked
-   *[latent] warning
-}
 
 # What many moves have in common. "state" is one of: draining, dead, gone.
 
@@ -1289,6 +1266,11 @@ plan-harm-outage = { $count } of { $groups ->
 plan-harm-damaged = A new coordinator cannot load the files of { verdict-groups }: { $items }.
 plan-harm-producer-ids = { $items } can assign producer ids that are in use.
 plan-harm-existing = The cluster already has this problem.
+overview-title = { $label }: { verdict-groups }
+overview-notes = Details that need no action
+overview-not-committing = Not committing
+step-three-voters = Add controllers until the quorum has three voters.
+step-find-offsets = Analyze each snapshot to see why it lacks the offsets of the group.
 plan-harm-brokers = { $count ->
     [one] Broker { $items } already has
    *[other] Brokers { $items } already have

@@ -10,6 +10,15 @@ answer-then = { $first }{ $rest }
 answer-first = 首先：{ $rest }
 answer-but-urgent = { $rest }。但需立即处理：{ $label }
 harm-label = { $variant ->
+    [few-controllers] 控制器过少
+    [rollout] 滚动更新未完成
+    [progress] 进度不明
+    [no-evidence] 一段时间没有快照
+    [not-compared] offset 未比较
+    [times-unknown] 没有修改时间
+    [brokers-unknown] broker 未比较
+    [skipped] 可能跳过记录
+    [lag] 积压
     [no-broker] 没有存活的 broker
     [no-assignment] 缺少 assignment.json
     [bad-assignment] assignment.json 无效
@@ -87,6 +96,15 @@ harm-label = { $variant ->
    *[stalled] 消费者组停滞
 }
 harm-repair = { $variant ->
+    [few-controllers] 增加控制器
+    [rollout] 等待滚动更新完成
+    [progress] 获取更多证据
+    [no-evidence] 获取更多证据
+    [not-compared] 获取更多证据
+    [times-unknown] 获取更多证据
+    [brokers-unknown] 获取更多证据
+    [skipped] 获取更多证据
+    [lag] 检查消费者
     [no-broker] 启动 broker
     [no-assignment] 让控制器写入 assignment.json
     [bad-assignment] 让控制器重写 assignment.json
@@ -818,47 +836,6 @@ verdict-no-offsets = 未检查：Offset。存在固定的消费者组，但都�
 verdict-no-writes = 未检查：卡死的 broker。快照时间之前的 { $duration }内没有任何写入。除非所有消费者组都空闲，否则请检查各 Pod 和共享卷。
 verdict-no-times = 未检查：冻结的 broker 和最近的事务超时。文件的修改时间缺失，或与 assignment.json 中的 generatedAt 不符。kaas-orrery copy 会保存这些时间。
 verdict-no-file-times = 未检查：冻结的 broker。文件的修改时间缺失，或与 assignment.json 中的 generatedAt 不符。kaas-orrery copy 会保存这些时间。
-effect-groups = { $count ->
-    [0] 消费者组
-   *[other] { verdict-groups }
-}
-effect-title = { $effect ->
-    [no-coordinator] { $groups }没有协调器
-    [commits-fail] { $groups }的提交全部失败
-    [unavailable] 有分区离线或拒绝写入
-    [unconsumed] { $groups }有分区无人消费
-    [no-commits] { $groups }最近没有提交
-    [offsets-at-risk] { $groups }的 Offset 无法加载
-    [unstored] { $groups }的提交可能不会被保存
-    [wrong-offsets] { $groups }可能从错误的 Offset 继续
-    [transactions] 事务可能阻塞 read_committed 消费者
-    [producers] 记录可能被丢弃或重复写入
-    [fragile] broker 重启可能中断 { $groups }
-    [rebalancing] { $groups }正在重平衡
-    [lag] { $groups }有积压
-    [uneven] 负载分布不均
-    [unknown] 输入无法读取或不一致
-    [latent] { $count } 个警告暂无已知影响
-   *[note] 无需处理的细节
-}
-effect-label = { $effect ->
-    [no-coordinator] 无协调器
-    [commits-fail] 提交失败
-    [unavailable] 主题不可用
-    [unconsumed] 无人消费
-    [no-commits] 最近没有提交
-    [offsets-at-risk] Offset 无法加载
-    [unstored] 提交可能未保存
-    [wrong-offsets] Offset 异常
-    [transactions] 事务未结束
-    [producers] 生产者有风险
-    [fragile] 重启时有风险
-    [rebalancing] 正在重平衡
-    [lag] 有积压
-    [uneven] 负载不均
-    [unknown] 未检查
-   *[latent] 警告
-}
 
 # The same for several groups.
 
@@ -1055,6 +1032,11 @@ plan-harm-outage = 在“{ $action }”这一步之后，{ $groups } 个消费�
 plan-harm-damaged = 新的协调器无法加载 { verdict-groups }的文件：{ $items }。
 plan-harm-producer-ids = { $items } 可能分配已在使用的生产者 id。
 plan-harm-existing = 集群已经存在此问题。
+overview-title = { $label }：{ verdict-groups }
+overview-notes = 无需处理的细节
+overview-not-committing = 没有提交
+step-three-voters = 增加控制器，直到仲裁有三个投票者。
+step-find-offsets = 分别分析每个快照，查明它为何缺少该消费者组的 offset。
 plan-harm-brokers = { $count } 个 broker（{ $items }）已经存在此问题。
 plan-harm-exposed = 除非停止消费者，否则 { verdict-groups }可能在迁移中丢失 Offset：{ $items }。
 plan-harm-exposed-further = { plan-harm-exposed }其中一些只在 Pod 短暂离开 broker 列表时才迁移。

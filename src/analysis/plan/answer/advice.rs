@@ -6,10 +6,11 @@ use orrery_model::base::cast::u32_of;
 
 use crate::answer::{BrokerAction, Election, Remedy, System};
 use crate::detectors::kafka::controllers;
-use crate::ignore::{BROKER_NOT_BACK, Field, Subject};
+use crate::ignore::{Field, Subject};
 use crate::plan::action::StepKind;
 use crate::plan::facts::{Facts, Warning};
 use crate::plan::{Load, Plan};
+use crate::registry;
 
 /// How the brokers of a plan are restarted.
 pub(in crate::plan) enum Method {
@@ -129,5 +130,5 @@ fn taken_out_of_service(plan: &Plan) -> impl Iterator<Item = Subject> {
         .load
         .iter()
         .filter(move |load| load.is_alive && !stays(load));
-    gone.map(|load| Subject::of(Field::Broker, &*load.broker).with(Field::Code, BROKER_NOT_BACK))
+    gone.map(|load| Subject::of(Field::Broker, &*load.broker).of_kind(registry::BROKER_NOT_BACK))
 }

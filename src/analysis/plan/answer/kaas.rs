@@ -11,17 +11,15 @@ use orrery_model::sim::Progress;
 use super::advice::scaled_to;
 use super::risk::Damage;
 use super::{Assessment, Condition, Doubt, EXISTING_ERRORS, Judged, Method, WorstHarm};
-use crate::answer::{
-    Answer, Election, GateStatus, Harm, HarmKind, OffsetsRepair, Remedy, Tone, then,
-};
+use crate::answer::{Answer, Election, GateStatus, Harm, OffsetsRepair, Remedy, Tone, then};
 use crate::ignore::Subject;
-use crate::keys;
 use crate::plan::classes::Groups;
 use crate::plan::decision::{Outage, has_only_restarts};
 use crate::plan::facts::{Effect, Facts, Proposal, Warning};
 use crate::plan::kaas::predict;
 use crate::plan::{Change, Forecast, Plan, PlanOptions, PlanStart, Repairs, ShutdownMode};
 use crate::verdict::{NAMES_MAX, listing};
+use crate::{keys, registry};
 
 /// What a plan for kaas is made from.
 pub struct PlanInputs<'a> {
@@ -118,18 +116,18 @@ impl<'a> PlanInputs<'a> {
         };
         let others = [
             (
-                HarmKind::BadOffsets,
+                registry::OFFSETS_FILE_REFUSED,
                 Tone::Error,
                 listing(keys::PLAN_HARM_DAMAGED, &damaged),
             ),
-            (HarmKind::ProducerIds, Tone::Error, reused),
+            (registry::PRODUCER_ID_BEYOND_BLOCK, Tone::Error, reused),
             (
-                HarmKind::UnstoredCommits,
+                registry::GROUP_ID_IS_A_PATH,
                 Tone::Warning,
                 unstored.filter(|_| plan.moves > 0),
             ),
             (
-                HarmKind::OffsetsAtRisk,
+                registry::OFFSETS_AT_RISK,
                 Tone::Warning,
                 listing(exposed_key, &facts.exposed),
             ),
@@ -148,8 +146,8 @@ impl<'a> PlanInputs<'a> {
     fn existing_error(&self) -> Option<Harm> {
         let kind = self.start.health.other_error?;
         Some(Harm {
-            kinds: vec![kind.name(), EXISTING_ERRORS],
-            ..Harm::of(kind.harm?, Tone::Error, [keys::PLAN_HARM_EXISTING.into()])
+            kinds: vec![kind.name, EXISTING_ERRORS],
+            ..Harm::of(kind, Tone::Error, [keys::PLAN_HARM_EXISTING.into()])
         })
     }
 
@@ -160,8 +158,8 @@ impl<'a> PlanInputs<'a> {
             self.start.frozen_brokers.as_deref()?,
         )?;
         let harm = Harm {
-            kinds: vec![kind.name()],
-            ..Harm::of(kind.harm?, Tone::Warning, [fact])
+            kinds: vec![kind.name],
+            ..Harm::of(kind, Tone::Warning, [fact])
         };
         let steps = kind.holds_restart().then(|| Remedy::ResolveHold.step());
         Some(harm.repaired_by(Vec::from_iter(steps)))

@@ -5,12 +5,12 @@ use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
 
-use crate::answer::{Harm, HarmKind, OffsetsRepair, Remedy, Tone, then};
+use crate::answer::{Harm, OffsetsRepair, Remedy, Tone, then};
 use crate::ignore::Subject;
-use crate::keys;
 use crate::plan::Plan;
 use crate::plan::decision::Outage;
 use crate::plan::facts::{Effect, Partitions, System, Warning};
+use crate::{keys, registry};
 
 const NAMES_SHOWN: usize = 2;
 
@@ -106,7 +106,7 @@ impl Outage {
             .with("count", plan.unserved())
             .with("groups", plan.groups)
             .with("action", Vec::from_iter(action));
-        Harm::of(HarmKind::Fenced, Tone::Error, [fact])
+        Harm::of(registry::COMMITS_FAIL, Tone::Error, [fact])
     }
 }
 

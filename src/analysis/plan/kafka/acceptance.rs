@@ -6,12 +6,11 @@ use super::KafkaPlanner;
 use super::availability::{self, FailureSeverity};
 use super::leadership::Leadership;
 use super::quorum::QuorumLoss;
-use crate::answer::HarmKind;
 use crate::detectors::kafka::replication;
 use crate::evidence::replicas::{Replicas, missing};
 use crate::ignore::{Field, Ignore, Subject, by_partition};
-use crate::registry::QUORUM_LOST;
-use crate::volume::Finding;
+use crate::registry::{self, QUORUM_LOST};
+use crate::volume::Problem;
 
 /// These two codes accept only an outage that no restart avoids. The codes of the outages would hide others from `guard`.
 pub(super) const TOO_FEW_CONTROLLERS: &str = "too-few-controllers";
@@ -29,8 +28,8 @@ pub(super) fn accepted_conditions(replicas: &Replicas, ignore: &mut Ignore) -> B
     let mut all = BTreeSet::from_iter(weak.map(|one| too_few_replicas(&one.topic)));
     let codes = [
         TOO_FEW_CONTROLLERS,
-        HarmKind::ReplicasLeft.code(),
-        HarmKind::VotersLeft.code(),
+        registry::REPLICAS_LEFT.name,
+        registry::VOTERS_LEFT.name,
     ];
     all.extend(codes.map(|code| Subject::of(Field::Code, code)));
     all.retain(|subject| ignore.exempt(subject));
@@ -47,7 +46,7 @@ impl KafkaPlanner<'_> {
             return Vec::new();
         }
         let findings = self.controller_findings.iter().chain(&self.reassignment);
-        let others = Vec::from_iter(findings.flat_map(Finding::subjects));
+        let others = Vec::from_iter(findings.flat_map(Problem::subjects));
         let partitions = replication::failing(&self.holds, &self.replicas);
         by_partition([partitions, others.clone()].concat())
             .unwrap_or_else(|| [self.holds.clone(), others].concat())

@@ -8,7 +8,7 @@ use super::acceptance::{TOO_FEW_CONTROLLERS, too_few_replicas};
 use super::availability::{Cause, FailureSeverity, Unavailable};
 use super::quorum::{QuorumLoss, VotersLeft};
 use super::{Action, KafkaPlanner, Prediction};
-use crate::answer::{Election, Harm, HarmKind, Remedy, System, Tone, sentence, then};
+use crate::answer::{Election, Harm, Remedy, System, Tone, sentence, then};
 use crate::evidence::replicas::{Partition, State};
 use crate::ignore::{Field, Subject};
 use crate::keys;
@@ -17,9 +17,8 @@ use crate::plan::answer::{
 };
 use crate::plan::decision::Outage;
 use crate::plan::facts::Facts;
-use crate::registry::{OFFSETS_TOO_FEW_REPLICAS, QUORUM_LOST};
+use crate::registry::{self, Kind, OFFSETS_TOO_FEW_REPLICAS, QUORUM_LOST};
 use crate::verdict::{Sample, found, listing};
-use crate::volume::FindingKind;
 use crate::wording::{counted, listed, listed_partitions};
 
 /// The conclusion names this many topics.
@@ -77,14 +76,14 @@ impl KafkaPlanner<'_> {
                 interruption,
                 topics.iter().copied().map(too_few_replicas).collect(),
             ),
-            (stranded, coded(HarmKind::ReplicasLeft.code())),
+            (stranded, coded(registry::REPLICAS_LEFT.name)),
             (
                 self.quorum_loss.as_ref().and_then(QuorumLoss::condition),
                 coded(TOO_FEW_CONTROLLERS),
             ),
             (
                 voters_left.as_ref().map(VotersLeft::condition),
-                coded(HarmKind::VotersLeft.code()),
+                coded(registry::VOTERS_LEFT.name),
             ),
         ];
         let conditions = conditions.into_iter().filter_map(|(described, mut unmet)| {
@@ -212,13 +211,13 @@ impl KafkaPlanner<'_> {
         let plan = &prediction.plan;
         let unwritable = self.partitions(prediction.unwritable).map(|partitions| {
             let fact = sentence(partitions.message(keys::TABLES_PLAN_UNWRITABLE));
-            Harm::of(HarmKind::Fenced, Tone::Error, [fact])
+            Harm::of(registry::COMMITS_FAIL, Tone::Error, [fact])
         });
         let of_offsets = Outage::of(plan)
             .map(|outage| outage.harm(plan))
             .or(unwritable);
         let stranded = self.stranded().map(|((risk, _), _)| {
-            Harm::of(HarmKind::ReplicasLeft, Tone::Warning, [sentence(risk)])
+            Harm::of(registry::REPLICAS_LEFT, Tone::Warning, [sentence(risk)])
         });
         let [lost, offline, below] = STATES.map(|state| prediction.harm(state));
         // The conclusion describes the harm to `__consumer_offsets`, unless partitions are lost.
@@ -253,7 +252,7 @@ impl KafkaPlanner<'_> {
             if prediction.is_redacted {
                 // The findings have the real names.
                 harm.facts = vec![keys::PLAN_HARM_EXISTING.into()];
-                harm = harm.repaired_by(kind.map(FindingKind::step_templates).unwrap_or_default());
+                harm = harm.repaired_by(kind.map(Kind::step_templates).unwrap_or_default());
             }
             // The remedy for the plan's outage adds these replicas.
             if kind == Some(OFFSETS_TOO_FEW_REPLICAS) {
@@ -327,10 +326,10 @@ impl Prediction {
         Some(match state {
             State::Lost => Harm {
                 kinds: vec!["partition-lost"],
-                ..Harm::of(HarmKind::LogTruncated, tone, facts)
+                ..Harm::of(registry::LOG_TRUNCATED, tone, facts)
             },
-            State::Offline => Harm::of(HarmKind::TopicOffline, tone, facts),
-            State::BelowMinIsr => Harm::of(HarmKind::TopicBelowMinIsr, tone, facts),
+            State::Offline => Harm::of(registry::PARTITION_OFFLINE, tone, facts),
+            State::BelowMinIsr => Harm::of(registry::BELOW_MIN_ISR, tone, facts),
         })
     }
 

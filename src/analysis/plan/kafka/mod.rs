@@ -43,7 +43,7 @@ use crate::evidence::tally;
 use crate::ignore::{Ignore, Subject};
 use crate::keys;
 use crate::tables::unseen;
-use crate::volume::Finding;
+use crate::volume::Problem;
 
 pub use self::availability::Unavailable;
 pub(super) use self::leadership::Action;
@@ -60,11 +60,11 @@ pub struct KafkaPlanner<'t> {
     /// The replicas that keep a restart from beginning now.
     holds: Vec<Subject>,
     /// The findings about those replicas.
-    replica_findings: Vec<Finding>,
+    replica_findings: Vec<Problem>,
     /// The findings about controllers that block a restart.
-    controller_findings: Vec<Finding>,
+    controller_findings: Vec<Problem>,
     /// The finding about a running partition reassignment, which also blocks a restart.
-    reassignment: Option<Finding>,
+    reassignment: Option<Problem>,
     /// The controller quorum, or `None` if the copy does not show it.
     controllers: Option<Controllers>,
     quorum_loss: Option<QuorumLoss>,

@@ -7,10 +7,10 @@ use orrery_model::base::messages::Message;
 
 use super::leadership::Action;
 use super::steps::Step;
-use crate::answer::{Harm, HarmKind, Remedy, System, Tone, sentence};
+use crate::answer::{Harm, Remedy, System, Tone, sentence};
 use crate::evidence::controllers::Controllers;
-use crate::keys;
 use crate::wording::listed;
+use crate::{keys, registry};
 
 /// The first stop of a node after which no majority of the controllers is caught up.
 pub(super) struct QuorumLoss {
@@ -94,7 +94,7 @@ impl QuorumLoss {
         } else {
             Tone::Warning
         };
-        Harm::of(HarmKind::Quorum, tone, [self.fact()])
+        Harm::of(registry::QUORUM_LOST, tone, [self.fact()])
     }
 
     pub const fn remedy(&self) -> Option<Remedy<'static>> {
@@ -142,7 +142,7 @@ impl VotersLeft {
 
     pub fn harm(&self) -> Harm {
         Harm::of(
-            HarmKind::VotersLeft,
+            registry::VOTERS_LEFT,
             Tone::Warning,
             [sentence(self.condition().0)],
         )

@@ -13,7 +13,7 @@ use crate::plan::play::check_step_count;
 use crate::plan::{BrokerSelection, Change, ShutdownMode};
 use crate::wording::listed;
 
-pub(super) struct Step {
+pub(crate) struct Step {
     pub action: Action,
     pub brokers: Vec<u32>,
     pub is_of_restart: bool,

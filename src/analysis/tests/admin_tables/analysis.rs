@@ -88,7 +88,7 @@ fn each_fault_has_its_finding() {
     for (text, expected) in cases {
         let found = findings(&read(&text)).into_iter();
         let found: Vec<_> = found
-            .map(|one| format!("{}:{}", one.kind.code(), one.location().line))
+            .map(|one| format!("{}:{}", one.kind.name, one.location().line))
             .collect();
         assert_eq!(found.join(" "), expected);
     }

@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use orrery_analysis::difference::{Inputs, Status};
+use orrery_analysis::difference::Inputs;
+use orrery_analysis::problem::Standing;
 use orrery_input::copy::Extras;
 use orrery_input::open;
 use orrery_input::tables::Tables;
@@ -190,7 +191,7 @@ fn said((before, old): &(Read, Extras), after: &[File]) -> String {
         .problems()
         .unwrap()
         .into_iter()
-        .filter(|one| one.status != Status::Known);
+        .filter(|one| one.status != Standing::Known);
     let said = String::from_iter(
         problems
             .map(|one| one.text)

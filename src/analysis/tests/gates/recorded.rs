@@ -5,9 +5,10 @@ use std::io::Read as _;
 use std::num::NonZeroUsize;
 
 use flate2::read::GzDecoder;
-use orrery_analysis::difference::{ProblemReport, Status};
+use orrery_analysis::difference::ProblemReport;
 use orrery_analysis::guard::{Action, Compared, Contents, Guard, GuardResult};
 use orrery_analysis::ignore::Ignore;
+use orrery_analysis::problem::Standing;
 use orrery_input::copy::Extras;
 use orrery_input::open;
 use orrery_input::tables::Tables;
@@ -316,7 +317,7 @@ fn problems(compared: Compared) -> Vec<ProblemReport> {
 fn changes(outcome: GuardResult) -> BTreeSet<&'static str> {
     problems(outcome.compared.unwrap())
         .into_iter()
-        .filter(|one| one.status == Status::Changed)
+        .filter(|one| one.status == Standing::Changed)
         .map(|one| one.code)
         .collect()
 }

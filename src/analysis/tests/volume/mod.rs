@@ -53,7 +53,7 @@ fn assignment_file(text: &str) -> File {
     }
 }
 
-fn line_of(finding: &orrery_analysis::volume::Finding) -> String {
+fn line_of(finding: &orrery_analysis::volume::Problem) -> String {
     let severity = serde_json::to_value(finding.kind.severity).unwrap();
     let mut line = format!(
         "{} {} {}",

@@ -126,11 +126,7 @@ fn messy_volume_has_all_expected_findings_and_no_extra_errors() {
         line.split('|').nth(2).unwrap().trim().to_owned()
     };
     let report = analyze(&snapshot("messy"));
-    let found: BTreeSet<&str> = report
-        .findings
-        .iter()
-        .map(|finding| finding.kind.row)
-        .collect();
+    let found: BTreeSet<&str> = report.findings.iter().map(row_of).collect();
     let all: Vec<String> = (1..=9)
         .map(|number| format!("A{number}"))
         .chain((1..=25).map(|number| format!("O{number}")))
@@ -143,19 +139,19 @@ fn messy_volume_has_all_expected_findings_and_no_extra_errors() {
     assert_eq!(missing, Vec::<&String>::new());
     for finding in &report.findings {
         if finding.kind.severity == Severity::Error {
-            assert_eq!(row_severity(finding.kind.row), "E", "{}", line_of(finding));
+            assert_eq!(row_severity(row_of(finding)), "E", "{}", line_of(finding));
         }
     }
     // Conversely, every expected error is reported as an error.
     for row in all.iter().filter(|row| row_severity(row) == "E") {
         let is_error =
-            |finding: &&orrery_analysis::volume::Finding| finding.kind.severity == Severity::Error;
+            |finding: &&orrery_analysis::volume::Problem| finding.kind.severity == Severity::Error;
         assert!(
             report
                 .findings
                 .iter()
                 .filter(is_error)
-                .any(|finding| finding.kind.row == row),
+                .any(|finding| row_of(finding) == row),
             "{row}"
         );
     }
@@ -228,4 +224,61 @@ fn report_ignores_path_prefix_and_file_order() {
 
 fn json_file(name: &str) -> Value {
     serde_json::from_str(&read(&tests().join("snapshots").join(name))).unwrap()
+}
+
+/// The row of `messy.findings.md` that a finding stands for. It is empty if there is none.
+fn row_of(finding: &orrery_analysis::volume::Problem) -> &'static str {
+    match finding.kind.name {
+        "entry-names-dead-broker" => "A1",
+        "entry-names-draining-broker" => "A2",
+        "entry-names-unknown-broker" => "A3",
+        "group-has-equal-entries" | "group-has-two-entries" => "A4",
+        "entry-differs-from-hash" => "A5",
+        "entry-without-offsets-file" => "A6",
+        "entry-for-empty-group-id" => "A7",
+        "assignment-leftover" => "A8",
+        "groups-in-all" => "A9",
+        "fence-newer-than-assignment" => "O1",
+        "offsets-without-fence" => "O2",
+        "fence-in-camel-case" => "O3",
+        "metadata-without-offset" => "O4",
+        "offsets-in-old-shape" => "O5",
+        "offsets-file-refused" => "O6",
+        "offsets-file-without-offsets" => "O7",
+        "offsets-by-position" => "O8",
+        "offset-below-zero" => "O9",
+        "offset-beyond-53-bits" => "O10",
+        "offset-key-unlikely" | "offset-key-unreachable" => "O11",
+        "offset-key-twice" => "O12",
+        "offsets-unknown-field" | "offsets-white-space" => "O13",
+        "offset-of-unknown-partition" => "O14",
+        "groups-differ-in-case" => "O15",
+        "groups-look-alike" => "O16",
+        "dot-file-group" => "O17",
+        "leftover-temporary-file" => "O18",
+        "nfs-tombstone" => "O19",
+        "group-id-ends-in-json" => "O20",
+        "group-id-at-length-limit" | "group-id-too-long" => "O21",
+        "group-id-ends-in-blank" => "O22",
+        "not-a-group-file" => "O23",
+        "group-id-is-a-path" | "group-in-subdirectory" => "O24",
+        "directory-named-like-group" => "O25",
+        "transaction-in-wrong-slot" => "T1",
+        "slot-refused" => "T2",
+        "slot-empty" => "T3",
+        "slot-never-read" => "T4",
+        "transaction-group-elsewhere" | "transaction-overdue" => "T5",
+        "transaction-without-timeout" => "T6",
+        "transaction-stuck-prepared" => "T7",
+        "marker-for-unknown-broker" | "transaction-owes-markers" => "T8",
+        "producer-id-shared" => "T9",
+        "producer-epoch-at-limit" => "T10",
+        "producer-id-beyond-block" => "T11",
+        "producer-ids-missing" | "producer-ids-refused" => "T12",
+        "producer-ids-uneven" => "T13",
+        "marker-empty" | "marker-for-down-broker" | "marker-refused" | "marker-superseded" => "T14",
+        "fences-refused" => "T15",
+        "fence-key-not-a-number" | "fences-of-unknown-broker" => "T16",
+        _ => "",
+    }
 }

@@ -14,9 +14,9 @@ use crate::answer::name_moved_groups;
 use crate::detectors::kaas::list::{FindingList, Source};
 use crate::evidence::groups::GroupRef;
 use crate::ignore::Ignore;
-use crate::registry;
+use crate::registry::{self, Kind};
 use crate::verdict::{Assessment, Draft, Redact, SAMPLE_MAX, Sample};
-use crate::volume::{Finding, FindingKind, KindSummary, RecomputeForecast};
+use crate::volume::{KindSummary, Problem, RecomputeForecast};
 
 /// A report that builds groups and findings on demand, because together they need far more memory
 /// than the volume. Pass the analyzed volume to every method.
@@ -71,7 +71,8 @@ impl LazyReport {
         let mut kinds = self.findings_by_kind(SAMPLE_MAX);
         // One note can be the conclusion.
         kinds.retain(|summary| {
-            summary.kind.harm.is_some() || summary.kind == registry::BROKER_WITHOUT_RECENT_COMMITS
+            summary.kind.heading.is_some()
+                || summary.kind == registry::BROKER_WITHOUT_RECENT_COMMITS
         });
         let samples = Vec::from_iter(kinds.into_iter().map(|summary| Sample {
             kind: summary.kind,
@@ -80,7 +81,7 @@ impl LazyReport {
         }));
         let forecast = LazyCell::new(|| RecomputeForecast::of(volume, self).redacted(redaction));
         Draft::new(&self.assessment, samples, redaction, |finding, steps| {
-            name_moved_groups(steps, || forecast.moved(finding.kind.effect));
+            name_moved_groups(steps, || forecast.moved(finding.kind));
         })
     }
 
@@ -89,8 +90,8 @@ impl LazyReport {
     pub fn findings_of<'a>(
         &'a self,
         volume: &'a Volume,
-        is_wanted: impl Fn(&FindingKind) -> bool + 'a,
-    ) -> impl Iterator<Item = Finding> + 'a {
+        is_wanted: impl Fn(&Kind) -> bool + 'a,
+    ) -> impl Iterator<Item = Problem> + 'a {
         let kinds = self.findings_by_kind(usize::MAX).into_iter();
         let indexes = kinds
             .filter(move |summary| is_wanted(summary.kind))
@@ -126,11 +127,11 @@ impl LazyReport {
         &'a self,
         volume: &'a Volume,
         range: Range<usize>,
-    ) -> impl Iterator<Item = (GroupReport, Vec<&'static FindingKind>)> + 'a {
+    ) -> impl Iterator<Item = (GroupReport, Vec<&'static Kind>)> + 'a {
         range.map_while(|index| {
             let group = self.groups.get(index)?.resolve(volume);
             let kinds = self.group_kinds(volume, index);
-            let mut codes: Vec<_> = kinds.iter().map(|kind| kind.code()).collect();
+            let mut codes: Vec<_> = kinds.iter().map(|kind| kind.name).collect();
             codes.dedup();
             Some((group_report(self.view.as_deref(), &group, codes), kinds))
         })
@@ -144,13 +145,13 @@ impl LazyReport {
 
     /// The kind of each finding about the group at `index`, sorted by code.
     #[must_use]
-    pub fn group_kinds(&self, volume: &Volume, index: usize) -> Vec<&'static FindingKind> {
+    pub fn group_kinds(&self, volume: &Volume, index: usize) -> Vec<&'static Kind> {
         self.findings.kinds_of_group(self.source(volume), index)
     }
 
     /// The findings about a group, worst first. For many groups, use [`Self::group_kinds`].
     #[must_use]
-    pub fn group_findings(&self, volume: &Volume, id: &str) -> Vec<Finding> {
+    pub fn group_findings(&self, volume: &Volume, id: &str) -> Vec<Problem> {
         self.findings.of_group(self.source(volume), id)
     }
 
@@ -165,7 +166,7 @@ impl LazyReport {
         &'a self,
         volume: &'a Volume,
         range: Range<usize>,
-    ) -> impl Iterator<Item = Finding> + 'a {
+    ) -> impl Iterator<Item = Problem> + 'a {
         range.map_while(|index| self.findings.get(self.source(volume), index))
     }
 

@@ -15,7 +15,7 @@ use orrery_model::kaas::ownership::Tier;
 use orrery_model::localize_fields;
 use serde::Serialize;
 
-use crate::problem::Finding;
+use crate::problem::Problem;
 
 pub use self::incremental::Analysis;
 pub use self::lazy::LazyReport;
@@ -65,7 +65,7 @@ pub struct Report {
     /// Every transaction in a slot that kaas reads, sorted by the bytes of its id, then by slot.
     pub transactions: Vec<TransactionReport>,
     /// Findings, sorted by file, line, column and code.
-    pub findings: Vec<Finding>,
+    pub findings: Vec<Problem>,
     /// Counts.
     pub totals: Totals,
 }

@@ -79,6 +79,15 @@ impl Message {
         self
     }
 
+    /// The message with this key and the same arguments.
+    #[must_use]
+    pub fn reworded(&self, key: Key) -> Self {
+        Self {
+            key,
+            ..self.clone()
+        }
+    }
+
     /// Adds a list of names as an argument. With an empty list there is nothing to say.
     #[must_use]
     #[doc(hidden)]

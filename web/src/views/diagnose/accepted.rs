@@ -4,7 +4,7 @@ use std::cell::Cell;
 use std::collections::BTreeSet;
 
 use orrery::analysis::ignore::{Ignore, Subject, toggled};
-use orrery::volume::Finding;
+use orrery::volume::Problem;
 use yew::prelude::*;
 
 use crate::app::messages::{keys, t, tell};
@@ -21,7 +21,7 @@ pub struct Accepted {
 }
 
 impl Accepted {
-    pub fn has(&self, finding: &Finding) -> bool {
+    pub fn has(&self, finding: &Problem) -> bool {
         !self.ignore.is_empty() && self.ignore.covers_all(&finding.subjects())
     }
 
@@ -38,7 +38,7 @@ impl Accepted {
 #[hook]
 pub fn use_accepted<T: PartialEq + 'static>(
     source: T,
-    findings: &[Finding],
+    findings: &[Problem],
     is_large: bool,
 ) -> Same<Accepted> {
     let edited = use_state_eq(|| None::<String>);
@@ -68,7 +68,7 @@ pub fn use_accepted<T: PartialEq + 'static>(
 }
 
 /// Earlier releases stored a [`key`] for each finding. It becomes an entry when its finding is seen again.
-fn migrated(mut list: String, findings: &[Finding]) -> String {
+fn migrated(mut list: String, findings: &[Problem]) -> String {
     let stored = browser::stored(KEYS).unwrap_or_default();
     let mut keys: BTreeSet<String> = serde_json::from_str(&stored).unwrap_or_default();
     let count = keys.len();
@@ -89,7 +89,7 @@ fn migrated(mut list: String, findings: &[Finding]) -> String {
     list
 }
 
-pub fn button(finding: &Finding, is_accepted: bool, on_accept: &Callback<Vec<Subject>>) -> Html {
+pub fn button(finding: &Problem, is_accepted: bool, on_accept: &Callback<Vec<Subject>>) -> Html {
     let subjects = finding.subjects();
     html! {
         <button type="button" class="btn ghost" title={t(keys::DIAGNOSE_ACCEPT_HINT)} onclick={on_accept.reform(move |_| subjects.clone())}>
@@ -140,7 +140,7 @@ pub fn IgnoreList(ListProps { accepted }: &ListProps) -> Html {
 
 /// Identifies a finding across snapshots by its code, file, JSON path and subject. The key stays the
 /// same when an entry moves within its list.
-pub fn key(finding: &Finding) -> String {
+pub fn key(finding: &Problem) -> String {
     let names = finding.stored_names();
     let path = finding.path.as_deref().unwrap_or_default();
     let path = if names.is_none() {

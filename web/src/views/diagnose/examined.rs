@@ -5,7 +5,7 @@ use orrery::analysis::answer::Target;
 use orrery::analysis::ignore::Ignore;
 use orrery::analysis::overview::Overview;
 use orrery::analysis::tables::Analysis;
-use orrery::volume::Finding;
+use orrery::volume::Problem;
 use orrery::volume::report::{LazyReport, ReportAnswer};
 use yew::prelude::*;
 
@@ -24,14 +24,14 @@ pub enum Source {
 }
 
 impl Source {
-    pub fn findings(&self) -> &[Finding] {
+    pub fn findings(&self) -> &[Problem] {
         match self {
             Self::Volume(_, diagnosis) => &diagnosis.findings,
             Self::Tables(opened) => &opened.report.findings,
         }
     }
 
-    pub fn steps(&self, finding: &Finding) -> Vec<Step> {
+    pub fn steps(&self, finding: &Problem) -> Vec<Step> {
         match self {
             Self::Volume(_, diagnosis) => diagnosis.forecast.steps(finding),
             Self::Tables(_) => finding.steps(),
@@ -74,7 +74,7 @@ pub struct Examined {
     /// The indexes of the accepted findings.
     pub accepted: Vec<usize>,
     /// Replaces the source's findings, because tables without an ignored topic can have others.
-    changed: Option<Vec<Finding>>,
+    changed: Option<Vec<Problem>>,
 }
 
 #[hook]
@@ -130,12 +130,12 @@ impl Examined {
         }
     }
 
-    pub fn findings(&self) -> &[Finding] {
+    pub fn findings(&self) -> &[Problem] {
         self.changed.as_deref().unwrap_or(self.source.findings())
     }
 
     /// The findings that are not accepted, by effect.
-    pub fn open(&self) -> impl Iterator<Item = &Finding> {
+    pub fn open(&self) -> impl Iterator<Item = &Problem> {
         let indexes = self.overview.lines.iter().flat_map(|line| &line.findings);
         indexes.map(|index| &self.findings()[*index])
     }

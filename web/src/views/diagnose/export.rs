@@ -1,7 +1,7 @@
 //! The findings as downloads and as Markdown for a ticket.
 
 use orrery::base::markdown::escape;
-use orrery::volume::Finding;
+use orrery::volume::Problem;
 use orrery::volume::report::ReportAnswer;
 use serde_json::{Value, json};
 use yew::prelude::*;
@@ -62,7 +62,7 @@ const COLUMNS: [&str; 11] = [
 ];
 
 /// A finding with the fields of [`COLUMNS`].
-fn fields(finding: &Finding) -> Value {
+fn fields(finding: &Problem) -> Value {
     json!({
         "severity": finding.kind.severity,
         "code": finding.code(),
@@ -78,7 +78,7 @@ fn fields(finding: &Finding) -> Value {
     })
 }
 
-async fn json(findings: &[Finding], task: &Task) -> TaskResult<String> {
+async fn json(findings: &[Problem], task: &Task) -> TaskResult<String> {
     let mut items = Vec::new();
     for finding in findings {
         task.advance(items.len(), findings.len()).await?;
@@ -87,7 +87,7 @@ async fn json(findings: &[Finding], task: &Task) -> TaskResult<String> {
     Ok(format!("[{}]\n", items.join(", ")))
 }
 
-async fn csv(findings: &[Finding], task: &Task) -> TaskResult<String> {
+async fn csv(findings: &[Problem], task: &Task) -> TaskResult<String> {
     let mut table = Table::new(&COLUMNS);
     for (index, finding) in findings.iter().map(fields).enumerate() {
         task.advance(index, findings.len()).await?;
@@ -104,7 +104,7 @@ async fn csv(findings: &[Finding], task: &Task) -> TaskResult<String> {
 /// The answer, and a section for each finding that it does not describe.
 async fn markdown(
     found: &ReportAnswer,
-    findings: impl Iterator<Item = &Finding>,
+    findings: impl Iterator<Item = &Problem>,
     task: &Task,
 ) -> TaskResult<String> {
     let mut out = found.answer.markdown(1, locale());

@@ -3,7 +3,7 @@
 use orrery::analysis::ignore::Subject;
 use orrery::base::messages::{Catalogue, Message};
 use orrery::input::tables::Tables;
-use orrery::volume::{Finding, Severity};
+use orrery::volume::{Problem, Severity};
 use yew::prelude::*;
 
 use super::accepted;
@@ -29,7 +29,7 @@ pub fn severity_icon(severity: Severity) -> Html {
 }
 
 /// `file:line:column $.path`, as far as they are known.
-pub fn location(finding: &Finding) -> String {
+pub fn location(finding: &Problem) -> String {
     let position = finding.at.map(|at| format!(":{}:{}", at.line, at.column));
     let path = finding.path.as_ref().map(|path| format!(" {path}"));
     [
@@ -40,7 +40,7 @@ pub fn location(finding: &Finding) -> String {
     .concat()
 }
 
-pub fn summary(finding: &Finding) -> Html {
+pub fn summary(finding: &Problem) -> Html {
     html! {
         <>
             { ui::icon_as("chevr", "fold-arrow") }{ severity_icon(finding.kind.severity) }
@@ -51,7 +51,7 @@ pub fn summary(finding: &Finding) -> Html {
 }
 
 pub fn details(
-    finding: &Finding,
+    finding: &Problem,
     examined: &Examined,
     on_accept: &Callback<Vec<Subject>>,
     on_navigate: &Callback<Navigation>,
@@ -72,7 +72,7 @@ pub fn details(
                 }
             </div>
             <div class="stack">
-                if let Some(why) = orrery::messages::format(Catalogue::Findings, finding.kind.name(), locale(), &[]) {
+                if let Some(why) = orrery::messages::format(Catalogue::Findings, finding.kind.name, locale(), &[]) {
                     <p><b>{ t(keys::DIAGNOSE_WHY) }</b>{ " " }{ ui::with_code(&why) }</p>
                 }
                 if let Some(text) = text { { Excerpt::new(text, finding.excerpt_start(), finding.at).figure(&location(finding)) } }
@@ -82,13 +82,13 @@ pub fn details(
                 { group_buttons(&finding.groups, on_navigate) }
                 <button type="button" class="btn ghost" onclick={move |_| browser::copy(copied.clone())}>{ t(keys::DIAGNOSE_COPY_FINDING) }</button>
                 { accepted::button(finding, examined.list.has(finding), on_accept) }
-                <code class="dim">{ finding.kind.name() }</code>
+                <code class="dim">{ finding.kind.name }</code>
             </div>
         </div>
     }
 }
 
-fn table_row(tables: &Tables, finding: &Finding) -> String {
+fn table_row(tables: &Tables, finding: &Problem) -> String {
     let at = finding.location();
     match tables.cells(&at) {
         Some(cells) => {

@@ -1,9 +1,9 @@
-//! The findings by their effect on consumers, and then the accepted ones. One finding is expanded at a time.
+//! The findings by their name on consumers, and then the accepted ones. One finding is expanded at a time.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery::analysis::ignore::Subject;
-use orrery::volume::{Finding, Severity};
+use orrery::volume::{Problem, Severity};
 use yew::prelude::*;
 
 use super::accepted::{self, IgnoreList};
@@ -59,17 +59,17 @@ pub fn Findings(props: &FindingsProps) -> Html {
     let lines = examined.overview.lines.iter().zip(sections.iter());
     let lines = lines.filter(|(_, section)| !is_searching || !section.is_empty());
     let lines = Vec::from_iter(lines.map(|(line, section)| {
-        let (effect, opened) = (line.effect, opened.clone());
+        let (name, opened) = (line.kind.name, opened.clone());
         if expanded.is_some_and(|index| line.findings.contains(&index)) && !is_searching {
-            opened.borrow_mut().insert(effect);
+            opened.borrow_mut().insert(name);
         }
-        let open = is_searching || opened.borrow().contains(&effect);
+        let open = is_searching || opened.borrow().contains(&name);
         let only = (line.findings.len() == 1).then(|| line.findings[0].to_string());
         let on_toggle = on_navigate.reform(move |is_open: bool| {
-            opened.borrow_mut().remove(&effect);
+            opened.borrow_mut().remove(&name);
             set_option("finding", only.as_deref().filter(|_| is_open))
         });
-        html! { <Line key={<&str>::from(effect)} tone={line.tone} title={tell(&line.title)} detail={line.names.clone()} {open} {on_toggle} children={list.section(section)} /> }
+        html! { <Line key={name} tone={line.tone} title={tell(&line.title)} detail={line.names.clone()} {open} {on_toggle} children={list.section(section)} /> }
     }));
     let set_search = search.setter();
     let oninput = on_navigate.reform(move |event: InputEvent| {
@@ -115,7 +115,7 @@ impl List<'_> {
 
     /// The first findings of a kind, so that thousands with one cause do not hide the other kinds.
     fn kind(&self, indexes: &[usize]) -> Vec<Html> {
-        let code = self.props.examined.findings()[indexes[0]].kind.name();
+        let code = self.props.examined.findings()[indexes[0]].kind.name;
         let limit = self.limits.get(code).copied().unwrap_or(FIRST_PAGE);
         let (first, rest) = indexes.split_at(limit.min(indexes.len()));
         let shown = first
@@ -170,8 +170,7 @@ fn use_sections(examined: &Same<Examined>, search: &str) -> Same<Vec<Section>> {
         let section = |indexes: &Vec<usize>| {
             let mut indexes = indexes.clone();
             indexes.retain(|at| texts.get(*at).is_none_or(|text| text.contains(search)));
-            let kinds =
-                indexes.chunk_by(|a, b| findings[*a].kind.name() == findings[*b].kind.name());
+            let kinds = indexes.chunk_by(|a, b| findings[*a].kind.name == findings[*b].kind.name);
             kinds.map(<[usize]>::to_vec).collect()
         };
         let lines = examined.overview.lines.iter().map(|line| &line.findings);
@@ -183,10 +182,10 @@ fn listed(sections: &[Section]) -> impl DoubleEndedIterator<Item = usize> {
     sections.iter().flatten().flatten().copied()
 }
 
-fn searchable(finding: &Finding) -> String {
+fn searchable(finding: &Problem) -> String {
     let parts = [
         tell(&finding.message),
-        finding.kind.name().to_owned(),
+        finding.kind.name.to_owned(),
         finding::location(finding),
         finding.groups.join("\n"),
     ];
@@ -257,14 +256,14 @@ struct ResolvedProps {
 /// The errors and warnings of the previous snapshot that this one lacks.
 #[component]
 fn Resolved(ResolvedProps { before, now }: &ResolvedProps) -> Html {
-    let is_problem = |finding: &&Finding| finding.kind.severity != Severity::Info;
+    let is_problem = |finding: &&Problem| finding.kind.severity != Severity::Info;
     let remaining: BTreeSet<String> = now
         .findings
         .iter()
         .filter(is_problem)
         .map(accepted::key)
         .collect();
-    let resolved: Vec<&Finding> = before
+    let resolved: Vec<&Problem> = before
         .findings
         .iter()
         .filter(is_problem)

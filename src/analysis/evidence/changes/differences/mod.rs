@@ -25,13 +25,14 @@ use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::WallTime;
 
-use crate::answer::{HarmKind, then};
+use crate::answer::then;
 use crate::evidence::settings;
 use crate::ignore::{Field, Subject};
 use crate::keys;
+use crate::registry::{self, Kind};
 use crate::wording::listed;
 
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Difference {
     owner: Owner,
     change: Change,
@@ -40,7 +41,7 @@ pub struct Difference {
 }
 
 /// What has the value.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, strum::IntoStaticStr)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, strum::IntoStaticStr, Debug)]
 #[strum(serialize_all = "lowercase")]
 enum Owner {
     Topic(Arc<str>),
@@ -53,7 +54,7 @@ enum Owner {
     StatefulSet,
 }
 
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 enum Change {
     New,
     Gone,
@@ -68,26 +69,6 @@ enum Change {
         field: String,
         values: [Option<String>; 2],
     },
-}
-
-/// How much a change matters, most first.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Rank {
-    Danger,
-    Unknown,
-    Routine(Routine),
-}
-
-/// What other teams do while a step runs. Each name is a code for `--ignore`.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, strum::IntoStaticStr)]
-#[strum(serialize_all = "kebab-case")]
-pub enum Routine {
-    TopicAdded,
-    GroupAdded,
-    /// It had no offsets.
-    GroupRemoved,
-    MembersChanged,
-    TransactionAdded,
 }
 
 /// Collects the differences of one owner.
@@ -212,11 +193,12 @@ fn joined(items: impl IntoIterator<Item = impl ToString>, separator: &str) -> Op
 
 impl Difference {
     pub fn subject(&self) -> Subject {
-        let (name, [kind, code]) = (self.owner.name(), self.codes());
-        name.map_or_else(Subject::default, |(field, name)| {
-            Subject::of(field, name.clone())
-        })
-        .of_kind(kind, code)
+        self.owner
+            .name()
+            .map_or_else(Subject::default, |(field, name)| {
+                Subject::of(field, name.clone())
+            })
+            .of_kind(self.kind())
     }
 
     /// Whether it can do harm while it lasts, as a shorter retention does.
@@ -227,29 +209,20 @@ impl Difference {
         )
     }
 
-    pub fn rank(&self) -> Rank {
-        Rank::Routine(match (&self.owner, &self.change) {
+    /// Whether it is dangerous, routine or neither.
+    pub fn kind(&self) -> &'static Kind {
+        match (&self.owner, &self.change) {
             (Owner::Topic(_), Change::Value { field, values })
                 if settings::is_dangerous(field, values) =>
             {
-                return Rank::Danger;
+                registry::DANGEROUS_SETTING
             }
-            (Owner::Topic(_), Change::New) => Routine::TopicAdded,
-            (Owner::Group(_), Change::New) => Routine::GroupAdded,
-            (Owner::Group(_), Change::Gone) => Routine::GroupRemoved,
-            (Owner::Transaction(_), Change::New) => Routine::TransactionAdded,
-            (_, Change::Members(_)) => Routine::MembersChanged,
-            _ => return Rank::Unknown,
-        })
-    }
-
-    /// Its kind, and the code that stored ignore lists have for that. No such code covers a danger.
-    pub fn codes(&self) -> [&'static str; 2] {
-        const UNEXPLAINED: &str = "unexplained-difference";
-        match self.rank() {
-            Rank::Danger => [HarmKind::DangerousSetting.code(); 2],
-            Rank::Unknown => [UNEXPLAINED; 2],
-            Rank::Routine(kind) => [kind.into(), UNEXPLAINED],
+            (Owner::Topic(_), Change::New) => registry::TOPIC_ADDED,
+            (Owner::Group(_), Change::New) => registry::GROUP_ADDED,
+            (Owner::Group(_), Change::Gone) => registry::GROUP_REMOVED,
+            (Owner::Transaction(_), Change::New) => registry::TRANSACTION_ADDED,
+            (_, Change::Members(_)) => registry::MEMBERS_CHANGED,
+            _ => registry::UNEXPLAINED_DIFFERENCE,
         }
     }
 
@@ -313,7 +286,7 @@ impl Cause {
                 .with("count", u32_of(others + 1))
                 .with("items", listed(own.into_iter().chain(internal))),
         };
-        let effect = (self.first.rank() == Rank::Danger)
+        let effect = (self.first.kind() == registry::DANGEROUS_SETTING)
             .then(|| self.first.former_setting())
             .flatten();
         let effect = effect.map(|(field, _)| settings::danger(field));

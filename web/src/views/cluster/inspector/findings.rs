@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery::volume::{Finding, Severity};
+use orrery::volume::{Problem, Severity};
 use yew::prelude::*;
 
 use super::remainder;
@@ -41,7 +41,7 @@ pub fn Findings(props: &FindingsProps) -> Html {
     }
 }
 
-fn finding(finding: &Finding, volume: &OpenedVolume) -> Html {
+fn finding(finding: &Problem, volume: &OpenedVolume) -> Html {
     let (class, severity) = severity_style(finding.kind.severity);
     html! {
         <div class={classes!("callout", class)}>
