@@ -467,7 +467,9 @@ export interface KafkaFinding extends Omit<Finding, "code"> {
     | "offsets-partition-offline" | "offsets-below-min-isr" | "offsets-under-replicated" | "offsets-no-redundancy"
     | "coordinators-skewed" | "coordinator-mismatch" | "group-rebalancing" | "partitions-unassigned" | "idle-members"
     | "empty-group-lag" | "lag-skewed" | "offset-beyond-end" | "under-replicated"
-    | "partition-offline" | "below-min-isr" | "too-few-replicas";
+    | "partition-offline" | "below-min-isr" | "too-few-replicas" | "offsets-below-min-isr-too-few-replicas"
+    | "empty-group-lag-small" | "coordinators-skewed-hot-partition" | "offset-before-start" | "quorum-lost"
+    | "controller-behind" | "reassignment-running" | "dangerous-setting";
   /** The affected partitions of `__consumer_offsets`. */
   partitions: number[];
 }
@@ -782,9 +784,9 @@ export interface TransactionReport {
 
 /** Something wrong or odd at one place. */
 export interface Finding {
-  /** Stable. */
+  /** The name that the command prints, and that `--explain` and `ignore` take. Later versions add names. */
   code: FindingCode;
-  /** The name that the command prints, and that `--explain` and `ignore` take. Mostly it equals `code`. Later versions add names, but no codes. */
+  /** The same as `code`. */
   kind?: string;
   severity: "error" | "warning" | "info";
   /** File, relative to `__cluster`. */
@@ -1001,7 +1003,7 @@ export interface PlanGate {
   /** The value for the data that is known. */
   value: number;
   /** "unknown": missing data could exceed the limit. */
-  status: "passed" | "exceeded" | "unknown";
+  status: "passed" | "failed" | "unknown";
   /** The result as an English sentence, which names any missing data. */
   text: string;
   coverage: Coverage;
@@ -1044,16 +1046,12 @@ export interface Plan {
   answer: Answer;
   /** Present with the option `ignore`. */
   ignored?: Ignored[];
-  /** The plan in other sentences than the command's, which are in `answer`. `warnings` names findings of the volume and missing data. */
+  /** The decision. `answer` has its reasons, and what the plan assumes. */
   verdict: {
     /** Whether to go ahead; null without a restart step. `unknown` is not a go, and a `go` can have a condition, so test `gate`. */
     decision: "go" | "no-go" | "unknown" | null;
     /** The decision and its reason in one sentence. */
     decisionText: string | null;
-    headline: string;
-    effects: string[];
-    warnings: string[];
-    assumptions: string[];
   };
   /** Whether the plan may begin at once, and is within its limits. Absent if it has no limit, and is a proposal or has `failOn: "none"`. */
   gate?: Gate;
@@ -2615,6 +2613,11 @@ export class OrreryError extends Error {
 
 /** Codes of findings. */
 export type FindingCode =
+  | "assignment-ignored"
+  | "assignment-went-back"
+  | "broker-listed-dead"
+  | "broker-not-ready"
+  | "groups-stopped-committing"
   | "assignment-leftover"
   | "assignment-missing"
   | "assignment-refused"

@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use orrery::analysis::difference::{ComparedVolumes, Inputs, OffsetChange, OffsetDiff};
+use orrery::analysis::difference::{ComparedVolumes, OffsetChange, OffsetDiff};
+use orrery::analysis::evidence::{Evidence, Snapshot};
 use orrery::base::messages::Locale;
 use serde_json::json;
 use wasm_bindgen::prelude::*;
@@ -31,28 +32,24 @@ impl VolumeDiff {
         given: &DiffConditions,
         earlier: Option<LoadedVolume>,
     ) -> Result<Self, JsValue> {
-        for other in earlier.iter().chain([after]) {
-            before
-                .extras()
-                .require_same_release(other.extras())
-                .map_err(in_argument(""))?;
-        }
-        let now = options(now, None).now;
-        let (oldest, extras) = (
-            earlier.as_ref().map(LoadedVolume::shared),
+        let ([old, new], extras) = (
+            [before.shared(), after.shared()],
             [before.extras(), after.extras()],
         );
-        let inputs = Inputs {
+        let oldest = earlier.as_ref().map(|one| (one.shared(), one.extras()));
+        let evidence = Evidence {
             earlier: oldest
-                .as_deref()
-                .zip(earlier.as_ref().map(LoadedVolume::extras)),
-            pair: [&*before.shared(), &*after.shared()],
-            extras,
-            history: None,
+                .as_ref()
+                .map(|(volume, extras)| Snapshot::of_volume(volume, extras)),
+            ..Evidence::of(
+                Snapshot::of_volume(&old, before.extras()),
+                Snapshot::of_volume(&new, after.extras()).at(options(now, None).now),
+            )
         };
+        evidence.require_one_cluster().map_err(in_argument(""))?;
         Ok(Self(ComparedVolumes::of(
-            inputs,
-            now,
+            evidence,
+            [&old, &new],
             given.request(&extras),
         )))
     }

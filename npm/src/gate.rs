@@ -2,10 +2,11 @@
 
 use orrery::analysis::answer::Target;
 use orrery::analysis::difference::{Judgement, ProblemReport, Request};
-use orrery::analysis::gate::{Conditions, Gate};
 use orrery::analysis::ignore::{Ignore, Ignored};
+use orrery::analysis::judge::Gate;
 use orrery::analysis::problem::Standing;
 use orrery::analysis::tables::TrendConditions;
+use orrery::analysis::verdict::Conditions;
 use orrery::input::copy::Extras;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;

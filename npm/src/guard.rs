@@ -2,7 +2,8 @@
 
 use std::num::NonZeroUsize;
 
-use orrery::analysis::guard::{Action, Compared, Contents, Guard};
+use orrery::analysis::difference::Compared;
+use orrery::analysis::guard::{Action, Contents, Guard};
 use orrery::input::copy::Extras;
 use serde_json::json;
 use wasm_bindgen::prelude::*;

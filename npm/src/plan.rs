@@ -7,8 +7,8 @@ use std::sync::Arc;
 
 use orrery::analysis::answer::{Command, Target};
 use orrery::analysis::arguments::ArgumentError;
-use orrery::analysis::gate::Gate;
 use orrery::analysis::ignore::{Ignore, Ignored};
+use orrery::analysis::judge::Gate;
 use orrery::analysis::redact::Redaction;
 use orrery::base::json;
 use orrery::kaas::movement::{Handover, Move};

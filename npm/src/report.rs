@@ -5,10 +5,9 @@ use std::num::NonZeroU32;
 use std::rc::Rc;
 
 use orrery::analysis::answer::Target;
-use orrery::analysis::gate::Decision;
 use orrery::analysis::redact::Redaction;
 use orrery::analysis::registry::Kind;
-use orrery::analysis::verdict::{Redact, ReportAnswer};
+use orrery::analysis::verdict::{Judged, Redact};
 use orrery::base::time::WallTime;
 use orrery::volume::report::{GroupReport, LazyReport, Options};
 use orrery::volume::{KindSummary, Problem, Volume};
@@ -31,8 +30,7 @@ pub struct VolumeReport {
     kinds: Vec<KindSummary>,
     redaction: Option<Redaction>,
     given: GateConditions,
-    decision: Decision,
-    found: ReportAnswer,
+    judged: Judged,
     target: Target,
     /// The language of the answer.
     language: String,
@@ -57,16 +55,15 @@ impl VolumeReport {
         if let Some(redaction) = &mut redaction {
             redaction.lazy_report(&mut analyzed);
         }
-        let decision = Decision::of_volume(given.conditions, &volume, &analyzed.report);
-        let decision = decision.map_err(in_argument("failOn"))?;
+
         let hidden = redaction
             .as_ref()
             .map(|redaction| -> &dyn Redact { redaction });
-        let draft = analyzed.draft(&volume, hidden);
-        let decision = decision.heeding(&draft);
         Ok(Self {
-            found: decision.answer(draft),
-            decision,
+            judged: given
+                .conditions
+                .judge_volume(&volume, &analyzed, hidden)
+                .map_err(in_argument("failOn"))?,
             kinds: analyzed.findings_by_kind(usize::MAX),
             volume,
             analyzed,
@@ -80,14 +77,14 @@ impl VolumeReport {
     /// The report without its groups and findings.
     pub fn json(&self) -> Result<String, JsValue> {
         let report = localized(self.analyzed.report.clone());
-        to_json(&Gated::of_report(&self.decision.gate, &self.given.ignore).after(report))
+        to_json(&Gated::of_report(&self.judged.gate, &self.given.ignore).after(report))
     }
 
     /// The answer under the conditions, as JSON.
     pub fn answer(&self) -> Result<String, JsValue> {
         let (volume, analyzed) = (&self.volume, &self.analyzed);
-        let found = self.found.clone();
-        let culprits = || self.decision.culprits_in_volume(volume, analyzed);
+        let found = self.judged.found.clone();
+        let culprits = || self.judged.culprits(|| analyzed.problems(volume));
         to_json(&AnalysisJson::new(
             found,
             &self.target,

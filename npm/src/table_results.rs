@@ -3,8 +3,8 @@
 use std::mem::take;
 
 use orrery::analysis::answer::Target;
-use orrery::analysis::difference::{ComparedTables, Inputs};
-use orrery::analysis::gate::Decision;
+use orrery::analysis::difference::ComparedTables;
+use orrery::analysis::evidence::Evidence;
 use orrery::analysis::tables::{self, GroupReport};
 use orrery::base::messages::Locale;
 use orrery::input::tables::Tables;
@@ -50,12 +50,10 @@ impl TablesReport {
             .map_or(copy, |[(tables, extras)]| (tables, extras));
         let analysis = tables::Analysis::of_copy(tables, extras, &mut given.ignore);
         let target = Target::of(extras);
-        let draft = analysis.draft();
-        let decision = Decision::of_tables(given.conditions, &analysis.judged, &analysis.report)
-            .heeding(&draft);
-        let culprits = || decision.culprits_in_tables(&analysis);
-        let answer = AnalysisJson::new(decision.answer(draft), &target, &given, language, culprits);
-        let (mut report, gate) = (analysis.report, decision.gate);
+        let judged = given.conditions.judge_tables(&analysis);
+        let culprits = || judged.culprits(|| analysis.problems());
+        let answer = AnalysisJson::new(judged.found.clone(), &target, &given, language, culprits);
+        let (mut report, gate) = (analysis.report, judged.gate);
         let detected = is_detected.then(|| {
             to_json(&detected::of_report(
                 tables,
@@ -143,14 +141,13 @@ impl TablesDiff {
         earlier: Option<KafkaTables>,
     ) -> Result<Self, JsValue> {
         let extras = [before.extras(), after.extras()];
-        let inputs = Inputs {
-            earlier: earlier.as_ref().map(|tables| (&tables.0, tables.extras())),
-            pair: [&before.0, &after.0],
-            extras,
-            history: None,
+        let [first, last] = [before, after].map(KafkaTables::snapshot);
+        let evidence = Evidence {
+            earlier: earlier.as_ref().map(KafkaTables::snapshot),
+            interval_ms: interval_ms.map(u64::from),
+            ..Evidence::of(first, last)
         };
-        let compared =
-            ComparedTables::of(inputs, interval_ms.map(u64::from), given.request(&extras));
+        let compared = ComparedTables::of(evidence, [&before.0, &after.0], given.request(&extras));
         compared
             .map(Self)
             .map_err(in_argument(if earlier.is_some() { "" } else { "after" }))

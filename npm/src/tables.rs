@@ -3,6 +3,7 @@
 use std::num::NonZeroU32;
 
 use orrery::analysis::answer::{Command, System, Target};
+use orrery::analysis::evidence::Snapshot;
 use orrery::analysis::redact::hide_names;
 use orrery::analysis::tables;
 use orrery::base::json;
@@ -33,6 +34,10 @@ pub struct KafkaTables(pub(crate) Tables, Extras);
 impl KafkaTables {
     fn of((tables, extras): (Tables, Extras)) -> Self {
         Self(tables, extras)
+    }
+
+    pub const fn snapshot(&self) -> Snapshot<'_> {
+        Snapshot::of_tables(&self.0, &self.1)
     }
 
     /// What the copy shows beside the tables.
@@ -130,7 +135,7 @@ impl KafkaTables {
             tables::explain
         };
         let partitions = partitions.and_then(NonZeroU32::new);
-        localized(explain(&self.0, group, partitions))
+        localized(explain(&self.0, &self.1, group, partitions))
     }
 
     /// The explanation as SVG.
@@ -140,7 +145,12 @@ impl KafkaTables {
         partitions: Option<u32>,
         style: &str,
     ) -> Result<String, JsValue> {
-        let explanation = tables::explain(&self.0, group, partitions.and_then(NonZeroU32::new));
+        let explanation = tables::explain(
+            &self.0,
+            &self.1,
+            group,
+            partitions.and_then(NonZeroU32::new),
+        );
         Ok(orrery::figure::of_kafka_lookup(
             &explanation,
             &crate::figure::parse_options(style)?,

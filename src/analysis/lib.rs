@@ -17,11 +17,12 @@ pub mod difference;
 pub mod evidence;
 pub mod explain;
 mod file_names;
-pub mod gate;
+
 #[doc(hidden)]
 pub mod guard;
 #[doc(hidden)]
 pub mod ignore;
+pub mod judge;
 #[doc(hidden)]
 pub mod offset_rows;
 #[doc(hidden)]

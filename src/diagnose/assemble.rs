@@ -10,7 +10,7 @@ use orrery_model::base::cast::{u64_of, usize_of};
 use orrery_model::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
 
 use super::activity::{Activity, has_recovered};
-use super::finding::{Finding, Quote, SKEW_MS};
+use super::finding::{Finding, SKEW_MS};
 use super::group::{Cluster, Group};
 use super::headline::Headline;
 use super::names::Names;
@@ -22,7 +22,7 @@ use super::{
     Confidence, DiagnosedCause, Diagnosis, FileSummary, Inputs, Investigation, Options, Role,
     Status, TimelineEntry, facts, remarks, rules, timer,
 };
-use crate::answer::VolumeAnswers;
+use crate::answer::SnapshotAnswers;
 use crate::incident::{Cause, about};
 use crate::investigation::FailedRecord;
 
@@ -67,7 +67,7 @@ pub(super) fn investigate(inputs: &Inputs, options: Options, is_drawn: bool) -> 
         doubts: Vec::new(),
         seen: Costs::default(),
         target: snapshots.target(names),
-        volumes: VolumeAnswers::new(snapshots.volume_answers(), names.redacts),
+        volumes: SnapshotAnswers::new(snapshots.answers(names), names.redacts),
         groups: groups
             .keys()
             .filter_map(|id| names.optional(Field::Group, *id))
@@ -391,10 +391,10 @@ fn causes<'a>(
             affected: None,
             has_recovered: has_recovered(finding, group),
             is_redacted: names.redacts,
-            volume: finding.quotes.iter().find_map(|quote| match quote {
-                Quote::Snapshot { file, .. } => Some(*file),
-                _ => None,
-            }),
+            volume: finding
+                .quotes
+                .iter()
+                .find_map(|quote| snapshots.file_of(quote)),
             failed_record: finding
                 .failed_record()
                 .and_then(|(topic, partition, offset)| {

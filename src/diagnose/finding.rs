@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use orrery_analysis::answer::Urgency;
+use orrery_analysis::registry::Stage;
 use orrery_input::log::{Field, Setting, Settings, Signal, client_of};
 use orrery_input::settings::RefusedValue;
 use orrery_input::tables::OffsetsPartition;
@@ -11,7 +13,7 @@ use orrery_model::base::messages::{Key, Message};
 
 use super::Confidence;
 use super::timeline::{Entry, during};
-use crate::incident::{Case, Cause, Detail, Severity};
+use crate::incident::{Case, Cause, Detail};
 
 /// The clocks of two machines, or the lines of two threads, may differ by this much.
 pub(super) const SKEW_MS: i64 = 5_000;
@@ -244,11 +246,10 @@ impl<'a> Finding<'a> {
     }
 
     /// Sorts lasting and damaging faults before those that heal by themselves.
-    pub fn rank(&self) -> (bool, Severity, Confidence) {
+    pub fn rank(&self) -> (bool, (Urgency, Stage), Confidence) {
         (
             self.confidence == Confidence::Low,
-            self.case
-                .map_or(self.cause.severity(), |case| case.severity),
+            Case::rank(self.case, self.cause),
             self.confidence,
         )
     }

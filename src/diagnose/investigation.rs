@@ -6,12 +6,13 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use orrery_analysis::answer::{Command, Costs, Target};
+use orrery_analysis::problem::{Problem, Standing};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_scenario::Flavor;
 
 use crate::activity::{Activity, Timer};
-use crate::answer::VolumeAnswers;
+use crate::answer::SnapshotAnswers;
 use crate::headline::Headline;
 use crate::incident::{Advice, Case, Cause, ClientLibrary, Reproduction};
 use crate::note::Note;
@@ -41,7 +42,7 @@ pub struct Investigation {
     /// The library of the consumers, if the lines show only one.
     pub(crate) client: Option<ClientLibrary>,
     pub(crate) target: Target,
-    pub(crate) volumes: VolumeAnswers,
+    pub(crate) volumes: SnapshotAnswers,
     pub files: Vec<FileSummary>,
     pub timeline: Vec<TimelineEntry>,
 }
@@ -151,6 +152,15 @@ impl DiagnosedCause {
     #[must_use]
     pub fn client_name(&self) -> Option<&'static str> {
         Some(self.diagnosis.facts.client?.client().name)
+    }
+
+    /// What the judge gets of it.
+    pub(crate) fn problem(&self) -> Problem {
+        Problem::of(
+            self.diagnosis.cause.kind(),
+            Standing::Known,
+            self.diagnosis.summary.clone(),
+        )
     }
 
     /// Its title, and what its remedies achieve.

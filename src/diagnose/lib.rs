@@ -38,6 +38,7 @@ mod report;
 mod rivals;
 mod rules;
 mod seen;
+mod series;
 mod snapshots;
 mod timeline;
 mod timer;

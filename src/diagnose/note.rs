@@ -61,11 +61,6 @@ pub(crate) enum Note {
         at: Source,
         reason: Message,
     },
-    TableFinding {
-        at: Source,
-        code: &'static str,
-        finding: Message,
-    },
     TableLag,
     UncheckedInTables(Message),
 }
@@ -132,9 +127,6 @@ impl Note {
             Self::UnreadTable { at, reason } => {
                 in_line(keys::NOTE_TABLE_ERROR, at).with("reason", vec![reason])
             }
-            Self::TableFinding { at, code, finding } => in_line(keys::NOTE_TABLE, at)
-                .with("code", code)
-                .with("finding", vec![finding]),
             Self::TableLag => keys::NOTE_TABLE_LAG.into(),
             Self::UncheckedInTables(check) => check,
         }

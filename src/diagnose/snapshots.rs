@@ -1,15 +1,20 @@
 //! What volumes and admin tables add to logs: each group's coordinator, and whether it works.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 use orrery_analysis::answer::{Answer, Target};
+use orrery_analysis::detectors::of_snapshot;
+use orrery_analysis::evidence::Snapshot;
 use orrery_analysis::ignore::Ignore;
+use orrery_analysis::problem::Problem;
 use orrery_analysis::registry;
 use orrery_analysis::tables::{self, Unchecked};
+use orrery_analysis::volume::Volume;
 use orrery_analysis::volume::report::{Analysis, Options, Status};
-use orrery_analysis::volume::{self, Severity, Volume};
 use orrery_input::copy::Extras;
 use orrery_input::tables::{Location, TableError, Tables};
+use orrery_model::base::cast::usize_of;
 use orrery_model::base::messages::Message;
 
 use super::finding::{Finding, Quote};
@@ -18,10 +23,13 @@ use super::names::Names;
 use super::note::Note;
 use super::{Confidence, Inputs, keys};
 use crate::incident::{Case, Cause, Detail};
+use crate::series;
 
 #[derive(Clone)]
 pub(super) struct VolumeState {
     file: u32,
+    volume: Rc<Volume>,
+    extras: Extras,
     target: Target,
     headline: Message,
     /// The answer of `analyze`.
@@ -32,8 +40,6 @@ pub(super) struct VolumeState {
     /// The code and line of the finding for each group whose coordinator does not work.
     outages: BTreeMap<String, (&'static str, u32)>,
 }
-
-const FROZEN: &str = "broker-stopped-committing";
 
 impl VolumeState {
     pub fn of(file: u32, volume: &Volume, extras: &Extras) -> Self {
@@ -70,6 +76,8 @@ impl VolumeState {
         }
         Self {
             file,
+            volume: Rc::new(volume.clone()),
+            extras: extras.clone(),
             answer,
             target: Target::of(extras),
             has_trouble: !matches!(report.verdict.status, Status::Healthy | Status::Incomplete)
@@ -85,16 +93,27 @@ impl VolumeState {
         }
     }
 
+    fn snapshot(&self) -> Snapshot<'_> {
+        Snapshot::of_volume(&self.volume, &self.extras)
+    }
+
     fn outage(&self, group: &str) -> Option<Finding<'_>> {
         let &(code, line) = self.outages.get(group)?;
         let mut finding = match code {
-            FROZEN => Finding::new(
-                Cause::CoordinatorUnavailable,
-                Confidence::Medium,
-                keys::VOLUME_FROZEN,
-                Vec::new(),
-            )
-            .detailed(Detail::Unreachable),
+            code if [
+                registry::BROKER_STOPPED_COMMITTING.name,
+                registry::BROKER_NOT_READY.name,
+            ]
+            .contains(&code) =>
+            {
+                Finding::new(
+                    Cause::CoordinatorUnavailable,
+                    Confidence::Medium,
+                    keys::VOLUME_FROZEN,
+                    Vec::new(),
+                )
+                .detailed(Detail::Unreachable)
+            }
             _ => Finding::of_case(&Case::ASSIGNED_TO_DEAD_BROKER, Confidence::High, Vec::new()),
         };
         finding.quotes.push(Quote::Snapshot {
@@ -107,29 +126,57 @@ impl VolumeState {
 }
 
 pub(super) struct Snapshots<'a> {
-    volumes: &'a [VolumeState],
+    /// The last volume of each cluster. What only an earlier one shows has ended.
+    volumes: Vec<&'a VolumeState>,
+    /// What each snapshot has lost or made worse since the one before it.
+    compared: Vec<Answer>,
     /// Their files are named by index.
     pub tables: Option<Tables>,
     extras: Extras,
     /// Why the tables, or the first part of them, could not be read.
     error: Option<TableError>,
-    findings: Vec<volume::Problem>,
+    problems: Vec<Problem>,
+    /// The index of the first file with a table.
+    table_file: Option<u32>,
 }
 
 impl<'a> Snapshots<'a> {
     pub fn of(inputs: &'a Inputs) -> Self {
-        let (tables, extras, error) = match Tables::find_texts(inputs.tables.clone()) {
+        let (texts, mut compared) = series::of_tables(inputs);
+        let table_file = texts.first().and_then(|text| text.label.parse().ok());
+        let (tables, extras, error) = match Tables::find_texts(texts) {
             Some(Ok((tables, extras))) => (Some(tables), extras, None),
             other => (None, Extras::default(), other.and_then(Result::err)),
         };
         let error = error.or_else(|| tables.as_ref()?.unread.first().cloned());
-        let findings = tables.as_ref().map(tables::findings).unwrap_or_default();
+        let problems = tables
+            .iter()
+            .flat_map(|tables| {
+                of_snapshot(Snapshot::of_tables(tables, &extras), &mut Ignore::default())
+            })
+            .collect();
+        let mut volumes = Vec::new();
+        for cluster in series::by_cluster(&inputs.volumes, VolumeState::snapshot) {
+            let path = |one: &VolumeState| {
+                inputs
+                    .files
+                    .get(usize_of(one.file))
+                    .map(|file| file.name.clone())
+                    .unwrap_or_default()
+            };
+            compared.extend(series::harms(&Vec::from_iter(
+                cluster.iter().map(|one| (one.snapshot(), path(one))),
+            )));
+            volumes.extend(cluster.last());
+        }
         Self {
-            volumes: &inputs.volumes,
+            volumes,
+            compared,
             tables,
             extras,
             error,
-            findings,
+            problems,
+            table_file,
         }
     }
 
@@ -141,21 +188,57 @@ impl<'a> Snapshots<'a> {
         all.dedup();
         let failing = self.volumes.iter().rfind(|one| !one.outages.is_empty());
         let path = failing.map(|volume| names.file(volume.file));
+        if let Some(compared) = self.compared.first().filter(|_| !names.redacts) {
+            return compared.target.clone();
+        }
         Target {
             paths: Vec::from_iter(path.filter(|_| !names.redacts)),
             ..all.pop().filter(|_| all.is_empty()).unwrap_or_default()
         }
     }
 
-    /// The answers of `analyze` for the volumes that have a harm, by the index of their file.
-    pub fn volume_answers(&self) -> BTreeMap<u32, Answer> {
-        let harmed = self
+    /// The answers of `diff` and `analyze` that have a harm. Those of `analyze` have the index of their file.
+    pub fn answers(&self, names: &Names<'_>) -> Vec<(Option<u32>, Answer)> {
+        let of_tables = self
+            .tables
+            .iter()
+            .filter(|_| !self.problems.is_empty())
+            .map(|tables| {
+                let answer =
+                    tables::Analysis::of_copy(tables, &self.extras, &mut Ignore::default())
+                        .draft()
+                        .finish()
+                        .answer;
+                // The notes say what the tables lack.
+                (
+                    self.table_file,
+                    Answer {
+                        limits: Vec::new(),
+                        ..answer
+                    }
+                    .at(self.target(names)),
+                )
+            });
+        let of_volumes = self
             .volumes
             .iter()
-            .filter(|volume| !volume.answer.harms.is_empty());
-        harmed
-            .map(|volume| (volume.file, volume.answer.clone()))
-            .collect()
+            .map(|volume| (Some(volume.file), volume.answer.clone()));
+        let all = self
+            .compared
+            .iter()
+            .map(|answer| (None, answer.clone()))
+            .chain(of_volumes)
+            .chain(of_tables);
+        all.filter(|(_, answer)| !answer.harms.is_empty()).collect()
+    }
+
+    /// The index under which [`Self::answers`] has the snapshot that this quotes.
+    pub const fn file_of(&self, quote: &Quote<'_>) -> Option<u32> {
+        match quote {
+            Quote::Snapshot { file, .. } => Some(*file),
+            Quote::Partition(..) => self.table_file,
+            Quote::Setting(..) | Quote::Refused(..) => None,
+        }
     }
 
     /// The groups that have an outage. `None` stands for those that the tables do not list.
@@ -172,8 +255,8 @@ impl<'a> Snapshots<'a> {
             .chain(unlisted.map(|_| None))
     }
 
-    fn table_outages(&self) -> impl Iterator<Item = &volume::Problem> {
-        self.findings.iter().filter(|found| {
+    fn table_outages(&self) -> impl Iterator<Item = &Problem> {
+        self.problems.iter().filter(|found| {
             found.kind == registry::OFFSETS_PARTITION_OFFLINE
                 || found.kind.is_like(registry::OFFSETS_BELOW_MIN_ISR)
         })
@@ -213,12 +296,10 @@ impl<'a> Snapshots<'a> {
     pub fn has_trouble(&self) -> bool {
         self.error.is_some()
             || self.tables.as_ref().is_some_and(|tables| {
-                tables::has_lag(tables)
-                    || tables::lacks_replicas(tables, &self.extras)
-                    || !tables.failures.is_empty()
-                    || tables.replaced_topic.is_some()
+                !tables.failures.is_empty() || tables.replaced_topic.is_some()
             })
-            || self.warnings().next().is_some()
+            || !self.problems.is_empty()
+            || !self.compared.is_empty()
             || self.volumes.iter().any(|volume| volume.has_trouble)
     }
 
@@ -252,27 +333,6 @@ impl<'a> Snapshots<'a> {
                 .any(|group| group.member_count() > Some(0))
     }
 
-    fn warnings(&self) -> impl Iterator<Item = &volume::Problem> {
-        self.findings
-            .iter()
-            .filter(|found| found.kind.severity != Severity::Info)
-    }
-
-    /// The missing replicas of topics other than `__consumer_offsets`.
-    fn topic_findings(&self) -> Vec<volume::Problem> {
-        let degraded = self.tables.iter();
-        let degraded = degraded.filter(|tables| tables::lacks_replicas(tables, &self.extras));
-        let analyze =
-            |tables| tables::Analysis::of_copy(tables, &self.extras, &mut Ignore::default());
-        let kinds = [
-            registry::PARTITION_OFFLINE,
-            registry::BELOW_MIN_ISR,
-            registry::UNDER_REPLICATED,
-        ];
-        let findings = degraded.flat_map(|tables| analyze(tables).report.findings);
-        findings.filter(|one| kinds.contains(&one.kind)).collect()
-    }
-
     pub fn notes(&self, names: &Names<'_>) -> Vec<Note> {
         let source = |at: &Location| names.source(file_of(at), at.line.into());
         // The messages of tables contain names.
@@ -283,32 +343,25 @@ impl<'a> Snapshots<'a> {
                 message.clone()
             }
         };
-        let volumes = self.volumes.iter().map(|volume| Note::Volume {
-            file: names.file(volume.file),
-            verdict: volume.headline.clone(),
-        });
+        // One snapshot can look healthy after a loss.
+        let volumes = self
+            .volumes
+            .iter()
+            .filter(|_| self.compared.is_empty())
+            .map(|volume| Note::Volume {
+                file: names.file(volume.file),
+                verdict: volume.headline.clone(),
+            });
         let error = self.error.iter().map(|error| Note::UnreadTable {
             at: source(&error.at),
             reason: detail(&error.reason),
         });
-        let of_topics = self.topic_findings();
-        let findings = of_topics.iter().chain(self.warnings());
-        let findings = findings.map(|found| Note::TableFinding {
-            at: source(&found.location()),
-            code: found.kind.name,
-            finding: detail(&found.message),
-        });
-        let has_lag = self.tables.as_ref().is_some_and(tables::has_lag);
+        let has_lag = self.problems.iter().any(|one| one.kind == registry::LAG);
         let lag = has_lag.then_some(Note::TableLag);
         let hidden = (self.tables.as_ref())
             .and_then(|tables| tables::unseen::hidden_groups(tables, &self.extras));
         let hidden = hidden.map(Note::UncheckedInTables);
-        volumes
-            .chain(error)
-            .chain(findings)
-            .chain(lag)
-            .chain(hidden)
-            .collect()
+        volumes.chain(error).chain(lag).chain(hidden).collect()
     }
 }
 
@@ -317,7 +370,7 @@ pub(super) fn file_of(at: &Location) -> u32 {
 }
 
 fn table_outage<'t>(
-    found: &volume::Problem,
+    found: &Problem,
     tables: &'t Tables,
     partition: Option<u32>,
 ) -> Option<Finding<'t>> {

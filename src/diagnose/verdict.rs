@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use orrery_analysis::evidence::coverage::{Conclusion, Coverage};
+use orrery_analysis::evidence::coverage::Coverage;
+use orrery_analysis::judge::{Condition, GateStatus, judge};
 use orrery_input::log::{Program, Signal, Store};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
@@ -14,6 +15,7 @@ use super::remark_kind::Harmless;
 use super::snapshots::Snapshots;
 use super::timeline::Entry;
 use super::{FileKind, Investigation, Role, Status, keys, seen};
+use crate::investigation::DiagnosedCause;
 
 impl Investigation {
     /// Sets the doubts, the status and the headline, and adds notes on what was not read.
@@ -42,11 +44,12 @@ impl Investigation {
         if !has_operation && !has_only_properties && of_tables.is_none() {
             self.doubts.push(Note::NoOperation);
         }
-        self.status = match self.coverage().conclude(!self.causes.is_empty()) {
-            Conclusion::Failed => Status::Diagnosed,
-            Conclusion::Unknown if self.has_only(FileKind::Unknown) => Status::Unrecognized,
-            Conclusion::Unknown => Status::Inconclusive,
-            Conclusion::Passed(_) => Status::Healthy,
+        let problems = Vec::from_iter(self.causes.iter().map(DiagnosedCause::problem));
+        self.status = match judge(&problems, self.coverage(), &[Condition::Unhealthy]).status {
+            GateStatus::Failed => Status::Diagnosed,
+            GateStatus::Unknown if self.has_only(FileKind::Unknown) => Status::Unrecognized,
+            GateStatus::Unknown => Status::Inconclusive,
+            GateStatus::Passed => Status::Healthy,
         };
         self.headline = of_tables.unwrap_or_else(|| self.choose_headline(entries, has_operation));
 

@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use orrery_analysis::answer::{Answer, Target};
-use orrery_analysis::difference::{ComparedVolumes, Inputs, Request};
+use orrery_analysis::difference::{Compared, Request};
+use orrery_analysis::evidence::{self, Evidence};
 use orrery_analysis::ignore::Ignore;
 use orrery_analysis::plan::{self, PlanOptions};
 use orrery_analysis::tables::TrendConditions;
@@ -113,18 +114,18 @@ impl VolumeSnapshot {
     }
 
     fn compared_with(&self, earlier: &Self) -> Option<Answer> {
-        let inputs = Inputs {
-            earlier: None,
-            pair: [&earlier.volume, &self.volume],
-            extras: [&earlier.extras, &self.extras],
-            history: None,
-        };
+        let [before, after] =
+            [earlier, self].map(|one| evidence::Snapshot::of_volume(&one.volume, &one.extras));
         let request = Request {
             conditions: TrendConditions::parse(&["worse".to_owned()]).ok()?,
             target: self.target(&["before.tar.gz", "after.tar.gz"]),
             ..Request::default()
         };
-        Some(ComparedVolumes::of(inputs, None, request).answer())
+        Some(
+            Compared::of(Evidence::of(before, after), request)
+                .ok()?
+                .answer(),
+        )
     }
 
     fn planned(&self) -> Option<Answer> {

@@ -70,7 +70,7 @@ fn a_message_is_formatted_only_for_output() {
         "analysis/arguments/error.rs",
         "analysis/deployment/script.rs",
         "analysis/explain/lookup.rs",
-        "analysis/volume/findings/mod.rs",
+        "analysis/problem/mod.rs",
         "diagnose/answer/markdown.rs",
         "diagnose/incident/expectation.rs",
         "diagnose/report.rs",
@@ -103,14 +103,28 @@ fn the_modules_of_an_answer_import_none_of_their_users() {
     for (module, users) in [
         (
             "answer",
-            "ignore|gate|plan|difference|tables|volume|verdict",
+            "ignore|detectors|plan|difference|guard|tables|volume|verdict",
         ),
-        ("ignore", "gate|plan|difference|tables|volume|verdict"),
-        ("gate", "plan|difference"),
+        (
+            "ignore",
+            "detectors|judge|plan|difference|guard|tables|volume|verdict",
+        ),
+        (
+            "registry",
+            "evidence|problem|detectors|judge|plan|difference|guard|tables|volume|verdict",
+        ),
+        (
+            "evidence",
+            "problem|detectors|judge|plan|difference|guard|verdict",
+        ),
+        ("problem", "detectors|judge|plan|difference|guard|verdict"),
+        ("detectors", "judge|plan|difference|guard|verdict"),
+        (
+            "judge",
+            "detectors|plan|difference|guard|tables|volume|verdict",
+        ),
         ("redact", "plan|difference"),
         ("plan", "difference"),
-        ("difference/changes", "meaning|advice"),
-        ("difference/meaning", "advice"),
     ] {
         let import = format!(r"\b(crate|super|difference)::(\{{(.*, )?)?({users})\b");
         assert_eq!(matches(&[&format!("analysis/{module}")], &import), []);

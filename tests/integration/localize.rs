@@ -7,8 +7,7 @@ use orrery::analysis::tables;
 use orrery::base::messages::{Locale, Localize};
 use orrery::input::tables::Tables;
 use orrery::plan::{
-    AllKeyword, BrokerSelection, Change, PlanOptions, PlanStart, ShutdownMode, VolumeHealth,
-    rollout,
+    AllKeyword, BrokerSelection, Change, PlanOptions, PlanStart, ShutdownMode, rollout,
 };
 use orrery::protocol::rules::{Divisor, Rules};
 use orrery::verify::explore::{Bounds, Explorer};
@@ -41,7 +40,7 @@ fn results_for_a_volume() {
     check(diff.moved);
     check(diff.gaps);
 
-    let start = PlanStart::of_volume(&healthy, VolumeHealth::of(&healthy)).unwrap();
+    let start = PlanStart::of_volume(&healthy).unwrap();
     let restart = Change::Restart {
         restart: BrokerSelection::All(AllKeyword::All),
         how: ShutdownMode::Crash,
@@ -59,7 +58,12 @@ fn results_for_admin_tables() {
     let text = read(&tests().join("cases/kafka-tables/faults/one-replica.txt"));
     let tables = Tables::read([("input", text.as_str())]).unwrap();
     check(tables::analyze(&tables));
-    check(tables::explain(&tables, "orders", None));
+    check(tables::explain(
+        &tables,
+        &Default::default(),
+        "orders",
+        None,
+    ));
 }
 
 #[test]

@@ -329,7 +329,7 @@ test("analyze --explain says what a finding is, why it matters and what to do", 
   const { status, stdout, stderr } = explained(2, "entry-names-ded-broker");
   assert.deepEqual([status, stdout], [2, ""]);
   const [first, ...listed] = stderr.split("\n");
-  assert.equal(first, 'error: unknown finding "entry-names-ded-broker". Did you mean entry-names-dead-broker? The codes that only diff and guard report are explained in docs/CLI.md, under "What got worse". Known codes:');
+  assert.equal(first, 'error: unknown finding "entry-names-ded-broker". Did you mean entry-names-dead-broker? kaas-orrery runbook explains the problems that are no findings. Known codes:');
   for (const code of codes) assert.ok(listed.includes(`  ${code}`), code);
   assert.match(explained(2, "slot-empty", work).stderr, /--explain cannot be used with a path/);
   assert.match(explained(2, "slot-empty", "--all").stderr, /'--explain <code>' cannot be used with option '--all'/);

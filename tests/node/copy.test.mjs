@@ -90,7 +90,7 @@ for (const [state, fields] of [
     );
     const plan = cli(1, ["plan", path, "--restart", "kaas-2", "--fail-on", "no-go"]);
     assert.notEqual(plan.status, 0);
-    assert.match(plan.stdout, /Broker not Ready +Broker "kaas-0" already has this problem/);
+    assert.match(plan.stdout, /Broker not Ready +The pod of kaas-0 is not Ready/);
   });
 }
 

@@ -135,7 +135,7 @@ for (const flags of [
     assert.doesNotMatch(printed("json"), /\bGo\b|kubectl|guard /);
     const { answer, verdict } = JSON.parse(printed("json"));
     const { steps, tone } = answer;
-    if (verdict.decision === "no-go") assert.match(verdict.decisionText, /^A proposal, .* No-go: .* during step/);
+    if (verdict.decision === "no-go") assert.match(verdict.decisionText, /^A proposal, .* cannot commit/);
     assert.deepEqual([steps, tone === "ok"], [[], false]);
   });
 }

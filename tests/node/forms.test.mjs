@@ -49,7 +49,7 @@ const KINDS = {
   scenario: [JSON.stringify(SCENARIO, null, 2), (text) => runScenario(text).answer.conclusion, /c-1/],
   "table of groups": [`Consumer group 'idle' has no active members.\n\n${GROUPS}`, analyzed, /audit.*idle/],
   "table of topics": [read("edited/sub/topics/topic.txt"), analyzed, /offline/],
-  "table of the quorum": [QUORUM, analyzed, /under-replicated/],
+  "table of the quorum": [QUORUM, analyzed, /controller-behind/],
   properties: ["session.timeout.ms=6000\nheartbeat.interval.ms=9000", diagnosed, /conflicting-settings/],
   YAML: [
     'spring:\n  kafka:\n    consumer:\n      group-id: "billing"\n      properties:\n        session.timeout.ms: "6000"\n        heartbeat.interval.ms: "9000"',

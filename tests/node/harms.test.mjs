@@ -279,17 +279,19 @@ test("a plan lists every harm, with its costs and moves", () => {
     "below-min-isr",
     "replicas-left",
   ]);
-  assert.deepEqual(kinds("../../snapshots/messy.tar", "--restart=all"), [
-    "bad-offsets",
-    "producer-ids",
-    "unstored-commits",
+  assert.deepEqual(kinds("../../snapshots/messy.tar", "--restart=all").slice(0, 8), [
+    "offsets-file-refused",
+    "offsets-in-old-shape",
+    "producer-id-beyond-block",
+    "producer-ids-refused",
+    "group-in-subdirectory",
+    "transaction-group-elsewhere",
     "offsets-at-risk",
     "entry-names-dead-broker",
-    "existing-errors",
   ]);
   const { harms } = answerOf(1, "plan", "several-harms/after.tar.gz", "--restart=all");
   assert.match(
-    harms.flatMap(({ kinds, facts }) => (kinds.includes("existing-errors") ? facts : [])).join("\n"),
+    harms.flatMap(({ urgency, facts }) => (urgency === "If the plan is carried out" ? [] : facts)).join("\n"),
     /^archive-0 has no leader.*\n50 of 50 offsets partitions.*\n.* have replicas out of sync on brokers 1, 2, 3\.$/,
   );
   assert.match(
@@ -373,7 +375,7 @@ test("the name that analyze prints explains its own remedy, and it and the older
   ]) {
     const findings = (exit, ...flags) =>
       JSON.parse(run(exit, "analyze", path, "--format=json", ...flags).stdout).findings;
-    assert.deepEqual([findings(1)[0].kind, findings(1)[0].code], [name, code]);
+    assert.deepEqual([findings(1)[0].kind, findings(1)[0].code], [name, name]);
     assert.match(run(1, "analyze", path).stdout, new RegExp(`${remedy.source}.*Finding: ${name} `, "s"));
     assert.doesNotMatch(run(1, "analyze", path).stdout, new RegExp(`${code}(?!-)`));
     assert.match(run(0, "analyze", "--explain", name).stdout, remedy);

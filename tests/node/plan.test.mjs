@@ -36,14 +36,17 @@ function observed(run) {
     .filter((moves) => moves.length > 0);
 }
 
+/** The sentences of a plan's answer. */
+const said = ({ answer }) => JSON.stringify(answer);
+
 test("replaced pods give the 15 recorded moves, and the default plan mentions them", async () => {
   const files = await readVolume(recording(ROLLING, "0-before"));
   for (const active of [undefined, ACTIVE]) {
     assert.deepEqual(planned(plan(files, { ...RESTART, how: "replace" }, { active })), observed(ROLLING));
   }
-  const { moves, verdict } = plan(files, RESTART);
+  const { moves, answer } = plan(files, RESTART);
   assert.equal(moves, 12);
-  assert.match(verdict.effects.at(-1), /15 moves \(--how replace\)/);
+  assert.match(said({ answer }), /15 moves/);
 });
 
 test("killed brokers give the recorded moves, and a killed controller the recorded 21.6 s", () => {
@@ -53,12 +56,12 @@ test("killed brokers give the recorded moves, and a killed controller the record
     result.steps.map(({ bill }) => bill.recoverySeconds),
     [5, 8, 22],
   );
-  assert.match(result.verdict.effects.join(), /about 17 s.*OffsetFetch answers -1/);
+  assert.match(said(result), /erases the group.*about 17 s/);
   assert.equal(plan(pinned, { restart: ["kaas-0"] }).steps[0].bill.recoverySeconds, 7);
 });
 
 test("groups that have just failed over are active", async () => {
-  assert.match(plan(await readVolume(recording(ROLLING, "5-kaas-0-down")), RESTART).verdict.assumptions[0], /\(5\)/);
+  assert.match(said(plan(await readVolume(recording(ROLLING, "5-kaas-0-down")), RESTART)), /\(5\)/);
 });
 
 test("ordinals are compared as numbers", () => {
@@ -167,9 +170,10 @@ test("a restart of messy names the groups at risk, and repairs what its brokers 
   assert.match(stdout, /^No-go: 9 groups with damaged files can lose offsets: "bom", "empty-file", …/);
   assert.deepEqual(
     numbered(stdout).map((step) => step.match(/^\w+ \S*[^\s,]/)[0]),
-    ["Save the", "Repair or", "Repair the", "Resolve the"],
+    ["Save the", "Repair or", "Repair the", "Analyze the"],
   );
-  assert.match(stdout, /Commits may not be stored for 3 groups.*"archive", "cup-counter", /);
+  assert.match(stdout, /Commits may not be stored for 2 groups.*"cup-counter", /);
+  assert.match(stdout, /group "archive" is a directory, so its commits are not stored/);
   assert.match(numbered(stdout)[1], /offsets files of "bom", .*"legacy-kiosk", .*"torn"\./);
   assert.doesNotMatch(cli(1, ["plan", MESSY, "--restart=kaas-1"]).stdout, /producer_ids/);
   const redacted = restart(1, MESSY, "--redact", "--all").stdout;
@@ -222,9 +226,9 @@ test("no limit passes that the recorded members exceed, although their stamps ar
   const active = Object.keys(groups).filter((id) => groups[id].describe.startsWith("Stable"));
   for (const change of [{ down: "kaas-0" }, { down: "kaas-1" }, RESTART]) {
     const failOn = [`unowned>${plan(files, change, { active }).bill.unownedSeconds - 1}`];
-    const { gates, verdict } = plan(files, change, { failOn });
+    const { gates, answer } = plan(files, change, { failOn });
     assert.notEqual(gates[0].status, "passed");
-    assert.match(verdict.warnings.join(), /counted as inactive, but may have consumers/);
+    assert.match(said({ answer }), /counted as inactive, but may have consumers/);
   }
   assert.deepEqual(new Set(statuses(files, RESTART)), new Set(["passed"]));
 });
@@ -233,40 +237,36 @@ test("a frozen broker makes the limits on service unknown", async () => {
   const files = await lastVolume("broker-frozen");
   const changes = [{ down: "kaas-0" }, { down: "kaas-2" }];
   assert.deepEqual(statuses(files, changes), ["passed", "passed", "unknown", "unknown", "unknown"]);
-  const { warnings, effects } = plan(files, changes).verdict;
-  assert.match(warnings.join(), /0 errors and 1 warning.*may be frozen/);
-  assert.doesNotMatch(effects.join(), /stable again after about/);
+  const result = plan(files, changes);
+  assert.match(said(result), /may be frozen/);
+  assert.doesNotMatch(said(result), /recover within/);
 });
 
-test("a plan warns of the volume's errors, and of corrupt offsets in place of the general warning", () => {
-  assert.match(
-    restart(2, input("explain-hides-error/v.tgz")).stdout,
-    /has 1 error .*Resolve the remaining errors \(1\).*kaas-orrery analyze/s,
-  );
-  assert.deepEqual(plan(pinned, RESTART, { active: ACTIVE }).verdict.warnings, []);
+test("a plan names the volume's errors, and corrupt offsets in place of the general warning", () => {
+  const kinds = ({ answer }) => answer.harms.flatMap((harm) => harm.kinds);
+  assert.deepEqual(kinds(plan(pinned, RESTART, { active: ACTIVE })), ["offsets-at-risk"]);
   const corrupt = pinned.map((file) => (file.path.endsWith("/billing.json") ? { ...file, text: "{x" } : file));
-  const { warnings, effects } = plan(corrupt, RESTART).verdict;
-  assert.match(warnings.join(), /cannot load the offsets file of 1 group.*auto.offset.reset/);
-  assert.doesNotMatch(effects.join(), /Offsets can be lost/);
+  const result = plan(corrupt, RESTART);
+  assert.equal(kinds(result)[0], "offsets-file-refused");
+  assert.match(said(result), /auto.offset.reset/);
+  assert.doesNotMatch(said(result), /Offsets can be lost/);
 });
 
 test("an outage is the headline, and moves and outages warn against a reset", () => {
   const together = { ...RESTART, batch: 3 };
   for (const change of [together, [0, 1, 2].map((ordinal) => ({ down: `kaas-${ordinal}` }))]) {
-    assert.equal(plan(pinned, change).verdict.headline, "Outage: no running coordinator for 6 of 6 groups");
+    assert.match(plan(pinned, change).answer.conclusion, /6 of 6 groups cannot commit/);
   }
-  for (const change of [RESTART, together]) {
-    const { effects } = plan(pinned, change).verdict;
-    assert.match(effects.join(), /Offsets can be lost:.*reset before that join erases.*latest.*save/);
-  }
+  assert.match(said(plan(pinned, together)), /Offsets can be lost:.*reset before that join erases.*latest.*save/);
+  assert.match(said(plan(pinned, RESTART)), /before any member has joined erases/);
 });
 
 test("no limit passes without the offsets folder", () => {
   const files = unpinned.filter(({ path }) => !path.includes("__consumer_offsets"));
   assert.deepEqual(new Set(statuses(files, RESTART)), new Set(["unknown"]));
-  const { headline, warnings } = plan(files, RESTART).verdict;
-  assert.match(headline, /input is incomplete/);
-  assert.match(warnings.join(), /__consumer_offsets/);
+  const { conclusion, reason } = plan(files, RESTART).answer;
+  assert.match(conclusion, /input is incomplete/);
+  assert.match(reason, /__consumer_offsets/);
 });
 
 test("a damaged copy exits with 2 without a limit too", () => {

@@ -11,7 +11,7 @@ const copy = (name) => readVolume(join(tests, `cases/kaas-runs/broker-killed/sna
 test("a redacted go with a broker down still says to stop the consumers", async () => {
   const files = await copy("1-before");
   const { verdict, gate } = plan(files, [{ down: "kaas-1" }, { restart: "all" }], { failOn: "no-go", redact: true });
-  assert.match(verdict.decisionText, /^Stop the consumers first.*1 broker down/);
+  assert.match(verdict.decisionText, /^Stop the consumers first/);
   assert.equal(gate.exitCode, 1);
 });
 

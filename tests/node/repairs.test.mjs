@@ -52,7 +52,7 @@ test("every command gives a harm the same label, urgency and repair", async () =
       // A harm that a plan would cause is not there yet, so it has no urgency.
       const urgencyOf = (urgency) => (isRaised || urgency === "If the plan is carried out" ? [] : urgency);
       for (const { kinds, label, repair, urgency } of harms) {
-        for (const kind of kinds.filter((name) => name !== "existing-errors")) {
+        for (const kind of kinds) {
           seen.set(kind, [...(seen.get(kind) ?? []), { command, label, repair, urgency: urgencyOf(urgency) }]);
         }
       }

@@ -75,7 +75,7 @@ test("a fence that a repair has removed needs no upgrade", () => {
 
 test("no restart is planned while brokers ignore the assignment", () => {
   const { status, stdout } = run(
-    2,
+    1,
     "plan",
     "pin-outlives-topic-change.copy.tar.gz",
     "--restart",
@@ -83,8 +83,8 @@ test("no restart is planned while brokers ignore the assignment", () => {
     "--fail-on",
     "no-go",
   );
-  assert.equal(status, 2);
-  assert.doesNotMatch(stdout, /kaas-orrery guard/);
+  assert.equal(status, 1);
+  assert.doesNotMatch(stdout, /Carry out the plan|kaas-orrery guard(?!.*code=assignment-ignored)/);
 });
 
 test("each repair of a volume ends with its check", () => {

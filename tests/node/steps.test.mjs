@@ -299,7 +299,7 @@ test("a plan is no go while another topic is under-replicated", () => {
   assert.equal(plan("").gate.status, "passed");
   const lagging = plan("\tTopic: clicks\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2\n");
   assert.equal(lagging.gate.status, "failed");
-  assert.match(lagging.answer.reason, /already lack in-sync replicas.*Broker \d is out of sync/);
+  assert.match(lagging.answer.reason, /clicks has replicas out of sync on broker 3/);
   assert.equal(
     commands(lagging)[0],
     "/opt/kafka/bin/kafka-topics.sh --bootstrap-server kafka.acme:9092 --describe --under-replicated-partitions",

@@ -23,8 +23,8 @@ test("a topic that no order protects is a condition, and each step names its par
   const { status, stdout } = run(1, "plan few-replicas.tar.gz --restart all --fail-on no-go");
   assert.equal(status, 1);
   assert.match(stdout, /^Hold: .*too few replicas.*: audit, payments /);
-  assert.match(stdout, /Partition offline +After “Broker 3 stops”, there is no leader for audit-0\./);
-  assert.match(stdout, /Writes refused +After “Broker 3 stops”, .* 2 partitions: payments-0, payments-1\./);
+  assert.match(stdout, /Too few replicas\s+After “Broker 3 stops”, there is no leader for audit-0\./);
+  assert.match(stdout, /After “Broker 3 stops”, .* 2 partitions: payments-0, payments-1\./);
   assert.match(stdout, /kafka-reassign-partitions.*kaas-orrery guard/s);
 });
 

@@ -21,6 +21,9 @@ mod urgency;
 use orrery_model::base::messages::Message;
 use serde::Serialize;
 
+use crate::judge::GateStatus;
+use crate::keys;
+
 pub use self::command::{Assigned, Command, Fix, ResetTo, System};
 pub use self::compose::in_order_of_repair;
 pub use self::costs::{Amount, Cost, Costs, value};
@@ -40,7 +43,6 @@ pub use self::shell::{Shell, Target, Variable, path_word, word};
 pub use self::side::{Side, Worse};
 pub use self::step::{Section, Step, StepParts, each_variable, sections, variables};
 pub use self::urgency::Urgency;
-use crate::keys;
 
 /// The answer to a run, a comparison, an analysis, a difference, a plan, a deployment or a diagnosis.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -87,18 +89,6 @@ pub enum Tone {
     Neutral,
     /// Consumers are not harmed.
     Ok,
-}
-
-/// Whether the conditions hold, worst first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[serde(rename_all = "lowercase")]
-pub enum GateStatus {
-    /// The input shows that a condition is violated.
-    Failed,
-    /// The input is damaged, or lacks data that a condition needs.
-    Unknown,
-    /// All conditions hold.
-    Passed,
 }
 
 impl Answer {

@@ -21,12 +21,6 @@ impl Outcome {
         seconds(self.unconsumed_ms)
     }
 
-    /// Returns `worst_partition_ms` in whole seconds.
-    #[must_use]
-    pub const fn worst_partition_seconds(&self) -> u64 {
-        seconds(self.worst_partition_ms)
-    }
-
     /// Returns the least and the greatest unconsumed time in whole partition-seconds.
     #[must_use]
     pub const fn unconsumed_range(&self) -> [u64; 2] {

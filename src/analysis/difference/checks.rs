@@ -4,7 +4,8 @@ use orrery_input::tables::Tables;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::{Key, Message};
 
-use super::conditions::{Condition, TrendConditions};
+use super::advice::trend;
+use super::conditions::TrendConditions;
 use crate::detectors::changes::TableFacts;
 use crate::evidence::LAG_MIN;
 use crate::evidence::changes::DiffGaps;
@@ -13,46 +14,21 @@ use crate::evidence::changes::reading::cut_group;
 use crate::evidence::changes::trend::{Case, GroupLag, Trend};
 use crate::evidence::changes::volumes::LazyDiff;
 use crate::evidence::coverage::Coverage;
-use crate::gate::Gate;
 use crate::ignore::{Ignore, Subject};
+use crate::judge::{Condition, GateStatus, judge};
 use crate::keys;
+use crate::problem::{Problem, Standing};
 use crate::registry::{self, Kind};
 use crate::wording::listed_groups;
 
-/// The result of the conditions other than `worse`.
+/// What the conditions other than `worse` have found.
 pub struct Checked {
     pub conditions: TrendConditions,
-    pub objections: Objections,
-    pub gate: Gate,
-}
-
-/// What keeps the conditions from passing, apart from the gaps of the copies.
-#[derive(Default)]
-pub struct Objections {
-    pub failures: Vec<Failure>,
-    pub doubts: Vec<Doubt>,
+    /// One for each condition that is violated, and one for each reason to doubt it.
+    pub problems: Vec<Problem>,
+    pub coverage: Coverage,
     /// What would have to be exempt for a pass.
     pub culprits: Vec<Subject>,
-}
-
-/// A condition, and the listed groups that violate it.
-pub struct Failure {
-    pub condition: Condition,
-    groups: String,
-}
-
-/// Why a condition cannot be decided. A string lists the affected groups.
-pub enum Doubt {
-    VolumesReversed,
-    NoOffsetsFiles,
-    NoTrends {
-        reversed: bool,
-    },
-    OffsetsNotCompared(String),
-    /// Offsets are gone, and may have moved back first.
-    OffsetsGone(String),
-    TrendUnknown(String),
-    OnlyInOneTable(String),
 }
 
 impl Checked {
@@ -62,23 +38,30 @@ impl Checked {
         diff: &LazyDiff,
         offsets: Option<&OffsetDiff>,
     ) -> Self {
-        let (mut objections, mut coverage) = (Objections::default(), Coverage::default());
-        coverage.assumed.push(keys::GATE_OFFSETS_REPLACED.into());
-        if let Some(offsets) = offsets {
-            coverage.read =
-                vec![Message::new(keys::COVERAGE_OFFSETS).with("count", offsets.compared)];
-            if diff.lacks_offsets_files {
-                objections.doubts.push(Doubt::NoOffsetsFiles);
-            }
-            objections.doubts.extend(Doubt::of_offsets(offsets));
-            objections.check_offsets(conditions, offsets);
-        } else {
-            objections.doubts.push(Doubt::VolumesReversed);
+        let mut checked = Self::new(conditions, &diff.gaps, keys::GATE_OFFSETS_REPLACED);
+        let Some(offsets) = offsets else {
+            checked
+                .coverage
+                .missing
+                .push(keys::OFFSETS_DIFF_REVERSED.into());
+            return checked;
+        };
+        checked
+            .coverage
+            .read
+            .push(Message::new(keys::COVERAGE_OFFSETS).with("count", offsets.compared));
+        if diff.lacks_offsets_files {
+            checked.problems.push(Problem::of(
+                registry::NOT_COMPARED,
+                Standing::Unknown,
+                keys::GATE_NO_OFFSETS,
+            ));
         }
+        checked.check_offsets(offsets);
         if !diff.gaps.is_empty() || diff.lacks_offsets_files {
-            objections.culprits.clear();
+            checked.culprits.clear();
         }
-        objections.conclude(conditions, coverage, &diff.gaps)
+        checked
     }
 
     pub fn of_tables(
@@ -87,118 +70,129 @@ impl Checked {
         ignore: &mut Ignore,
     ) -> Self {
         let (groups, offsets) = (facts.groups, facts.offsets);
-        let mut objections = Objections::default();
+        let mut checked = Self::new(conditions, &facts.changes.gaps, keys::GATE_TREND_DESCRIBED);
+        checked
+            .coverage
+            .read
+            .push(Message::new(keys::COVERAGE_GROUPS).with("count", u32_of(groups.len())));
         if groups.is_empty() {
-            let reversed = facts.changes.reversed;
-            objections.doubts.push(Doubt::NoTrends { reversed });
+            checked.problems.push(Problem::of(
+                registry::NOT_COMPARED,
+                Standing::Unknown,
+                trend::headline(groups, facts.changes.reversed),
+            ));
         }
         let checks_offsets = conditions.fails_on_loss || conditions.fails_on(Trend::Reset);
         if checks_offsets {
-            objections.check_offsets(conditions, offsets);
-            objections.doubts.extend(Doubt::of_offsets(offsets));
+            checked.check_offsets(offsets);
         }
-        for &trend in &conditions.trends {
-            if trend != Trend::Reset {
-                let failing = groups.iter().filter(|group| has_trend(group, trend));
-                let ids = failing.map(|group| &group.id).collect();
-                let failing = objections.blame(
-                    ids,
-                    if trend == Trend::Slow {
-                        registry::SLOW
-                    } else {
-                        registry::STALLED
-                    },
-                    ignore,
-                );
-                objections.fail(Condition::Trend(trend), failing);
-            }
+        for &trend in conditions
+            .trends
+            .iter()
+            .filter(|trend| **trend != Trend::Reset)
+        {
+            let failing = groups.iter().filter(|group| has_trend(group, trend));
+            let kind = if trend == Trend::Slow {
+                registry::SLOW
+            } else {
+                registry::STALLED
+            };
+            let failing = checked.blame(failing.map(|group| &group.id).collect(), kind, ignore);
+            checked.fail(kind, trend.as_ref(), failing);
         }
-
         let mut undecided = Vec::new();
         if conditions.needs_lag() {
-            for group in groups {
-                if is_undecided(conditions, group)
-                    && !(checks_offsets && offsets.has_lost(&group.id))
-                {
-                    undecided.push(&group.id);
-                }
-            }
+            let open = groups.iter().filter(|group| {
+                is_undecided(conditions, group) && !(checks_offsets && offsets.has_lost(&group.id))
+            });
+            undecided.extend(open.map(|group| &group.id));
         } else if conditions.fails_on(Trend::Reset) {
             let [before, after] = facts.judged;
             undecided.extend(cut_group(before, after));
         }
-        let undecided = objections.blame(undecided, registry::NOT_COMPARED, ignore);
-        objections.doubts.extend(undecided.map(Doubt::TrendUnknown));
-        let lone = lone_groups(facts, conditions.needs_lag());
-        let lone = objections.blame(lone, registry::NOT_COMPARED, ignore);
-        objections.doubts.extend(lone.map(Doubt::OnlyInOneTable));
-
-        let gaps = &facts.changes.gaps;
-        if !gaps.is_empty() || groups.is_empty() {
-            objections.culprits.clear();
+        for (key, ids) in [
+            (keys::GATE_TREND_UNKNOWN, undecided),
+            (
+                keys::GATE_TREND_LONE,
+                lone_groups(facts, conditions.needs_lag()),
+            ),
+        ] {
+            let groups = checked.blame(ids, registry::NOT_COMPARED, ignore);
+            checked.doubt(key, groups);
         }
-        let coverage = Coverage {
-            read: vec![Message::new(keys::COVERAGE_GROUPS).with("count", u32_of(groups.len()))],
-            missing: Vec::new(),
-            assumed: vec![keys::GATE_TREND_DESCRIBED.into()],
-        };
-        objections.conclude(conditions, coverage, gaps)
+        if !facts.changes.gaps.is_empty() || groups.is_empty() {
+            checked.culprits.clear();
+        }
+        checked
     }
-}
 
-impl Objections {
+    fn new(conditions: &TrendConditions, gaps: &DiffGaps, assumed: Key) -> Self {
+        let coverage = Coverage {
+            read: Vec::new(),
+            missing: [&*gaps.before, &gaps.after].concat(),
+            assumed: vec![assumed.into()],
+        };
+        Self {
+            conditions: conditions.clone(),
+            problems: Vec::new(),
+            coverage,
+            culprits: Vec::new(),
+        }
+    }
+
+    pub fn status(&self) -> GateStatus {
+        judge(&self.problems, self.coverage.clone(), &[Condition::Worse]).status
+    }
+
     /// Checks `lost` and `reset`.
-    fn check_offsets(&mut self, conditions: &TrendConditions, offsets: &OffsetDiff) {
-        let groups_with_losses = listed_groups(groups_of(&offsets.lost));
-        if conditions.fails_on_loss {
-            self.fail(Condition::Lost, groups_with_losses);
-        } else if conditions.fails_on(Trend::Reset) {
-            self.doubts
-                .extend(groups_with_losses.map(Doubt::OffsetsGone));
+    fn check_offsets(&mut self, offsets: &OffsetDiff) {
+        let [lost, reset] =
+            [&offsets.lost, &offsets.reset].map(|changes| listed_groups(groups_of(changes)));
+        self.doubt(
+            keys::OFFSETS_DIFF_NOT_COMPARED,
+            listed_groups(&offsets.not_compared),
+        );
+        match self.conditions.fails_on_loss {
+            true => self.fail(registry::OFFSET_LOST, "lost", lost),
+            // Offsets that are gone may have moved back first.
+            false => self.doubt(keys::GATE_OFFSETS_GONE, lost),
         }
         self.culprits.extend(
             by_topic(&offsets.lost).map(|(change, _)| change.subject(registry::OFFSET_LOST)),
         );
-        if conditions.fails_on(Trend::Reset) {
-            let groups = listed_groups(groups_of(&offsets.reset));
-            self.fail(Condition::Trend(Trend::Reset), groups);
+        if self.conditions.fails_on(Trend::Reset) {
+            self.fail(registry::OFFSET_RESET, Trend::Reset.as_ref(), reset);
             self.culprits.extend(
                 by_topic(&offsets.reset).map(|(change, _)| change.subject(registry::OFFSET_RESET)),
             );
         }
-        for id in &offsets.not_compared {
-            self.culprits
-                .push(Subject::of_group(id, registry::NOT_COMPARED));
-        }
+        self.culprits.extend(
+            offsets
+                .not_compared
+                .iter()
+                .map(|id| Subject::of_group(id, registry::NOT_COMPARED)),
+        );
     }
 
-    fn fail(&mut self, condition: Condition, groups: Option<String>) {
-        self.failures
-            .extend(groups.map(|groups| Failure { condition, groups }));
+    fn fail(&mut self, kind: &'static Kind, condition: &str, groups: Option<String>) {
+        let problem = Problem::of(kind, Standing::Worse, keys::GATE_TREND).with("trend", condition);
+        self.problems.extend(
+            groups.map(|groups| problem.with("items", groups).headed(keys::DIFF_GATE_FAILED)),
+        );
     }
 
-    /// Adds the groups that are not exempt under `code` to the culprits, and lists them.
-    fn blame(&mut self, mut ids: Vec<&String>, code: &Kind, ignore: &mut Ignore) -> Option<String> {
-        ids.retain(|id| !ignore.exempt(&Subject::of_group(id, code)));
+    fn doubt(&mut self, key: Key, groups: Option<String>) {
+        let problem = Problem::of(registry::NOT_COMPARED, Standing::Unknown, key);
+        self.problems
+            .extend(groups.map(|groups| problem.with("items", groups)));
+    }
+
+    /// Adds the groups that are not exempt from this kind to the culprits, and lists them.
+    fn blame(&mut self, mut ids: Vec<&String>, kind: &Kind, ignore: &mut Ignore) -> Option<String> {
+        ids.retain(|id| !ignore.exempt(&Subject::of_group(id, kind)));
         self.culprits
-            .extend(ids.iter().map(|id| Subject::of_group(id, code)));
+            .extend(ids.iter().map(|id| Subject::of_group(id, kind)));
         listed_groups(ids)
-    }
-
-    fn conclude(
-        self,
-        conditions: &TrendConditions,
-        mut coverage: Coverage,
-        gaps: &DiffGaps,
-    ) -> Checked {
-        let gaps = gaps.before.iter().chain(&gaps.after).cloned();
-        coverage.missing = gaps.chain(self.doubts.iter().map(Doubt::message)).collect();
-        let failures = self.failures.iter().map(Failure::sentence).collect();
-        Checked {
-            conditions: conditions.clone(),
-            gate: Gate::new(failures, coverage),
-            objections: self,
-        }
     }
 }
 
@@ -243,41 +237,4 @@ fn lone_groups(facts: TableFacts<'_>, needs_lag: bool) -> Vec<&String> {
         .iter()
         .filter(|id| describes(after, id) && !is_harmless(id));
     gone.chain(new).collect()
-}
-
-impl Failure {
-    pub fn sentence(&self) -> Message {
-        self.message(keys::GATE_TREND)
-    }
-
-    pub fn conclusion(&self) -> Message {
-        self.message(keys::DIFF_GATE_FAILED)
-    }
-
-    fn message(&self, key: Key) -> Message {
-        Message::new(key)
-            .with("items", self.groups.as_str())
-            .with("trend", self.condition.name())
-    }
-}
-
-impl Doubt {
-    /// `None` if the offsets of all groups were compared.
-    pub fn of_offsets(offsets: &OffsetDiff) -> Option<Self> {
-        listed_groups(&offsets.not_compared).map(Self::OffsetsNotCompared)
-    }
-
-    pub fn message(&self) -> Message {
-        let naming = |key, groups: &str| Message::new(key).with("items", groups);
-        match self {
-            Self::VolumesReversed => keys::OFFSETS_DIFF_REVERSED.into(),
-            Self::NoOffsetsFiles => keys::GATE_NO_OFFSETS.into(),
-            Self::NoTrends { reversed: true } => keys::TABLES_DIFF_REVERSED.into(),
-            Self::NoTrends { reversed: false } => keys::TABLES_DIFF_NO_OFFSETS.into(),
-            Self::OffsetsNotCompared(groups) => naming(keys::OFFSETS_DIFF_NOT_COMPARED, groups),
-            Self::OffsetsGone(groups) => naming(keys::GATE_OFFSETS_GONE, groups),
-            Self::TrendUnknown(groups) => naming(keys::GATE_TREND_UNKNOWN, groups),
-            Self::OnlyInOneTable(groups) => naming(keys::GATE_TREND_LONE, groups),
-        }
-    }
 }

@@ -18,22 +18,6 @@ pub struct TrendConditions {
     pub(crate) fails_on_worse: bool,
 }
 
-/// One condition other than `worse`.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Condition {
-    Lost,
-    Trend(Trend),
-}
-
-impl Condition {
-    pub fn name(&self) -> &str {
-        match self {
-            Self::Lost => LOST,
-            Self::Trend(trend) => trend.as_ref(),
-        }
-    }
-}
-
 impl TrendConditions {
     pub(crate) const ONLY_WORSE: Self = Self {
         trends: Vec::new(),

@@ -4,8 +4,8 @@ use super::checks::Checked;
 use super::conditions::TrendConditions;
 use crate::detectors::changes::{ProblemReport, Regressions, TableFacts};
 use crate::evidence::coverage::Coverage;
-use crate::gate::Gate;
 use crate::ignore::{Ignore, Subject};
+use crate::judge::{Condition, Gate, judge};
 use crate::keys;
 
 /// The results of the conditions.
@@ -47,19 +47,27 @@ impl Judgement {
         } else if !worse.as_ref().is_some_and(Regressions::lacks_input) {
             culprits.extend(worse.iter().flat_map(Regressions::culprits));
             if let Some(checked) = &mut checked {
-                culprits.append(&mut checked.objections.culprits);
+                culprits.append(&mut checked.culprits);
             }
         }
-        let (gate, overriding) = match (worse.as_ref().map(Regressions::gate), checked) {
-            (Some(gate), Some(checked)) => {
-                let is_graver = checked.gate.status < gate.status;
-                let gate = both(gate, checked.gate.clone());
-                (gate, is_graver.then_some(checked))
-            }
-            (Some(gate), None) => (gate, None),
-            (None, Some(checked)) => (checked.gate.clone(), Some(checked)),
-            (None, None) => (Gate::new(Vec::new(), Coverage::default()), None),
-        };
+        let mut coverage = worse
+            .as_ref()
+            .map(Regressions::whole_coverage)
+            .unwrap_or_default();
+        let own = worse.iter().flat_map(|worse| &worse.problems);
+        let status = worse
+            .as_ref()
+            .map(|_| judge(own.clone(), coverage.clone(), &[Condition::Worse]).status);
+        checked
+            .iter()
+            .for_each(|checked| coverage.add(&checked.coverage));
+        let gate = judge(
+            own.chain(checked.iter().flat_map(|checked| &checked.problems)),
+            coverage,
+            &[Condition::Worse],
+        );
+        let overriding =
+            checked.filter(|checked| status.is_none_or(|status| checked.status() < status));
         Self {
             gate,
             culprits,
@@ -86,21 +94,4 @@ impl Judgement {
     pub fn problems(&self) -> Option<Vec<ProblemReport>> {
         self.worse.as_ref().map(Regressions::reports)
     }
-}
-
-/// The graver status of two gates, with the sentences of both. No sentence is printed twice.
-fn both(mut one: Gate, other: Gate) -> Gate {
-    if other.status < one.status {
-        (one.status, one.exit_code) = (other.status, other.exit_code);
-    }
-    for (all, more) in [
-        (&mut one.reasons, other.reasons),
-        (&mut one.coverage.read, other.coverage.read),
-        (&mut one.coverage.missing, other.coverage.missing),
-        (&mut one.coverage.assumed, other.coverage.assumed),
-    ] {
-        let new = Vec::from_iter(more.into_iter().filter(|message| !all.contains(message)));
-        all.extend(new);
-    }
-    one
 }

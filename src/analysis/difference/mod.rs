@@ -1,19 +1,7 @@
-//! Compares two copies of a cluster: two kaas volumes, or two sets of Apache Kafka's admin tables.
+//! Compares two snapshots of a cluster.
 //!
-//! [`ComparedVolumes`] and [`ComparedTables`] take a pair of copies through three stages. Each stage
-//! imports only those before it.
-//!
-//! | Stage | Question | Result |
-//! |---|---|---|
-//! | `changes` | What changed? | Lost and lower offsets, changed coordinators, the progress in each partition |
-//! | `meaning` | What does that mean? | Each group's trend, and the [`Judgement`] of `--fail-on` |
-//! | `advice` | What is to be done? | The [`Answer`](crate::answer::Answer) with its steps |
-//!
-//! The constructors run the first two stages once and keep the facts. The answer and the released
-//! structs of `released::difference` are derived from those facts, without the copies.
-//!
-//! To see why a pair of copies stops the gate, look up the code of its problem in the table of
-//! `meaning/worse/mod.rs`. The conditions other than `worse` are in `meaning/checks.rs`.
+//! [`Compared::of`] finds what changed (`evidence`), runs the `detectors` on that, and has the `judge` decide. The answer
+//! (`advice`) is derived from its result, without the snapshots. The conditions other than `worse` are in `checks.rs`.
 
 pub(crate) mod advice;
 mod checks;
@@ -24,12 +12,15 @@ mod restore;
 mod tables;
 mod volumes;
 
-use orrery_input::copy::Extras;
 use orrery_model::base::messages::Message;
 
 use self::conditions::TrendConditions;
-use crate::answer::Target;
+use crate::answer::{Answer, Target};
+use crate::detectors::changes::Regressions;
+use crate::evidence::{Contents, Evidence};
 use crate::ignore::Ignore;
+use crate::keys;
+use crate::problem::{Problem, Standing};
 
 pub use self::judgement::Judgement;
 pub use self::restore::Restore;
@@ -39,29 +30,7 @@ pub use crate::detectors::changes::ProblemReport;
 pub use crate::evidence::changes::history::OffsetHistory;
 pub use crate::evidence::changes::offsets::{OffsetChange, OffsetDiff};
 
-/// The copies that are compared: volumes, or sets of tables.
-pub struct Inputs<'a, T> {
-    /// A copy from before the first. It shows each group's pace, what had stopped already, and earlier losses.
-    pub earlier: Option<(&'a T, &'a Extras)>,
-    /// The copies before and after the step.
-    pub pair: [&'a T; 2],
-    pub extras: [&'a Extras; 2],
-    /// What a guard has seen in these copies and all those between them.
-    pub history: Option<&'a OffsetHistory>,
-}
-
-impl<'a, T> Inputs<'a, T> {
-    const fn new(pair: [&'a T; 2], extras: [&'a Extras; 2]) -> Self {
-        Self {
-            earlier: None,
-            pair,
-            extras,
-            history: None,
-        }
-    }
-}
-
-/// How two copies are compared.
+/// How two snapshots are compared.
 #[derive(Clone, Debug, Default)]
 pub struct Request {
     pub conditions: Option<TrendConditions>,
@@ -74,6 +43,8 @@ pub struct Request {
     pub target: Target,
     /// Where the caller writes the files of the [`Restore`], if it does.
     pub restore_directory: Option<String>,
+    /// Whether the answer is part of another, which has the gate.
+    pub lists_only_harms: bool,
 }
 
 impl Request {
@@ -103,5 +74,78 @@ impl Request {
         self.conditions
             .as_ref()
             .is_some_and(|conditions| conditions.fails_on_worse)
+    }
+}
+
+/// The result of a comparison.
+pub enum Compared {
+    Volumes(Box<ComparedVolumes>),
+    Tables(Box<ComparedTables>),
+}
+
+impl Compared {
+    /// # Errors
+    /// The snapshots are from two clusters, or the earlier tables have no earlier time.
+    pub fn of(evidence: Evidence<'_>, request: Request) -> Result<Self, Message> {
+        evidence.require_one_cluster()?;
+        let Evidence { before, after, .. } = evidence;
+        Ok(match [before.contents, after.contents] {
+            [Contents::Kaas(old), Contents::Kaas(new)] => {
+                Self::Volumes(ComparedVolumes::of(evidence, [old, new], request).into())
+            }
+            [Contents::Kafka(old), Contents::Kafka(new)] => {
+                Self::Tables(ComparedTables::of(evidence, [old, new], request)?.into())
+            }
+            _ => return Err(keys::TABLES_OTHER_CLUSTER.into()),
+        })
+    }
+
+    pub fn answer(&self) -> Answer {
+        match self {
+            Self::Volumes(compared) => compared.answer(),
+            Self::Tables(compared) => compared.answer(),
+        }
+    }
+
+    pub(crate) fn request(&self) -> &Request {
+        match self {
+            Self::Volumes(compared) => &compared.request,
+            Self::Tables(compared) => &compared.request,
+        }
+    }
+
+    pub fn judgement(&mut self) -> &mut Option<Judgement> {
+        match self {
+            Self::Volumes(compared) => &mut compared.judgement,
+            Self::Tables(compared) => &mut compared.judgement,
+        }
+    }
+
+    pub(crate) fn into_regressions(mut self) -> Regressions {
+        self.judgement()
+            .take()
+            .and_then(|judgement| judgement.worse)
+            .unwrap_or_default()
+    }
+
+    /// The answer about those new or suspected problems that `is_wanted`, without a gate. `None` if there are none.
+    pub fn harms(
+        evidence: Evidence<'_>,
+        target: Target,
+        is_wanted: impl Fn(&Problem) -> bool,
+    ) -> Option<Answer> {
+        let request = Request {
+            conditions: Some(TrendConditions::ONLY_WORSE),
+            target,
+            lists_only_harms: true,
+            ..Request::default()
+        };
+        let mut compared = Self::of(evidence, request).ok()?;
+        let worse = compared.judgement().as_mut()?.worse.as_mut()?;
+        worse
+            .problems
+            .retain(|one| one.standing <= Standing::Unknown && is_wanted(one));
+        worse.coverage.missing.clear();
+        (!worse.problems.is_empty()).then(|| compared.answer())
     }
 }

@@ -11,9 +11,9 @@ use orrery_model::base::hash::fnv1a_32;
 use orrery_model::base::messages::Locale;
 use serde::Serialize;
 
-use super::{Inputs, Judgement, OffsetHistory};
+use super::{Judgement, OffsetHistory};
 use crate::answer::{SECRET_LINES, Shell, Target, Variable, exec_function, word};
-use crate::detectors::changes::Regressions;
+use crate::detectors::changes::{Inputs, Regressions};
 use crate::evidence::changes::offsets::{OffsetChange, OffsetDiff};
 use crate::evidence::changes::topics::{LostTopics, deleted_in_kaas};
 use crate::ignore::{Field, Ignore, Subject};
@@ -33,9 +33,9 @@ pub struct Restore {
     pub left_out: Vec<LeftOut>,
     /// In kaas, a reset can erase the partitions that it omits, and only the group's file shows that it was stored.
     pub(crate) is_kaas: bool,
-    /// Whether offsets may come from an earlier copy.
+    /// Whether offsets may come from an earlier snapshot.
     pub(crate) has_earlier: bool,
-    /// Whether all copies have the id of each topic to restore, and so show any that was created again.
+    /// Whether all snapshots have the id of each topic to restore, and so show any that was created again.
     pub(crate) has_topic_ids: bool,
     /// Whether the cluster has lost its data, which no offset brings back.
     pub(crate) is_wiped: bool,
@@ -88,7 +88,7 @@ pub struct RestoreFile {
     pub text: String,
 }
 
-/// A group's committed offsets in both copies, by topic and partition.
+/// A group's committed offsets in both snapshots, by topic and partition.
 type Rows<'c> = BTreeMap<(&'c str, u32), [Option<u64>; 2]>;
 
 impl Restore {
@@ -223,7 +223,7 @@ impl Restore {
         restore
     }
 
-    /// A partition that cannot be restored, and would be erased, gets its offset from the second copy.
+    /// A partition that cannot be restored, and would be erased, gets its offset from the second snapshot.
     fn csv(
         &mut self,
         id: &str,
@@ -370,7 +370,7 @@ impl Restore {
     }
 }
 
-/// Puts the offsets that the history says to restore in place of those of the first copy.
+/// Puts the offsets that the history says to restore in place of those of the first snapshot.
 fn with_restore_offsets<'c>(mut rows: Rows<'c>, history: &'c OffsetHistory, id: &str) -> Rows<'c> {
     for (place, offset) in history.restore_offsets(id) {
         let [before, _] = rows.entry(place).or_default();

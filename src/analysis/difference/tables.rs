@@ -5,16 +5,17 @@ use orrery_input::tables::Tables;
 use orrery_model::base::messages::Message;
 
 use super::advice::harms::Incident;
-use super::{Inputs, Judgement, OffsetDiff, OffsetHistory, Request, Restore, advice};
+use super::{Judgement, OffsetDiff, OffsetHistory, Request, Restore, advice};
 use crate::answer::Answer;
-use crate::detectors::changes::{Consumption, Regressions, TableFacts};
-use crate::detectors::kafka::replication;
+use crate::detectors::changes::{Consumption, Inputs, Regressions, TableFacts};
+use crate::detectors::kafka::{Input, replication};
+use crate::evidence::Evidence;
 use crate::evidence::changes::tables::TableChanges;
 use crate::evidence::changes::topics::require_same_cluster;
 use crate::evidence::changes::trend::GroupLag;
 use crate::evidence::replicas::Replicas;
 use crate::ignore::Ignore;
-use crate::keys;
+use crate::{detectors, keys};
 
 /// The comparison of two sets of tables, without what is exempt.
 pub struct ComparedTables {
@@ -30,21 +31,24 @@ pub struct ComparedTables {
 }
 
 impl ComparedTables {
-    /// `interval_ms` replaces the times in the tables.
-    ///
-    /// # Errors
-    /// The tables are from two clusters, or the earlier ones have no earlier time.
+    /// [`Compared::of`](super::Compared::of) for a caller that knows the system.
     pub fn of(
-        inputs: Inputs<'_, Tables>,
-        interval_ms: Option<u64>,
+        evidence: Evidence<'_>,
+        pair: [&Tables; 2],
         mut request: Request,
     ) -> Result<Self, Message> {
-        let Inputs {
-            mut earlier,
-            pair: mut whole,
-            mut extras,
+        let Evidence {
+            interval_ms,
             history,
-        } = inputs;
+            ..
+        } = evidence;
+        let mut whole = pair;
+        let (mut earlier, mut extras) = (
+            evidence
+                .earlier
+                .and_then(|one| Some((one.tables()?, one.extras))),
+            evidence.extras(),
+        );
         let ([before, after], [old_extras, new_extras]) = (whole, extras);
         // Only `worse` reports that the brokers have lost their data. Other conditions would pass it.
         let none = Extras::default();
@@ -79,7 +83,18 @@ impl ComparedTables {
         }
         if !request.ignore.is_empty() {
             let replicas = Replicas::of(before, old_extras);
-            let holds = replication::holds(before, &replicas, &mut Ignore::default());
+            let holds = replication::holds(
+                &detectors::kafka::all(
+                    Input {
+                        whole: before,
+                        judged: before,
+                        extras: old_extras,
+                        replicas: &replicas,
+                    },
+                    &mut Ignore::default(),
+                ),
+                &mut Ignore::default(),
+            );
             let failing = replication::failing(&holds, &replicas);
             request.ignore.confine_to(&failing);
         }
@@ -120,7 +135,9 @@ impl ComparedTables {
         let restore = Restore::of_tables(
             &Inputs {
                 earlier,
-                ..Inputs::new(whole, extras)
+                pair: whole,
+                extras,
+                history: None,
             },
             history,
             &offsets,

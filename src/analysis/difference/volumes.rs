@@ -1,4 +1,4 @@
-//! Takes two copies of a kaas volume through the stages of a comparison.
+//! Takes two snapshots of a kaas volume through the stages of a comparison.
 
 use std::rc::Rc;
 
@@ -7,9 +7,10 @@ use orrery_model::base::time::WallTime;
 
 use super::advice::harms::Incident;
 use super::checks::Checked;
-use super::{Inputs, Judgement, OffsetDiff, OffsetHistory, Request, Restore, advice};
+use super::{Judgement, OffsetDiff, OffsetHistory, Request, Restore, advice};
 use crate::answer::Answer;
-use crate::detectors::changes::Regressions;
+use crate::detectors::changes::{Inputs, Regressions, Wording};
+use crate::evidence::Evidence;
 use crate::evidence::changes::reading::unread_files;
 use crate::evidence::changes::volumes::{LazyDiff, is_older};
 use crate::redact::Redaction;
@@ -31,13 +32,24 @@ pub struct ComparedVolumes {
 }
 
 impl ComparedVolumes {
-    /// `now` replaces the time of the second volume.
-    #[must_use]
-    pub fn of(inputs: Inputs<'_, Volume>, now: Option<WallTime>, mut request: Request) -> Self {
+    /// [`Compared::of`](super::Compared::of) for a caller that knows the system.
+    pub fn of(evidence: Evidence<'_>, pair: [&Volume; 2], mut request: Request) -> Self {
+        let earlier = evidence
+            .earlier
+            .and_then(|one| Some((one.volume()?, one.extras)));
+        let (inputs, now) = (
+            Inputs {
+                earlier,
+                pair,
+                extras: evidence.extras(),
+                history: evidence.history,
+            },
+            evidence.after.time,
+        );
         let volumes @ [before, after] = inputs.pair;
         let (conditions, ignore) = (request.conditions.clone(), &mut request.ignore);
         let mut diff = LazyDiff::of(before, after);
-        // A guard and the manifests know the order of the copies, even if the step has put older files back.
+        // A guard and the manifests know the order of the snapshots, even if the step has put older files back.
         let times = inputs
             .extras
             .map(|extras| extras.time.map(WallTime::unix_ms));
@@ -65,8 +77,18 @@ impl ComparedVolumes {
         }
 
         // `worse` looks groups up in the volumes, so it runs before their names are replaced.
-        let mut worse =
-            Regressions::of_volumes(inputs, &diff, offsets.as_ref(), history, now, &mut request);
+        let mut worse = Regressions::of_volumes(
+            inputs,
+            &diff,
+            offsets.as_ref(),
+            history,
+            now,
+            &mut request.ignore,
+            Wording {
+                is_redacted: request.is_redacted,
+                asks_for_times: request.asks_for_times,
+            },
+        );
         let redaction = request.is_redacted.then(|| {
             Rc::new(Redaction::of(&Vec::from_iter(
                 volumes.into_iter().chain(earlier.map(|(volume, _)| volume)),

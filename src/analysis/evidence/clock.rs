@@ -1,7 +1,7 @@
 //! Decides when a snapshot was taken, and whether its modification times can be trusted.
 //!
 //! `assignment.json` states when it was written. Comparing that with its modification time shows
-//! whether a copy has kept the times, shifted them or replaced them.
+//! whether a snapshot has kept the times, shifted them or replaced them.
 
 use orrery_input::volume::Volume;
 use orrery_model::base::time::WallTime;
@@ -105,13 +105,13 @@ fn shift_ms(volume: &Volume, written_ms: i64, now_ms: Option<i64>) -> Option<i64
         return Some(0);
     }
     // An edit by hand changes the file's time, and not `generatedAt`. A file server whose clock
-    // were that far ahead would give the last write a time after the copy.
+    // were that far ahead would give the last write a time after the snapshot.
     let lead = volume
         .newest_modified_ms
         .zip(now_ms)
         .map(|(newest, now)| now.saturating_sub(newest));
     let is_current = lead.is_some_and(|ms| (-PRECISION_MS..SILENCE_MIN_MS).contains(&ms));
-    // A copy that replaces the times gives all files nearly the same one, and none from before `generatedAt`.
+    // A snapshot that replaces the times gives all files nearly the same one, and none from before `generatedAt`.
     let times = || volume.groups.iter().filter_map(|file| file.modified_ms);
     let is_spread = times().any(|time| time.abs_diff(modified) > SPREAD_MIN_MS);
     if is_current && shift > 0 && (is_spread || times().any(|time| time < written_ms)) {
@@ -128,7 +128,7 @@ pub(crate) const SILENCE_MIN_MS: i64 = 60_000;
 pub(crate) const PRECISION_MS: i64 = 3_000;
 /// The largest difference that is attributed to the file server's clock.
 const SKEW_MAX_MS: i64 = 300_000;
-/// Times that differ by more than this are not taken for those of one copy operation.
+/// Times that differ by more than this are not taken for those of one snapshot operation.
 const SPREAD_MIN_MS: u64 = 30_000;
 /// The default of `auto.commit.interval.ms`.
 const COMMIT_INTERVAL_MS: i64 = 5_000;

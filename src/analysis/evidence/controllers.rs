@@ -22,7 +22,7 @@ pub struct Controllers {
 }
 
 impl Controllers {
-    /// `None` if the copy does not show them.
+    /// `None` if the snapshot does not show them.
     pub fn of(extras: &Extras) -> Option<Self> {
         let quorum = extras.quorum.as_ref()?;
         let (id, leader) = quorum.leader()?;
@@ -62,7 +62,7 @@ impl Controllers {
         self.voters.difference(&self.behind)
     }
 
-    /// The voters with a sign of a restart in a later copy: they have fallen behind, or no longer lead.
+    /// The voters with a sign of a restart in a later snapshot: they have fallen behind, or no longer lead.
     pub fn restarted_by<'c>(&'c self, later: &'c Self) -> impl Iterator<Item = &'c u32> {
         let former_leader = (later.leader != self.leader).then_some(&self.leader);
         later.behind.difference(&self.behind).chain(former_leader)
@@ -92,10 +92,13 @@ impl Controllers {
     }
 }
 
-/// Whether the copy shows that no majority of the controllers works.
+/// Whether the snapshot shows that no majority of the controllers works.
 pub fn is_quorum_lost(extras: &Extras) -> bool {
     match Controllers::of(extras) {
         Some(controllers) => controllers.spare().is_none(),
         None => extras.quorum_failure == Some(QuorumFailure::Unanswered),
     }
 }
+
+/// The log that the controllers of Kafka replicate.
+pub const METADATA_TOPIC: &str = "__cluster_metadata";

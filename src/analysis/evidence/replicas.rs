@@ -1,4 +1,4 @@
-//! The replicas of all topics that a copy describes. `analyze`, `plan`, `diff` and `guard` share this reading.
+//! The replicas of all topics that a snapshot describes. `analyze`, `plan`, `diff` and `guard` share this reading.
 //!
 //! Since Kafka 3.7, brokers cap `min.insync.replicas` at the number of replicas (`Partition.effectiveMinIsr`).
 //! An `Elr` value other than `N/A` shows that the cap applies.
@@ -195,6 +195,12 @@ impl Partition {
         rank.filter(|_| old.replicas == new.replicas && old.leader != new.leader)
             .and_then(|rank| new.replicas.get(..rank))
             .unwrap_or_default()
+    }
+
+    /// The replicas that have yet to catch up. Those that were last in sync for an offline partition only have to start.
+    pub fn out_of_sync(&self) -> impl Iterator<Item = &u32> {
+        let last = last_in_sync(&self.row, self.roles.as_deref());
+        missing(&self.row).filter(move |id| last.is_none_or(|last| !last.contains(id)))
     }
 
     pub fn holds_offsets(&self) -> bool {

@@ -8,19 +8,19 @@ use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 
 use crate::keys;
-use crate::volume::Severity;
+use crate::registry::Severity;
 use crate::wording::{age, listed};
 
 /// What the input lacks for a check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Unchecked {
-    /// A part of the volume is missing from the copy.
+    /// A part of the volume is missing from the snapshot.
     Gap(Gap),
     /// Groups are pinned, but none has an offsets file.
     OffsetsFiles,
-    /// The copy has lost its modification times, which would show a frozen broker.
+    /// The snapshot has lost its modification times, which would show a frozen broker.
     FileTimes,
-    /// The copy has no times at all, so an ongoing transaction may also be overdue.
+    /// The snapshot has no times at all, so an ongoing transaction may also be overdue.
     AllTimes,
     /// No broker wrote before the snapshot, so a frozen one cannot be told from the others.
     RecentWrites { silence_ms: u64 },

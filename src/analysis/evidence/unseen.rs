@@ -1,4 +1,4 @@
-//! What a copy of Kafka does not show although none of its tables is missing. A pass must name it.
+//! What a snapshot of Kafka does not show although none of its tables is missing. A pass must name it.
 
 use orrery_input::copy::Extras;
 use orrery_input::tables::{QuorumFailure, Tables};

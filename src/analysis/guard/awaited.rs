@@ -7,11 +7,11 @@ use crate::detectors::changes::Regressions;
 use crate::keys;
 use crate::wording::listed_groups;
 
-/// What another copy has to show. A message states the problem that is in the way.
+/// What another snapshot has to show. A message states the problem that is in the way.
 pub(super) enum Awaited {
-    /// A copy that can be read completely.
+    /// A snapshot that can be read completely.
     Copy,
-    /// A copy that is late enough after the first to show commits.
+    /// A snapshot that is late enough after the first to show commits.
     SecondCopy,
     /// The end of the problems that keep the step from starting.
     Readiness(Box<Regressions>),

@@ -1,8 +1,8 @@
-//! Records the outages of Kafka during a step. One ends when the stopped node returns, so the last copy does not show it.
+//! Records the outages of Kafka during a step. One ends when the stopped node returns, so the last snapshot does not show it.
 //!
 //! A partition or the quorum is *exposed* if it would normally survive the loss of one node, but cannot now because of a
 //! problem that `--ignore` accepts.
-//! If a node that it needs has restarted, the guard assumes an outage between two copies.
+//! If a node that it needs has restarted, the guard assumes an outage between two snapshots.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -16,7 +16,7 @@ use crate::evidence::replicas::{Partition, Replicas, State};
 use crate::keys;
 use crate::wording::{listed, listed_partitions};
 
-/// The state of the last copy before the step.
+/// The state of the last snapshot before the step.
 #[derive(Default)]
 pub(super) struct Exposure {
     partitions: BTreeMap<(Arc<str>, u32), Partition>,

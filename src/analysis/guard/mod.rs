@@ -1,21 +1,21 @@
-//! Guards one step of a rollout. From the copies so far, it decides to copy again, to run the step, or to end.
+//! Guards one step of a rollout. From the snapshots so far, it decides to copy again, to run the step, or to end.
 //!
 //! | Phase | It ends when |
 //! |---|---|
 //! | Prepare | The cluster is ready, no kaas group that would move is committing, and each group's pace is known or 300 s have passed; see `preparation` and `moving` |
 //! | Run | The command has exited |
 //! | Settle | The `StatefulSet` has finished, and brokers, replicas and groups are back; see `recovery` |
-//! | Judge | `verdict` decides on the `evidence` of all copies, and `outcome` puts that into words |
+//! | Judge | `verdict` decides on the `record` of all snapshots, and `outcome` puts that into words |
 //!
 //! The step passes, with exit code 0, only if all of these hold:
 //!
 //! 1. The cluster was ready, so the command has run.
 //! 2. The command has exited with 0.
 //! 3. The cluster has settled before the timeout, and any restart that the user expects was seen.
-//! 4. No copy, from the first to the last, has shown a truncated log, or a loss of offsets, producer ids or transaction
+//! 4. No snapshot, from the first to the last, has shown a truncated log, or a loss of offsets, producer ids or transaction
 //!    state. Nor has one shown an avoidable outage, or a stretch without evidence, during the step.
-//! 5. Compared with the last copy before the step, the last copy has no new problem and leaves none in doubt.
-//!    That is the condition `worse` of `diff`, whose problems are listed in `meaning/worse`.
+//! 5. Compared with the last snapshot before the step, the last snapshot has no new problem and leaves none in doubt.
+//!    That is the condition `worse` of `diff`, whose problems are listed in `detectors/changes`.
 //!
 //! A problem that an entry of `--ignore` accepts does not count.
 //!
@@ -23,12 +23,12 @@
 
 mod awaited;
 mod copy;
-mod evidence;
 mod exposure;
 mod groups;
 mod moving;
 mod outcome;
 mod preparation;
+mod record;
 mod recovery;
 mod rollout;
 mod step;
@@ -42,9 +42,9 @@ use orrery_model::base::messages::Message;
 
 use self::awaited::Awaited;
 use self::copy::ClusterCopy;
-use self::evidence::Evidence;
 use self::moving::MoveWatch;
 use self::preparation::Preparation;
+use self::record::Record;
 use self::recovery::{Observation, Recovery};
 use self::rollout::RolloutWatch;
 use self::step::{Step, chart_labels};
@@ -52,19 +52,19 @@ use crate::answer::System;
 use crate::detectors::changes::findings::lasting_subjects;
 use crate::ignore::Ignore;
 
-pub use self::copy::{Compared, Contents};
+pub use self::copy::Contents;
 pub use self::outcome::GuardResult;
 
-/// The time between the starts of two copies. A consumer of kaas replaces an erased offset within seconds.
+/// The time between the starts of two snapshots. A consumer of kaas replaces an erased offset within seconds.
 const KAAS_PERIOD_MS: u64 = 1_000;
-/// Each of Kafka's tools starts a JVM. With this period, a loss that lasts 30 s is in a copy.
+/// Each of Kafka's tools starts a JVM. With this period, a loss that lasts 30 s is in a snapshot.
 const KAFKA_PERIOD_MS: u64 = 20_000;
 /// The period while a node of Kafka may stop or is down, which can last less than the usual period.
 const KAFKA_RESTART_PERIOD_MS: u64 = 10_000;
 /// The default of `auto.commit.interval.ms`.
 const COMMIT_MS: u64 = 5_000;
 
-/// What the caller does next. It takes the first copy unasked.
+/// What the caller does next. It takes the first snapshot unasked.
 #[derive(Debug)]
 pub enum Action {
     /// The end of the step cuts the pause short.
@@ -72,7 +72,7 @@ pub enum Action {
         after_ms: u64,
         waiting_for: Message,
     },
-    /// Starts the step, and takes the next copy after this many milliseconds.
+    /// Starts the step, and takes the next snapshot after this many milliseconds.
     Run(u64),
     End,
 }
@@ -80,15 +80,15 @@ pub enum Action {
 /// All times are those of one monotonic clock.
 pub struct Guard {
     timeout_ms: u64,
-    evidence: Evidence,
+    evidence: Record,
     phase: Phase,
-    /// The first phase starts when the first copy has ended.
+    /// The first phase starts when the first snapshot has ended.
     phase_start_ms: u64,
     /// When the phase started, or the rollout last made progress. The timeout counts from here.
     progress_ms: u64,
     rollout: RolloutWatch,
     moves: MoveWatch,
-    /// When the next copy is due.
+    /// When the next snapshot is due.
     due_ms: u64,
 }
 
@@ -99,12 +99,12 @@ enum Phase {
     Judge(Ending),
 }
 
-/// The two copies that show what is normal.
+/// The two snapshots that show what is normal.
 #[derive(Clone)]
 struct Start {
-    /// The copy from which the pace of the groups was measured.
+    /// The snapshot from which the pace of the groups was measured.
     earlier: Rc<ClusterCopy>,
-    /// The last copy before the step.
+    /// The last snapshot before the step.
     before: Rc<ClusterCopy>,
 }
 
@@ -117,7 +117,7 @@ enum Exit {
 }
 
 enum Ending {
-    /// The copies from before the step show a loss.
+    /// The snapshots from before the step show a loss.
     Harmed(Start),
     NotRun(Awaited),
     Unsettled(Start, Exit, Cause),
@@ -138,7 +138,7 @@ impl Guard {
     pub fn new(ignore: Ignore, timeout_ms: u64) -> Self {
         Self {
             timeout_ms,
-            evidence: Evidence::new(ignore),
+            evidence: Record::new(ignore),
             phase: Phase::Prepare(Preparation::default()),
             phase_start_ms: 0,
             progress_ms: 0,
@@ -183,7 +183,7 @@ impl Guard {
     }
 
     /// # Errors
-    /// The copy is from another cluster.
+    /// The snapshot is from another cluster.
     pub fn add(
         &mut self,
         contents: Contents,
@@ -269,7 +269,7 @@ impl Guard {
         Ok(self.wait(awaited, now_ms))
     }
 
-    /// No part of the copy has arrived.
+    /// No part of the snapshot has arrived.
     pub fn copy_failed(&mut self, now_ms: u64) -> Action {
         if let Phase::Run(_) | Phase::Settle(..) = self.phase {
             self.evidence.add_failure([self.due_ms, now_ms]);
@@ -280,7 +280,7 @@ impl Guard {
         self.wait(Awaited::Copy, now_ms)
     }
 
-    /// The next copy is due at once.
+    /// The next snapshot is due at once.
     pub fn step_ended(&mut self, has_succeeded: bool, now_ms: u64) {
         if let Phase::Run(start) = &self.phase {
             let exit = if has_succeeded {
@@ -296,7 +296,7 @@ impl Guard {
         }
     }
 
-    /// The caller cannot go on. Returns whether there is an outcome: the step has started, or a copy shows a loss.
+    /// The caller cannot go on. Returns whether there is an outcome: the step has started, or a snapshot shows a loss.
     pub fn abort(&mut self, explanation: String) -> bool {
         self.give_up(Cause::Aborted(explanation));
         matches!(self.phase, Phase::Judge(_))
@@ -330,7 +330,7 @@ impl Guard {
         }
     }
 
-    /// Returns the pause before the next copy. After a slow copy, it is a quarter of that copy's time.
+    /// Returns the pause before the next snapshot. After a slow snapshot, it is a quarter of that snapshot's time.
     fn schedule(&mut self, awaited: &Awaited, now_ms: u64) -> u64 {
         let copy_ms = now_ms.saturating_sub(self.due_ms);
         let pause = |period_ms: u64| period_ms.saturating_sub(copy_ms).max(copy_ms / 4);

@@ -12,7 +12,7 @@ use crate::answer::Remedy;
 use crate::evidence::clock::{COMMIT_MS_MAX, Clock};
 use crate::file_names::{decoded, group_of};
 use crate::ignore::{Ignore, Subject};
-use crate::plan::{PlanStart, VolumeHealth, exposed_by};
+use crate::plan::{PlanStart, exposed_by};
 use crate::problem::{Problem, Standing};
 use crate::wording::listed_groups;
 use crate::{keys, registry};
@@ -42,7 +42,7 @@ impl MoveWatch {
         }
     }
 
-    /// What keeps the step from running after the copy that was recorded last.
+    /// What keeps the step from running after the snapshot that was recorded last.
     pub fn problem(&self, copy: &ClusterCopy, ignore: &mut Ignore) -> Option<Problem> {
         let volume = copy.volume()?;
         let is_recent = |ms: u64| copy.ended_ms.saturating_sub(ms) < COMMIT_MS_MAX;
@@ -101,12 +101,12 @@ impl MoveWatch {
 
     fn moving_groups(&self, copy: &ClusterCopy) -> Option<BTreeSet<String>> {
         let changes = self.step.changes(copy)?;
-        let start = PlanStart::of_copy(copy.volume()?, &copy.extras, VolumeHealth::default())?;
+        let start = PlanStart::without_problems(copy.snapshot())?;
         Some(exposed_by(&start, &changes).ok()?.into_iter().collect())
     }
 }
 
-/// Whether two copies have the same assignment, and the same groups with the same stamps.
+/// Whether two snapshots have the same assignment, and the same groups with the same stamps.
 fn has_same_placement(one: &ClusterCopy, other: &ClusterCopy) -> bool {
     one.volume().zip(other.volume()).is_none_or(|(one, other)| {
         let [old, new] = [one, other].map(|volume| {

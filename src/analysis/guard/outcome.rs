@@ -5,25 +5,25 @@ use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 
 use super::verdict::{Facts, Ground, Verdict, decide};
-use super::{Awaited, Cause, Compared, Ending, Exit, Guard, Phase, Start};
-use crate::answer::{Answer, GateStatus, Remedy, System, Target, Tone, Worse, then};
-use crate::difference::advice;
-use crate::gate::Gate;
+use super::{Awaited, Cause, Ending, Exit, Guard, Phase, Start};
+use crate::answer::{Answer, Remedy, System, Target, Tone, Worse, then};
+use crate::difference::{Compared, advice};
 use crate::ignore::{Subject, check_accepting};
+use crate::judge::{Gate, GateStatus};
 use crate::{keys, registry};
 
 /// The result of a guarded step.
 pub struct GuardResult {
     pub exit_code: u8,
     pub answer: Answer,
-    /// The comparison of the last copy, with the losses of all copies.
+    /// The comparison of the last snapshot, with the losses of all snapshots.
     pub compared: Option<Compared>,
-    /// The indexes of the earlier copy, the one before the step, and the first with a loss or else the last.
+    /// The indexes of the earlier snapshot, the one before the step, and the first with a loss or else the last.
     pub copies: Option<[usize; 3]>,
 }
 
 impl Guard {
-    /// The result, once the guard has ended. `paths` are those of all added copies, and the caller
+    /// The result, once the guard has ended. `paths` are those of all added snapshots, and the caller
     /// writes the files of a restore to `restore_directory`.
     #[must_use]
     pub fn outcome(
@@ -95,7 +95,7 @@ impl Guard {
         let paths = named.filter_map(|index| paths.get(index).cloned());
         let target = Target::new(&[&last.extras], paths.collect(), evidence.ignore.texts());
         Some(GuardResult {
-            exit_code: verdict.exit_code(),
+            exit_code: verdict.status.exit_code(),
             answer: answer.at(target),
             copies: copies.filter(|_| compared.is_some()),
             compared,
@@ -251,7 +251,7 @@ fn acceptable(ending: &Ending, mut culprits: Vec<Subject>) -> Vec<Subject> {
     culprits
 }
 
-/// If the rollout was paused since the last copy before the step, the advice that gives it its former `partition`.
+/// If the rollout was paused since the last snapshot before the step, the advice that gives it its former `partition`.
 fn resumption(extras: [&Extras; 2]) -> Option<Remedy<'static>> {
     let [old, new] = extras.map(|copy| copy.rollout.as_ref()?.partition);
     (new? > old?).then_some(Remedy::ResumeRollout(old?))

@@ -1,13 +1,13 @@
 //! Decides whether the step may start, and says what it risks.
 //!
-//! [`Preparation::record`] notes each copy. [`Preparation::awaited`] changes nothing, and takes the first rule that applies:
+//! [`Preparation::record`] notes each snapshot. [`Preparation::awaited`] changes nothing, and takes the first rule that applies:
 //!
-//! 1. Wait for a second copy.
-//! 2. [`is_blocked`]: wait if the copy is incomplete, or shows a problem that a restart would make worse. If that
+//! 1. Wait for a second snapshot.
+//! 2. [`is_blocked`]: wait if the snapshot is incomplete, or shows a problem that a restart would make worse. If that
 //!    lasts longer than its [`patience`], the guard gives up without running the step.
 //! 3. Wait until the pace of each [group](super::groups) is known, for at most 300 s.
 //!    If the timeout comes first, start the step provided that the groups were watched for 75 s.
-//! 4. Wait until the copies span 5 s, unless the timeout has come.
+//! 4. Wait until the snapshots span 5 s, unless the timeout has come.
 //! 5. Otherwise the step may start.
 
 use std::collections::BTreeMap;
@@ -23,22 +23,22 @@ use super::groups::GroupWatch;
 use super::{Awaited, COMMIT_MS, Start};
 use crate::answer::then;
 use crate::detectors::changes::Regressions;
+use crate::detectors::kaas::rollback::WaitingUpgrade;
 use crate::evidence::changes::progress::COMMIT_MS_MAX;
 use crate::evidence::clock::Clock;
 use crate::evidence::unseen::hidden_groups;
 use crate::ignore::{Ignore, Subject};
 use crate::keys;
 use crate::problem::Detail;
-use crate::verdict::WaitingUpgrade;
 
 /// Four commits of any usual group fit into this time.
 const LEARNING_MS_MAX: u64 = 4 * COMMIT_MS_MAX;
 
 #[derive(Default)]
 pub(super) struct Preparation {
-    /// The number of recorded copies.
+    /// The number of recorded snapshots.
     copies: usize,
-    /// The groups since the copy from which their pace is measured.
+    /// The groups since the snapshot from which their pace is measured.
     groups: Option<GroupWatch>,
     /// When the guard stops waiting for each problem that blocks the step.
     deadlines_ms: BTreeMap<Subject, u64>,
@@ -46,7 +46,7 @@ pub(super) struct Preparation {
 }
 
 impl Preparation {
-    /// The copy with which this one is compared.
+    /// The snapshot with which this one is compared.
     pub fn earlier(&self, copy: &Rc<ClusterCopy>) -> Rc<ClusterCopy> {
         self.groups
             .as_ref()
@@ -61,7 +61,7 @@ impl Preparation {
             self.groups = Some(GroupWatch::since(copy.clone()));
             return;
         };
-        // A failover can hide groups from the first copy, which then shows no pace for them.
+        // A failover can hide groups from the first snapshot, which then shows no pace for them.
         let was_hidden = self.copies == 2 && copy.has_groups_beyond(&groups.first);
         if !is_blocked(blocking) && !was_hidden {
             groups.record(copy, None, ignore);
@@ -81,7 +81,7 @@ impl Preparation {
         }
     }
 
-    /// What the guard still waits for after the copy that was recorded last. `None` if the step may start.
+    /// What the guard still waits for after the snapshot that was recorded last. `None` if the step may start.
     pub fn awaited(
         &self,
         copy: &ClusterCopy,
@@ -193,7 +193,7 @@ fn distorts_paces(blocking: &Regressions) -> bool {
     has_outage(blocking) || blocking.lacks_input() || !has_only_findings
 }
 
-/// What the step can harm, and what the copies will not show.
+/// What the step can harm, and what the snapshots will not show.
 fn risk(start: &Start) -> Option<Message> {
     let extras = &start.before.extras;
     let risks = match start.before.tables() {
@@ -212,7 +212,7 @@ fn risk(start: &Start) -> Option<Message> {
     risks.into_iter().flatten().reduce(then)
 }
 
-/// Warns if the copies of Kafka depend on one broker.
+/// Warns if the snapshots of Kafka depend on one broker.
 fn single_broker(extras: &Extras) -> Option<Message> {
     extras
         .depends_on_one_broker()

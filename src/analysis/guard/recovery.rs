@@ -1,13 +1,13 @@
 //! Decides when the guard stops waiting after the step. Whether the step then passes is decided in [`outcome`](super::outcome).
 //!
-//! [`Recovery::record`] notes each copy. [`Recovery::awaited`] changes nothing, and takes the first rule that applies:
+//! [`Recovery::record`] notes each snapshot. [`Recovery::awaited`] changes nothing, and takes the first rule that applies:
 //!
 //! 1. [`disruption`]: wait if a rollout is unfinished, if a broker, a controller, a replica or a partition is not back,
-//!    if the copy is incomplete, or if an expected restart has not been seen.
+//!    if the snapshot is incomplete, or if an expected restart has not been seen.
 //! 2. [`has_lasting_problem`]: stop waiting if a problem has not improved for 75 s. The step then fails.
-//! 3. Wait if the copy shows any other new problem, or leaves one in doubt.
+//! 3. Wait if the snapshot shows any other new problem, or leaves one in doubt.
 //! 4. Wait if a [group](super::groups) has yet to show that it consumes as before.
-//! 5. [`is_too_early`]: wait until the brokers have been back for 20 s. If no copy has shown a restart, also wait until
+//! 5. [`is_too_early`]: wait until the brokers have been back for 20 s. If no snapshot has shown a restart, also wait until
 //!    50 s after the command has exited.
 //! 6. Otherwise the cluster has settled.
 //!
@@ -19,8 +19,8 @@ use std::rc::Rc;
 use orrery_model::base::messages::Message;
 
 use super::copy::ClusterCopy;
-use super::evidence::Evidence;
 use super::groups::GroupWatch;
+use super::record::Record;
 use super::{Awaited, Exit, Start};
 use crate::detectors::changes::Regressions;
 use crate::evidence::changes::progress::COMMIT_MS_MAX;
@@ -39,28 +39,28 @@ pub(super) struct Recovery {
     period: Option<UndisturbedPeriod>,
 }
 
-/// What the copies have shown since the brokers came back. A disruption, a new loss or a new restart begins another period.
+/// What the snapshots have shown since the brokers came back. A disruption, a new loss or a new restart begins another period.
 struct UndisturbedPeriod {
     since_ms: u64,
     /// The number of losses and restarts before it.
     events: usize,
     groups: GroupWatch,
-    /// Whether a failover has hidden a group from its first copy. The next copy then begins another period.
+    /// Whether a failover has hidden a group from its first snapshot. The next snapshot then begins another period.
     has_omission: bool,
     /// For each current problem, its lowest lag and when it first had that. A problem without a lag counts as 0.
     problems: BTreeMap<Subject, (u64, u64)>,
 }
 
-/// A copy that was taken after the command had exited.
+/// A snapshot that was taken after the command had exited.
 pub(super) struct Observation<'a> {
     pub start: &'a Start,
     pub exit: Exit,
     pub copy: &'a Rc<ClusterCopy>,
-    /// How the copy compares with the last one before the step.
+    /// How the snapshot compares with the last one before the step.
     pub regressions: &'a Regressions,
-    /// The time from the exit of the command to the start of the copy.
+    /// The time from the exit of the command to the start of the snapshot.
     pub elapsed_ms: u64,
-    pub evidence: &'a Evidence,
+    pub evidence: &'a Record,
 }
 
 impl Recovery {
@@ -86,7 +86,7 @@ impl Recovery {
             .record(seen.copy, Some(seen.start), &evidence.ignore);
     }
 
-    /// What the guard still waits for after the copy that was recorded last. `None` if it stops waiting.
+    /// What the guard still waits for after the snapshot that was recorded last. `None` if it stops waiting.
     pub fn awaited(&self, seen: &Observation<'_>) -> Option<Awaited> {
         let Some(period) = &self.period else {
             return Some(disruption(seen).unwrap_or(Awaited::Copy));
@@ -141,7 +141,7 @@ impl UndisturbedPeriod {
     }
 }
 
-/// What keeps a copy from saying anything about the recovery of the groups.
+/// What keeps a snapshot from saying anything about the recovery of the groups.
 fn disruption(seen: &Observation<'_>) -> Option<Awaited> {
     let regressions = seen.regressions;
     if let Some(rollout) = regressions
@@ -174,7 +174,7 @@ fn open_problems<'a>(seen: &Observation<'a>) -> impl Iterator<Item = &'a Problem
         .filter(move |problem| !problem.subjects().iter().all(&is_harmed))
 }
 
-/// While a failover hides a group, no problem counts as lasting, because the next copy may still show a loss.
+/// While a failover hides a group, no problem counts as lasting, because the next snapshot may still show a loss.
 fn has_lasting_problem(period: &UndisturbedPeriod, seen: &Observation<'_>) -> bool {
     let has_lasted =
         |(_, since_ms): &(u64, u64)| seen.elapsed_ms.saturating_sub(*since_ms) >= COMMIT_MS_MAX;

@@ -16,7 +16,7 @@ pub(super) struct RolloutWatch {
 }
 
 impl RolloutWatch {
-    /// Returns whether the rollout has reached a state that no earlier copy had.
+    /// Returns whether the rollout has reached a state that no earlier snapshot had.
     pub fn record(&mut self, rollout: &Rollout) -> bool {
         let state = (
             rollout.observed_generation,

@@ -1,24 +1,24 @@
 //! Decides the verdict of a guard. It has no words, and reads nothing but its argument.
 
 use super::Exit;
-use crate::answer::GateStatus;
+use crate::judge::GateStatus;
 
 /// All that the verdict depends on.
 #[derive(Clone, Copy)]
 pub(super) enum Facts {
-    /// The cluster had a problem that a restart would make worse. Incomplete copies leave that open.
+    /// The cluster had a problem that a restart would make worse. Incomplete snapshots leave that open.
     NotReady { lacks_input: bool },
     /// The time was up before the guard knew what is normal.
     NotPrepared,
-    /// The copies from before the step show a loss.
+    /// The snapshots from before the step show a loss.
     HarmedBefore,
     Ran {
         exit: Exit,
         /// Whether the guard stopped because there was nothing left to wait for.
         has_settled: bool,
-        /// Whether any copy has shown a harm that no later one can undo.
+        /// Whether any snapshot has shown a harm that no later one can undo.
         has_loss: bool,
-        /// The result of the condition `worse` for the whole history. `None` without a copy since the step.
+        /// The result of the condition `worse` for the whole history. `None` without a snapshot since the step.
         comparison: Option<GateStatus>,
     },
 }
@@ -64,16 +64,6 @@ pub(super) const fn decide(facts: Facts) -> Verdict {
     Verdict { status, ground }
 }
 
-impl Verdict {
-    pub const fn exit_code(self) -> u8 {
-        match self.status {
-            GateStatus::Passed => 0,
-            GateStatus::Failed => 1,
-            GateStatus::Unknown => 2,
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -100,7 +90,7 @@ mod tests {
                     let is_sound = exit == Exit::Succeeded
                         && has_settled
                         && comparison == Some(GateStatus::Passed);
-                    assert_eq!(verdict.exit_code() == 0, is_sound);
+                    assert_eq!(verdict.status.exit_code() == 0, is_sound);
                 }
             }
         }

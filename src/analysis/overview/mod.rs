@@ -203,7 +203,7 @@ impl Overview {
         });
         let blockages = Blockage::markers(alike);
         let blamed = first
-            .filter(|first| first.kind.marks_groups())
+            .filter(|first| first.kind.matters())
             .and_then(Problem::broker);
         let (lines, worst) = lines(groups, findings.iter().copied(), lagging);
         let mut listed =
@@ -252,13 +252,6 @@ fn is_of_transaction(finding: &Problem) -> bool {
     finding.kind.heading.is_some() && finding.facts().transaction.is_some()
 }
 
-impl Kind {
-    /// A broker without recent commits is only a note, but can be the conclusion.
-    fn marks_groups(&self) -> bool {
-        self.heading.is_some() || self == registry::BROKER_WITHOUT_RECENT_COMMITS
-    }
-}
-
 fn find_group(groups: &[Placed<'_>], id: Option<&str>) -> Option<(usize, String)> {
     let id = id?;
     Some((
@@ -269,7 +262,7 @@ fn find_group(groups: &[Placed<'_>], id: Option<&str>) -> Option<(usize, String)
 
 /// The first group that a finding of the worst severity names. `findings` come worst first.
 fn affected_group<'a>(findings: impl Iterator<Item = &'a Problem>) -> Option<&'a String> {
-    let mut findings = findings.filter(|one| one.kind.marks_groups()).peekable();
+    let mut findings = findings.filter(|one| one.kind.matters()).peekable();
     let severity = findings.peek()?.kind.severity;
     let mut worst = findings.take_while(|one| one.kind.severity == severity);
     worst.find_map(|one| one.groups.first())
@@ -282,7 +275,7 @@ fn lines<'a>(
     lagging: Vec<(&'static Kind, &'a str)>,
 ) -> (Vec<Line>, BTreeMap<&'a str, usize>) {
     let mut headings = BTreeMap::<_, (usize, &Kind, Vec<_>, BTreeSet<_>, BTreeSet<_>)>::new();
-    let key = |kind: &Kind| (kind.heading, kind.marks_groups());
+    let key = |kind: &Kind| (kind.heading, kind.matters());
     let empty = |rank, kind| (rank, kind, Vec::new(), BTreeSet::new(), BTreeSet::new());
     for (rank, (index, finding)) in (1..).zip(findings) {
         let kind = finding.harm();
@@ -292,7 +285,7 @@ fn lines<'a>(
         indexes.push(index);
         if kind == registry::NO_BROKER_ALIVE {
             ids.extend(groups.iter().filter(|group| group.2).map(|group| group.0));
-        } else if kind.marks_groups() {
+        } else if kind.matters() {
             ids.extend(finding.groups.iter().map(String::as_str));
             brokers.extend(finding.broker().filter(|_| finding.partitions.is_none()));
         }
@@ -309,17 +302,17 @@ fn lines<'a>(
         ids.insert(id);
     }
     let mut headings = Vec::from_iter(headings.into_values());
-    headings.sort_by_key(|(rank, kind, ..)| (!kind.marks_groups(), *rank));
+    headings.sort_by_key(|(rank, kind, ..)| (!kind.matters(), *rank));
     let (mut lines, mut worst) = (Vec::new(), BTreeMap::new());
     for (_, kind, findings, ids, brokers) in headings {
-        let is_harmless = kind.urgency == Urgency::Review || !kind.marks_groups();
+        let is_harmless = kind.urgency == Urgency::Review || !kind.matters();
         // Harmless findings mark their groups only if the answer is about them.
         if !is_harmless || lines.is_empty() {
             let mut marked = BTreeMap::from_iter(ids.iter().map(|id| (*id, lines.len())));
             marked.append(&mut worst);
             worst = marked;
         }
-        let label = match kind == registry::BROKER_WITHOUT_RECENT_COMMITS {
+        let heading = match kind == registry::BROKER_WITHOUT_RECENT_COMMITS {
             true => keys::OVERVIEW_NOT_COMMITTING.into(),
             false => kind.label(),
         };
@@ -333,10 +326,9 @@ fn lines<'a>(
                 _ => Tone::Warning,
             },
             findings,
-            title: title.map_or(label.clone(), |title| {
-                title.with("label", vec![label.clone()])
-            }),
-            label,
+            title: title.map_or(heading.clone(), |title| title.with("label", vec![heading])),
+            label: Message::new(keys::OVERVIEW_LABEL)
+                .with("variant", kind.heading.unwrap_or("no-commits")),
             names: first_few(named.into_iter().map(shown), NAMES_MAX),
         });
     }

@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::{Key, Message};
+use orrery_model::localize_fields;
 use serde::Serialize;
 
-use super::facts::Partitions;
-use super::gate::coverage;
 use super::{Change, Plan};
-use crate::evidence::coverage::{Conclusion, Coverage};
-use crate::keys;
+use crate::answer::then;
+use crate::problem::{Problem, Standing};
+use crate::{keys, registry};
 
 /// Whether a restart can go ahead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -24,6 +24,19 @@ pub enum Decision {
     Unknown,
 }
 
+/// What a plan decides.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Verdict {
+    /// Whether to go ahead. `None` for a plan without a restart.
+    pub decision: Option<Decision>,
+    /// The first line of the answer. `None` for a plan without a restart.
+    #[serde(serialize_with = "Message::as_optional_text")]
+    pub decision_text: Option<Message>,
+}
+
+localize_fields!(Verdict: decision_text);
+
 pub(super) fn has_restart(changes: &[Change]) -> bool {
     changes
         .iter()
@@ -36,89 +49,40 @@ pub(super) fn has_only_restarts(changes: &[Change]) -> bool {
         .all(|change| matches!(change, Change::Restart { .. }))
 }
 
-/// What speaks against a go.
-pub struct Objections {
-    pub veto: Option<Veto>,
-    pub uncertainties: Vec<Uncertainty>,
-}
-
-/// The reason for a no-go.
-#[derive(Clone, Copy)]
-pub enum Veto {
-    Outage(Outage),
-    Unwritable(Partitions),
-    Topics(u32),
-    Quorum,
-    CorruptOffsets { groups: u32 },
-    OldOffsets,
-    ProducerIds,
-    Limit,
-}
-
-/// A reason for an unknown decision.
-#[derive(Clone, Copy)]
-pub enum Uncertainty {
-    Groups,
-    FrozenBroker,
-    Errors(u32),
-    FileTimes,
-    Tables,
-    MinIsr,
-    Hold,
-    GroupList,
-    Limit,
-}
-
 /// The first step that leaves the most groups unserved.
 #[derive(Clone, Copy)]
 pub struct Outage {
     /// The index of the step.
     pub step: usize,
-    groups: u32,
-}
-
-impl Objections {
-    pub fn decision(&self, plan: &Plan) -> Decision {
-        match self.coverage(plan).conclude(self.veto.is_some()) {
-            Conclusion::Failed => Decision::NoGo,
-            Conclusion::Unknown => Decision::Unknown,
-            Conclusion::Passed(_) => Decision::Go,
-        }
-    }
-
-    pub fn coverage(&self, plan: &Plan) -> Coverage {
-        coverage(plan, self.uncertainties.iter().map(Uncertainty::message))
-    }
-}
-
-impl Uncertainty {
-    pub fn message(&self) -> Message {
-        match *self {
-            Self::Groups => keys::PLAN_UNKNOWN_GROUPS.into(),
-            Self::FrozenBroker => keys::PLAN_UNKNOWN_FROZEN.into(),
-            Self::Errors(count) => Message::new(keys::PLAN_UNKNOWN_ERRORS).with("count", count),
-            Self::FileTimes => keys::PLAN_UNKNOWN_TIMES.into(),
-            Self::Tables => keys::TABLES_PLAN_UNKNOWN_INPUT.into(),
-            Self::MinIsr => keys::TABLES_PLAN_UNKNOWN_MIN_ISR.into(),
-            Self::Hold => keys::PLAN_UNKNOWN_HOLD.into(),
-            Self::GroupList => keys::TABLES_PLAN_UNKNOWN_GROUPS.into(),
-            Self::Limit => keys::PLAN_UNKNOWN_LIMIT.into(),
-        }
-    }
 }
 
 impl Outage {
     pub fn of(plan: &Plan) -> Option<Self> {
         let groups = plan.unserved();
         let step = plan.steps.iter().position(|step| step.unserved == groups)?;
-        (groups > 0).then_some(Self { step, groups })
+        (groups > 0).then_some(Self { step })
     }
 
-    pub fn message(self, key: Key, plan: &Plan) -> Message {
-        Message::new(key)
-            .with("count", self.groups)
-            .with("groups", plan.groups)
-            .with("step", u32_of(self.step + 1))
+    /// `causes` explain why the partitions of Kafka fail.
+    pub fn problem(self, plan: &Plan, reason: Key, causes: &[Message]) -> Problem {
+        let action = Vec::from_iter(plan.steps.get(self.step).map(|step| step.action.clone()));
+        let about = |key| {
+            Message::new(key)
+                .with("count", plan.unserved())
+                .with("groups", plan.groups)
+                .with("action", action.clone())
+        };
+        let described = (
+            about(keys::PLAN_ANSWER_OUTAGE),
+            causes.iter().cloned().fold(about(reason), then),
+        );
+        Problem::of(
+            registry::COMMITS_FAIL,
+            Standing::Foreseen,
+            about(keys::PLAN_HARM_OUTAGE),
+        )
+        .concluding(described)
+        .about([])
     }
 }
 

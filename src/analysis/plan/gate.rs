@@ -9,10 +9,11 @@ use orrery_model::base::messages::Message;
 use serde::Serialize;
 use strum::{AsRefStr, EnumString, VariantNames};
 
-use super::facts::Warning;
 use super::{Plan, PlanOptions};
-use crate::evidence::coverage::{Conclusion, Coverage};
+use crate::evidence::coverage::Coverage;
+use crate::judge::GateStatus;
 use crate::keys;
+use crate::plan::facts::Lack;
 
 /// A quantity of a plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, AsRefStr, EnumString, VariantNames)]
@@ -111,18 +112,6 @@ pub struct Gate {
     pub coverage: Coverage,
 }
 
-/// Whether a plan stays within a limit.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "lowercase")]
-pub enum GateStatus {
-    /// The plan is within the limit.
-    Passed,
-    /// The known data alone exceeds the limit.
-    Exceeded,
-    /// Missing data could exceed the limit.
-    Unknown,
-}
-
 /// A limit and its result.
 #[derive(PartialEq, Eq)]
 pub struct Check {
@@ -130,23 +119,37 @@ pub struct Check {
     pub value: u64,
     pub status: GateStatus,
     /// Why the true value may be higher.
-    pub missing: Vec<Warning>,
+    pub missing: Vec<Lack>,
 }
 
 impl Check {
-    pub fn new(limit: Limit, plan: &Plan, missing: Vec<Warning>) -> Self {
+    pub fn new(limit: Limit, plan: &Plan, missing: Vec<Lack>) -> Self {
         let value = limit.metric.of(plan);
-        let coverage = coverage(plan, missing.iter().map(Warning::message));
-        let status = match coverage.conclude(value > limit.limit) {
-            Conclusion::Failed => GateStatus::Exceeded,
-            Conclusion::Unknown => GateStatus::Unknown,
-            Conclusion::Passed(_) => GateStatus::Passed,
-        };
+        let status = coverage(plan, &missing).conclude(value > limit.limit);
         Self {
             limit,
             value,
             status,
             missing,
+        }
+    }
+
+    /// The result as scripts get it.
+    pub fn gate(&self, plan: &Plan) -> Gate {
+        let text = self.about(match self.status {
+            GateStatus::Failed => keys::PLAN_LIMIT_EXCEEDED.into(),
+            GateStatus::Unknown => Message::new(keys::PLAN_LIMIT_UNKNOWN).with(
+                "reason",
+                Vec::from_iter(self.missing.first().map(|lack| lack.with_flags.clone())),
+            ),
+            GateStatus::Passed => keys::PLAN_LIMIT_PASSED.into(),
+        });
+        Gate {
+            limit: self.limit,
+            value: self.value,
+            status: self.status,
+            text,
+            coverage: coverage(plan, &self.missing),
         }
     }
 
@@ -161,20 +164,13 @@ impl Check {
 }
 
 /// The coverage of a plan: how many groups and steps were checked, and which input is `missing`.
-pub fn coverage(plan: &Plan, missing: impl IntoIterator<Item = Message>) -> Coverage {
+pub fn coverage(plan: &Plan, missing: &[Lack]) -> Coverage {
     let read = Message::new(keys::COVERAGE_PLAN)
         .with("count", plan.groups)
         .with("steps", u32_of(plan.steps.len()));
     Coverage {
         read: vec![read],
-        missing: missing.into_iter().collect(),
+        missing: missing.iter().map(|lack| lack.with_flags.clone()).collect(),
         assumed: Vec::new(),
-    }
-}
-
-impl Gate {
-    /// Its sentences, for redaction.
-    pub(crate) fn messages_mut(&mut self) -> impl Iterator<Item = &mut Message> {
-        self.coverage.messages_mut().chain([&mut self.text])
     }
 }

@@ -6,12 +6,14 @@
 use std::collections::BTreeMap;
 
 use orrery_model::base::duration;
+use orrery_model::base::messages::Message;
 use orrery_model::sim::Progress;
 use serde::Serialize;
 
 use super::Plan;
 use super::failover::{Consumers, Failover, FailoverEstimate};
 use crate::answer::{Costs, Metric};
+use crate::keys;
 
 /// The estimated impact on the consumers of all affected groups.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -117,6 +119,13 @@ impl Impact {
             Amount::Exact(counted) => Amount::new(counted, costs.is_exact(Metric::Moves)),
             partial => partial,
         })
+    }
+
+    /// Says that a killed controller delays every move, if the plan kills one.
+    pub(super) fn killed_controller(&self) -> Option<Message> {
+        self.failovers
+            .contains_key(&Failover::ControllerKilled)
+            .then(|| keys::PLAN_CONTROLLER_KILLED.into())
     }
 
     pub(super) fn record(&mut self, failover: Failover, size: GroupCount) {

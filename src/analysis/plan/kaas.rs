@@ -3,20 +3,23 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use orrery_input::volume::Gap;
+use orrery_model::base::messages::Message;
 use orrery_model::protocol::design::{Design, Proposals};
 use orrery_model::sim::Progress;
 
 use super::classes::{GroupClasses, Groups};
-use super::decision::{Objections, Outage, Uncertainty, Veto, has_restart};
+use super::decision::has_restart;
 use super::exposure::{Exposure, if_pods_are_replaced};
-use super::facts::{Assumption, Effect, Facts, Proposal, System, Warning};
-use super::failover::Failover;
+use super::facts::{Facts, Proposal, System};
 use super::gate::Check;
 use super::play::{play, simulate};
 use super::{
-    Active, Change, Consumers, Metric, Plan, PlanOptions, PlanStart, ShutdownMode, VolumeHealth,
-    impact,
+    Active, Change, Consumers, Metric, Plan, PlanOptions, PlanStart, ShutdownMode, impact,
 };
+use crate::keys;
+use crate::plan::facts::{Lack, about_moves, consumers_assumption, ends_elsewhere};
+use crate::wording::counted;
 
 pub(super) async fn predict<P: Progress>(
     groups: &Groups<'_>,
@@ -49,8 +52,11 @@ pub(super) async fn predict<P: Progress>(
             .as_ref()
             .is_none_or(|ids| ids.contains(&***id))
     };
-    let mut effects = effects(&plan, start.health, !exposed.is_empty());
-    effects.extend((moves != plan.moves).then_some(Effect::IfReplaced { moves }));
+    let mut notes = Vec::from_iter(ends_elsewhere(&plan));
+    notes.extend(
+        (moves != plan.moves).then(|| Message::new(keys::PLAN_NOTE_REPLACED).with("moves", moves)),
+    );
+    notes.extend(assumptions(&plan, changes, options.consumers));
 
     // A limit must also hold if the groups of doubtful activity do have members.
     let activity = doubtful_activity(groups, &options.active);
@@ -62,11 +68,12 @@ pub(super) async fn predict<P: Progress>(
         impact::estimate(cautious.insert(plan), &options.consumers, progress).await?;
     }
 
-    let files = start
-        .gaps
-        .first()
-        .map(|gap| Warning::MissingFiles(gap.clone().redacted()));
-    let mut gaps = Vec::from_iter(files.clone());
+    let mut gaps = Vec::from_iter(
+        start
+            .gaps
+            .first()
+            .map(|gap| missing_files(&gap.clone().redacted())),
+    );
     gaps.extend(missing_groups(start, &options.active));
     let limits = options.limits.iter().map(|&limit| {
         let metric = limit.metric;
@@ -77,17 +84,23 @@ pub(super) async fn predict<P: Progress>(
         {
             missing.extend(activity.clone());
         }
-        let lacks_times = metric.depends_on_service() && start.frozen_brokers.is_none();
-        missing.extend(lacks_times.then_some(Warning::NoFileTimes));
+        let lacks_times = metric.depends_on_service() && !start.has_file_times;
+        missing.extend(lacks_times.then(|| Lack::new(keys::VERDICT_NO_FILE_TIMES)));
         Check::new(limit, &plan, missing)
     });
     let limits = limits.collect();
 
-    let mut warnings = start.health.warnings();
-    warnings.extend((plan.unserved() > 0).then_some(Warning::OutageTime));
-    warnings.extend(files);
-    warnings.extend(activity);
-    warnings.extend(Warning::unmeasured(&plan));
+    notes.splice(..0, Lack::unmeasured(&plan).map(|lack| lack.text));
+    let is_kill = |change: &Change| {
+        matches!(
+            change,
+            Change::Down { .. }
+                | Change::Restart {
+                    how: ShutdownMode::Kill,
+                    ..
+                }
+        )
+    };
     let has_restart = has_restart(changes);
     let proposal = Proposal::of(design, changes);
     let facts = Facts {
@@ -105,108 +118,86 @@ pub(super) async fn predict<P: Progress>(
             .map(ToString::to_string)
             .collect(),
         step_kinds,
-        headline: headline(&plan, start),
-        effects,
-        warnings,
-        assumptions: assumptions(changes, options.consumers),
-        objections: objections(&plan, start, &gaps, has_restart),
+        without_moves: about_moves(
+            if start.gaps.is_empty() {
+                keys::PLAN_VERDICT_NONE
+            } else {
+                keys::PLAN_VERDICT_UNKNOWN
+            },
+            &plan,
+        ),
+        has_kill: changes.iter().any(is_kill),
         gaps,
+        caveats: Vec::from_iter(activity),
+        notes,
         limits,
     };
-    Ok((plan, facts.with_limits_applied()))
+    Ok((plan, facts))
 }
 
-fn headline(plan: &Plan, start: &PlanStart) -> Effect {
-    match plan.moves {
-        _ if plan.unserved() > 0 => Effect::Outage(System::Kaas),
-        0 if start.gaps.is_empty() => Effect::NoMoves,
-        0 => Effect::NoKnownMoves,
-        _ => Effect::Moves,
-    }
-}
-
-fn effects(plan: &Plan, health: VolumeHealth, has_exposed: bool) -> Vec<Effect> {
-    let impact = &plan.bill;
-    let (has_outage, has_moves) = (plan.unserved() > 0, plan.moves > 0);
-    let is_exact = !has_outage && health.frozen.is_none();
-    let mut effects = Vec::new();
-    if has_outage && has_moves {
-        effects.push(Effect::Moves);
-    }
-    if impact.rebalances > 0 {
-        effects.push(Effect::Rebalances { is_exact });
-    }
-    if impact.unmeasured_rebalances != impact.rebalances {
-        let is_exact = is_exact && impact.unmeasured_rebalances == 0;
-        effects.push(Effect::Unconsumed { is_exact });
-    }
-    if impact.failovers.contains_key(&Failover::ControllerKilled) {
-        effects.push(Effect::ControllerKilled);
-    }
-    if !plan.moved.is_empty() {
-        effects.push(Effect::EndsElsewhere);
-    }
-    if (has_outage || (has_moves && has_exposed)) && health.corrupt_groups == 0 {
-        effects.push(Effect::OffsetsCanBeLost);
-    }
-    effects
-}
-
-fn objections(plan: &Plan, start: &PlanStart, gaps: &[Warning], has_restart: bool) -> Objections {
-    let lacks_times = start.frozen_brokers.is_none();
-    let uncertainties = [
-        (!gaps.is_empty()).then_some(Uncertainty::Groups),
-        start.health.uncertainty(),
-        (has_restart && start.hold().is_some()).then_some(Uncertainty::Hold),
-        lacks_times.then_some(Uncertainty::FileTimes),
-    ];
-    Objections {
-        veto: match Outage::of(plan) {
-            Some(outage) => Some(Veto::Outage(outage)),
-            None if has_restart => start.health.restart_veto(),
-            None => None,
+fn missing_files(gap: &Gap) -> Lack {
+    match gap {
+        Gap::AssignmentOnly => Lack::new(keys::PLAN_MISSING_VOLUME),
+        gap if gap.is_damage() => Lack {
+            text: keys::PLAN_NOTE_FILES.into(),
+            with_flags: keys::PLAN_MISSING_FILES.into(),
         },
-        uncertainties: uncertainties.into_iter().flatten().collect(),
+        gap => Lack::new(gap.message()),
     }
 }
 
-fn assumptions(changes: &[Change], consumers: Consumers) -> Vec<Assumption> {
-    let mut all = vec![Assumption::ActiveGroups, Assumption::Consumers(consumers)];
-    if consumers.partitions > 0 {
-        all.push(Assumption::Partitions(consumers.partitions));
+fn assumptions(plan: &Plan, changes: &[Change], consumers: Consumers) -> Vec<Message> {
+    let keys = changes.iter().filter_map(|change| {
+        Some(match change {
+            Change::Restart {
+                how: ShutdownMode::Crash,
+                ..
+            } => keys::PLAN_ASSUME_SIGTERM,
+            Change::Restart {
+                how: ShutdownMode::Replace,
+                ..
+            } => keys::PLAN_ASSUME_REPLACED,
+            Change::Restart {
+                how: ShutdownMode::Kill,
+                ..
+            } => keys::PLAN_ASSUME_SIGKILL,
+            Change::Restart {
+                how: ShutdownMode::Drain,
+                ..
+            }
+            | Change::Drain { .. } => keys::PLAN_ASSUME_DRAIN,
+            Change::Down { .. } => keys::PLAN_ASSUME_DOWN,
+            Change::Remove { .. } => keys::PLAN_ASSUME_REMOVED,
+            Change::Add { .. } | Change::Rule { .. } => return None,
+        })
+    });
+    let mut all = vec![plan.assumption.clone(), consumers_assumption(&consumers)];
+    all.extend(counted(keys::PLAN_ASSUME_PARTITIONS, consumers.partitions));
+    for assumption in keys.chain([keys::PLAN_ASSUME_SETTLED]).map(Message::new) {
+        all.extend((!all.contains(&assumption)).then_some(assumption));
     }
-    for change in changes {
-        let assumption = match change {
-            Change::Restart { how, .. } => Assumption::Shutdown(*how),
-            Change::Drain { .. } => Assumption::Shutdown(ShutdownMode::Drain),
-            Change::Down { .. } => Assumption::StaysDown,
-            Change::Remove { .. } => Assumption::RemovedAtOnce,
-            Change::Add { .. } | Change::Rule { .. } => continue,
-        };
-        if !all.contains(&assumption) {
-            all.push(assumption);
-        }
-    }
-    all.push(Assumption::Settled);
     all
 }
 
 /// Why the plan's value of a metric is only a lower bound.
-fn uncounted(metric: Metric, plan: &Plan, start: &PlanStart) -> Option<Warning> {
-    let suspects = start.frozen_brokers.clone().filter(|ids| !ids.is_empty());
-    let suspects = suspects.map(Warning::SuspectBrokers);
+fn uncounted(metric: Metric, plan: &Plan, start: &PlanStart) -> Option<Lack> {
+    let suspects = Message::new(keys::GATE_FROZEN_BROKERS)
+        .naming("items", start.suspects().join(", "))
+        .map(Lack::new);
     match metric {
-        Metric::Unowned | Metric::Recovery if plan.unserved() > 0 => Some(Warning::OutageTime),
-        Metric::Unowned => suspects.or(Warning::unmeasured(plan)),
+        Metric::Unowned | Metric::Recovery if plan.unserved() > 0 => {
+            Some(Lack::new(keys::PLAN_MISSING_OUTAGE))
+        }
+        Metric::Unowned => suspects.or(Lack::unmeasured(plan)),
         Metric::Unserved | Metric::Recovery => suspects,
         Metric::Moved | Metric::Touched => None,
     }
 }
 
 /// Why the plan's groups may not be those of the cluster.
-fn missing_groups(start: &PlanStart, active: &Active) -> Option<Warning> {
+fn missing_groups(start: &PlanStart, active: &Active) -> Option<Lack> {
     if start.groups.is_empty() {
-        return Some(Warning::NoOffsetsFiles);
+        return Some(Lack::new(keys::GATE_NO_OFFSETS));
     }
     let Active::These(listed) = active else {
         return None;
@@ -215,13 +206,14 @@ fn missing_groups(start: &PlanStart, active: &Active) -> Option<Warning> {
     let mut known = entries
         .map(|entry| &entry.group_id)
         .chain(start.groups.keys());
-    (!listed.is_empty() && !known.any(|id| listed.contains(id))).then_some(Warning::NoListedGroup)
+    (!listed.is_empty() && !known.any(|id| listed.contains(id)))
+        .then(|| Lack::new(keys::GATE_NO_LISTED_GROUP))
 }
 
-fn doubtful_activity(groups: &Groups<'_>, active: &Active) -> Option<Warning> {
-    match (groups.doubtful(), active) {
-        (0, _) => None,
-        (count, Active::Inferred) => Some(Warning::InferredInactive(count)),
-        (count, _) => Some(Warning::DeclaredInactive(count)),
-    }
+fn doubtful_activity(groups: &Groups<'_>, active: &Active) -> Option<Lack> {
+    let keys = match active {
+        Active::Inferred => [keys::PLAN_NOTE_INACTIVE, keys::PLAN_MISSING_ACTIVITY],
+        _ => [keys::PLAN_NOTE_EXCLUDED, keys::PLAN_EXCLUDED_ACTIVITY],
+    };
+    Lack::counted(keys, groups.doubtful())
 }

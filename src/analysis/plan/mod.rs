@@ -11,18 +11,18 @@ mod exposure;
 pub(crate) mod facts;
 mod failover;
 pub(crate) mod gate;
-mod health;
+
 pub mod impact;
 mod kaas;
 mod kafka;
 mod order;
 mod play;
 mod redaction;
-mod repairs;
+
 mod rollout;
 mod settings;
 mod start;
-mod verdict;
+
 mod written;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -35,29 +35,30 @@ use orrery_model::kaas::movement::Move;
 use orrery_model::localize_fields;
 use orrery_model::protocol::design::Proposals;
 use orrery_model::protocol::rules::Rules;
-pub use orrery_model::sim::Progress;
 use orrery_model::sim::{Uninterrupted, complete};
 use serde::Serialize;
 
-pub(crate) use self::answer::Judged;
+use self::impact::Impact;
+use crate::ignore::Ignore;
+use crate::released::moves::causes;
+
+pub use orrery_model::sim::Progress;
+
 #[doc(hidden)]
 pub use self::answer::kaas::PlanInputs;
 pub use self::changes::{StepError, check_steps, parse_changes};
-use self::classes::Groups;
-pub use self::decision::Decision;
+pub use self::decision::{Decision, Verdict};
 pub(crate) use self::exposure::exposed_by;
 #[doc(hidden)]
 pub use self::exposure::{Exposure, StepRisk, exposed_by_restart, steps_with_risk};
 pub use self::failover::Consumers;
-pub use self::gate::{Gate, GateStatus, Limit, Metric};
-pub use self::health::VolumeHealth;
-use self::impact::Impact;
+pub use self::gate::{Gate, Limit, Metric};
+
 pub use self::kafka::KafkaPlanner;
 #[doc(hidden)]
 pub use self::kafka::Unavailable;
 pub use self::order::Order;
-#[doc(hidden)]
-pub use self::repairs::Repairs;
+
 #[doc(hidden)]
 pub use self::rollout::{AnsweredRollout, answered_rollout, rollout_under};
 pub use self::rollout::{
@@ -65,10 +66,8 @@ pub use self::rollout::{
 };
 pub use self::settings::{consumers_from_json, parse_active_groups};
 pub use self::start::{GroupFacts, LastUse, PlanStart};
-pub use self::verdict::Verdict;
+
 pub use self::written::{WrittenStep, number_or_text, split_restart_flag, step_flags};
-use crate::ignore::Ignore;
-use crate::released::moves::causes;
 
 /// A change of brokers or of their rules.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -375,8 +374,11 @@ pub async fn plan_with_progress<P: Progress>(
     options: &PlanOptions,
     progress: &P,
 ) -> Result<Forecast, P::Error> {
-    let groups = Groups::of(start, options);
-    let (plan, facts) =
-        kaas::predict(&groups, changes, options, Proposals::default(), progress).await?;
-    Ok(facts.forecast(plan))
+    let inputs = PlanInputs {
+        start,
+        changes,
+        options,
+        proposals: Proposals::default(),
+    };
+    Ok(inputs.answered(progress).await?.0)
 }

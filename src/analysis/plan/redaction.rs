@@ -1,11 +1,10 @@
 //! Redacts a plan and the facts of its answer.
 
-use orrery_input::volume::Gap;
-
-use super::facts::{Facts, Warning};
-use super::{Load, PlanStart, Repairs, Rollout};
-use crate::redact::{HIDDEN, Redaction, hide_names};
-use crate::verdict::Unchecked;
+use super::facts::Facts;
+use super::{Load, PlanStart, Rollout};
+use crate::answer::Remedy;
+use crate::redact::Redaction;
+use crate::registry;
 
 impl Redaction {
     /// Redacts a plan. Brokers and groups that are not in the volume get new pseudonyms.
@@ -36,9 +35,13 @@ impl Redaction {
             self.moves(&mut step.moved);
             self.loads(&mut step.load);
         }
-        for gate in &mut rollout.gates {
-            gate.messages_mut().for_each(|text| self.message(text));
-        }
+        let gates = rollout
+            .gates
+            .iter_mut()
+            .flat_map(|gate| gate.coverage.messages_mut().chain([&mut gate.text]));
+        gates
+            .chain(&mut rollout.verdict.decision_text)
+            .for_each(|text| self.message(text));
         if let Some(order) = &mut rollout.order {
             self.message(&mut order.text);
             for broker in &mut order.brokers {
@@ -54,54 +57,28 @@ impl Redaction {
     }
 
     /// Redacts all that the answer of a plan for kaas takes names from, except the plan.
-    pub(crate) fn plan_inputs(
-        &self,
-        start: &mut PlanStart,
-        repairs: &mut Repairs,
-        facts: &mut Facts,
-    ) {
+    pub(crate) fn plan_inputs(&self, start: &mut PlanStart, facts: &mut Facts) {
         facts.hides_brokers = true;
-        for (group, fix) in &mut repairs.offsets {
-            self.replace(group);
-            *fix = None;
+        for problem in &mut start.problems {
+            self.finding(problem);
+            // These steps can have entries of `--ignore` with real names.
+            if problem.kind == registry::BROKER_NOT_BACK {
+                problem.repair = Some(vec![Remedy::CheckPods.step()]);
+            }
         }
-        let frozen = start.frozen_brokers.iter_mut().flatten();
-        let brokers = repairs.producer_ids.iter_mut().chain(frozen);
-        for name in brokers
-            .chain(&mut repairs.unstored)
-            .chain(&mut facts.exposed)
+        facts
+            .exposed
+            .iter_mut()
+            .chain(&mut facts.committing)
+            .for_each(|id| self.replace(id));
+        for lack in facts
+            .limits
+            .iter_mut()
+            .flat_map(|check| &mut check.missing)
+            .chain(&mut facts.gaps)
         {
-            self.replace(name);
-        }
-        for warning in facts.limits.iter_mut().flat_map(|check| &mut check.missing) {
-            match warning {
-                Warning::SuspectBrokers(ids) => ids.iter_mut().for_each(|id| self.replace(id)),
-                // The warning about a damaged copy shows no path.
-                Warning::MissingFiles(gap) if gap.is_damage() => {}
-                Warning::MissingFiles(
-                    Gap::Incomplete { path, .. } | Gap::UnreadFiles { path, .. },
-                ) => *path = self.file(path),
-                _ => {}
-            }
-        }
-    }
-}
-
-impl Facts {
-    /// Hides the names in the facts about a plan for Apache Kafka.
-    pub fn hide_table_names(&mut self) {
-        let missing = self.limits.iter_mut().flat_map(|check| &mut check.missing);
-        for warning in missing.chain(&mut self.warnings).chain(&mut self.gaps) {
-            match warning {
-                Warning::Tables(Unchecked::MinIsr(at) | Unchecked::FailedCommand(at)) => {
-                    at.file = HIDDEN.into()
-                }
-                Warning::Tables(Unchecked::UnreadLine(error)) => {
-                    error.at.file = HIDDEN.into();
-                    hide_names(&mut error.reason);
-                }
-                _ => {}
-            }
+            self.message(&mut lack.text);
+            self.message(&mut lack.with_flags);
         }
     }
 }

@@ -12,21 +12,21 @@ use orrery_model::protocol::rules::faulty_variants;
 use orrery_model::sim::{Progress, Uninterrupted, complete};
 use serde::Serialize;
 
+use super::answer::Judged;
 use super::classes::{GroupClasses, Groups, hash_period};
 use super::facts::Facts;
 use super::kaas::predict;
 use super::order::{Order, search_orders};
 use super::play::simulate;
-use super::{
-    Change, Decision, Gate, Judged, Plan, PlanInputs, PlanOptions, PlanStart, Repairs, Verdict,
-    VolumeHealth,
-};
+use super::{Change, Gate, Plan, PlanInputs, PlanOptions, PlanStart, Verdict};
 use crate::answer::Answer;
 use crate::arguments::{ArgumentError, assignment_of};
+use crate::evidence::Snapshot;
 use crate::ignore::Ignore;
 use crate::keys;
+use crate::plan::Consumers;
+use crate::plan::facts::consumers_assumption;
 use crate::redact::Redaction;
-use crate::volume::report::{LazyReport, Options};
 use crate::wording::counted;
 
 /// A plan and its alternatives.
@@ -64,7 +64,45 @@ pub struct AnsweredRollout {
     /// For each step in Apache Kafka, the partitions that it makes unavailable.
     pub unavailable: Vec<Vec<super::Unavailable>>,
     /// The result of the decision and all limits. `None` if neither can fail the plan.
-    pub gate: Option<crate::gate::Gate>,
+    pub gate: Option<crate::judge::Gate>,
+}
+
+impl AnsweredRollout {
+    pub(super) fn new(rollout: Rollout, facts: &Facts, judged: Judged) -> Self {
+        let gates = facts
+            .limits
+            .iter()
+            .map(|check| check.gate(&rollout.plan))
+            .collect();
+        Self {
+            rollout: Rollout {
+                verdict: judged.verdict,
+                gates,
+                ..rollout
+            },
+            answer: judged.answer.accepting(&judged.culprits),
+            draining: Vec::new(),
+            unavailable: Vec::new(),
+            gate: judged.gate,
+        }
+    }
+}
+
+impl Rollout {
+    /// A plan that has yet to be judged and compared.
+    pub(super) fn of(plan: Plan, consumers: &Consumers) -> Self {
+        Self {
+            verdict: Verdict {
+                decision: None,
+                decision_text: None,
+            },
+            gates: Vec::new(),
+            plan,
+            consumers: consumers_assumption(consumers),
+            wrong: Vec::new(),
+            order: None,
+        }
+    }
 }
 
 /// The outcome of a plan under an incorrect variant of one rule.
@@ -155,71 +193,32 @@ pub fn answered_rollout(
     redaction: Option<&mut Redaction>,
 ) -> Result<AnsweredRollout, ArgumentError> {
     assignment_of(volume)?;
-    let (health, mut repairs, mut culprits) = {
-        let known = Options {
-            now: extras.time,
-            ..Options::default()
-        };
-        let report = LazyReport::of_copy(volume, extras, known, ignore);
-        let repairs = Repairs::of(&report.findings.built);
-        let has_gate = redaction.is_none() && options.requires_go != Some(false);
-        let doubts = report.findings_of(volume, move |kind| {
-            has_gate && VolumeHealth::prevents_go(kind)
-        });
-        let culprits = Vec::from_iter(doubts.flat_map(|finding| finding.subjects()));
-        (VolumeHealth::of_report(volume, &report), repairs, culprits)
-    };
-    let mut start = PlanStart::of_copy(volume, extras, health)
+    let mut start = PlanStart::of(Snapshot::of_volume(volume, extras), ignore)
         .ok_or(Message::new(keys::REQUEST_ASSIGNMENT_MISSING))?;
-    start.exempt(ignore);
     let (mut rollout, mut facts) =
         complete(compare(&start, changes, options, proposals, &Uninterrupted))?;
-    if facts.requires_go && facts.has_restart && redaction.is_none() {
-        culprits.extend(start.rollout());
-        if !start.health.accepts_outage {
-            culprits.extend(start.absent_brokers());
-        }
-    }
-    // An ignore list cannot exempt an outage, an exceeded limit or an incomplete copy.
-    let is_go = facts.objections.decision(&rollout.plan) == Decision::Go;
-    let is_whole = start.gaps.is_empty() && start.frozen_brokers.is_some();
-    if !facts.requires_go
-        || rollout.plan.unserved() > 0
-        || is_go
-        || !facts.is_within_limits()
-        || !is_whole
-    {
-        culprits.clear();
-    }
-    let (mut draining, offers_entries) =
-        (start.draining(), facts.requires_go && redaction.is_none());
+    let (mut draining, is_redacted) = (start.draining(), redaction.is_some());
     if let Some(redaction) = redaction {
         redaction.plan(&mut rollout);
         draining.iter_mut().for_each(|id| redaction.replace(id));
-        redaction.plan_inputs(&mut start, &mut repairs, &mut facts);
+        redaction.plan_inputs(&mut start, &mut facts);
     }
-    let inputs = PlanInputs {
+    let mut judged = PlanInputs {
         start: &start,
-        repairs: &repairs,
         changes,
         options,
         proposals,
-    };
-    let judged = inputs.judge(&rollout.plan, &facts);
-    let gate = facts.overall_gate(&rollout.plan, &judged);
-    let Judged {
-        mut answer, unmet, ..
-    } = judged;
-    if let Some(set) = &extras.rollout {
-        (answer.limits).extend(counted(keys::WORSE_ROLLOUT_HELD, set.held_pods()));
     }
-    culprits.extend(unmet.into_iter().filter(|_| offers_entries));
+    .judge(&rollout.plan, &facts);
+    let held = extras
+        .rollout
+        .as_ref()
+        .and_then(|set| counted(keys::WORSE_ROLLOUT_HELD, set.held_pods()));
+    judged.answer.limits.extend(held);
+    judged.culprits.retain(|_| !is_redacted);
     Ok(AnsweredRollout {
         draining,
-        unavailable: Vec::new(),
-        answer: answer.accepting(&culprits),
-        gate,
-        rollout,
+        ..AnsweredRollout::new(rollout, &facts, judged)
     })
 }
 
@@ -244,9 +243,15 @@ pub async fn rollout_under<P: Progress>(
     proposals: Proposals,
     progress: &P,
 ) -> Result<Rollout, P::Error> {
-    Ok(compare(start, changes, options, proposals, progress)
-        .await?
-        .0)
+    let (rollout, facts) = compare(start, changes, options, proposals, progress).await?;
+    let judged = PlanInputs {
+        start,
+        changes,
+        options,
+        proposals,
+    }
+    .judge(&rollout.plan, &facts);
+    Ok(AnsweredRollout::new(rollout, &facts, judged).rollout)
 }
 
 async fn compare<P: Progress>(
@@ -263,7 +268,7 @@ async fn compare<P: Progress>(
     let rollout = Rollout {
         wrong: compare_variants(groups, changes, design, &plan, progress).await?,
         order: search_orders(groups, changes, design, progress).await?,
-        ..facts.rollout(plan, &options.consumers)
+        ..Rollout::of(plan, &options.consumers)
     };
     Ok((rollout, facts))
 }

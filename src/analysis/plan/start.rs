@@ -6,18 +6,17 @@ use std::sync::Arc;
 use orrery_input::copy::Extras;
 use orrery_input::volume::{Gap, Volume};
 use orrery_model::base::cast::u32_of;
-use orrery_model::kaas::assignment::{Assignment, Health};
+use orrery_model::kaas::assignment::Assignment;
 use orrery_model::kaas::offsets::Fence;
 use orrery_model::sim::Simulation;
 
-use super::VolumeHealth;
-use super::facts::Warning;
-use crate::detectors::kaas::activity::frozen_brokers;
+use crate::detectors;
+use crate::detectors::kaas::brokers::out_of_service;
+use crate::evidence::Snapshot;
 use crate::evidence::clock::Clock;
-use crate::ignore::{Field, Ignore, Subject};
+use crate::ignore::{Ignore, Subject};
 use crate::offset_rows::offset_rows;
-use crate::problem::worst_problem;
-use crate::registry;
+use crate::problem::Problem;
 
 /// An assignment and what is known about its groups.
 #[derive(Clone, Debug)]
@@ -28,10 +27,12 @@ pub struct PlanStart {
     pub groups: BTreeMap<Arc<str>, GroupFacts>,
     /// What the copy of the volume lacks.
     pub gaps: Vec<Gap>,
-    /// The findings of the volume.
-    pub health: VolumeHealth,
-    /// The brokers that may be frozen. `None` if the copy lacks the modification times that show it.
-    pub frozen_brokers: Option<Vec<String>>,
+    /// The problems before the first step.
+    pub problems: Vec<Problem>,
+    /// Whether the snapshot has the modification times that show a frozen broker.
+    pub has_file_times: bool,
+    /// Whether the snapshot shows the `StatefulSet`.
+    pub has_stateful_set: bool,
     /// The groups that may be committing. `None` stands for all.
     pub committing: Option<BTreeSet<String>>,
     /// The groups whose risk in a move the user has accepted.
@@ -83,14 +84,15 @@ impl PlanStart {
     #[must_use]
     pub fn new(assignment: Assignment, groups: impl IntoIterator<Item = Arc<str>>) -> Self {
         Self {
+            problems: out_of_service(&assignment),
             assignment: Arc::new(assignment),
             groups: groups
                 .into_iter()
                 .map(|id| (id, GroupFacts::default()))
                 .collect(),
             gaps: Vec::new(),
-            health: VolumeHealth::default(),
-            frozen_brokers: Some(Vec::new()),
+            has_file_times: true,
+            has_stateful_set: false,
             committing: None,
             accepted: BTreeSet::new(),
         }
@@ -98,29 +100,29 @@ impl PlanStart {
 
     /// Starts from a volume. Returns `None` if it has no assignment that brokers accept.
     #[must_use]
-    pub fn of_volume(volume: &Volume, health: VolumeHealth) -> Option<Self> {
-        Self::of_copy(volume, &Extras::default(), health)
+    pub fn of_volume(volume: &Volume) -> Option<Self> {
+        Self::of(
+            Snapshot::of_volume(volume, &Extras::default()),
+            &mut Ignore::default(),
+        )
     }
 
-    /// Like [`Self::of_volume`], with the pods that the copy shows.
-    #[must_use]
+    /// Like [`Self::of_volume`], with the pods that the snapshot shows, and without what is exempt.
     #[doc(hidden)]
-    pub fn of_copy(volume: &Volume, extras: &Extras, mut health: VolumeHealth) -> Option<Self> {
+    pub fn of(snapshot: Snapshot<'_>, ignore: &mut Ignore) -> Option<Self> {
+        let mut start = Self::without_problems(snapshot)?;
+        start.problems = detectors::of_snapshot(snapshot, ignore);
+        if start.gaps.iter().any(Gap::is_damage) {
+            start.problems.iter_mut().for_each(Problem::doubt);
+        }
+        start.exempt(ignore);
+        Some(start)
+    }
+
+    /// Enough to find the groups that a change moves.
+    pub(crate) fn without_problems(snapshot: Snapshot<'_>) -> Option<Self> {
+        let volume = snapshot.volume()?;
         let assignment = volume.accepted()?;
-        // A broker that a scale-down has removed stays listed as dead until the next assignment.
-        let absent = Vec::from_iter(
-            assignment
-                .brokers
-                .iter()
-                .filter(|row| row.health != Health::Alive),
-        );
-        health.accepts_outage =
-            !absent.is_empty() && absent.iter().all(|row| extras.is_scaled_away(&row.id));
-        health.has_stateful_set = extras.rollout.is_some();
-        health.is_rolling_out = extras
-            .rollout
-            .as_ref()
-            .is_some_and(|one| !one.is_finished());
         // A file in a subdirectory belongs to a group only if an entry names it.
         let pinned = assignment
             .consumer_groups
@@ -139,18 +141,14 @@ impl PlanStart {
             };
             (Arc::from(file.group_id.as_str()), facts)
         });
-        let clock = Clock::of(volume, extras.time);
-        // Scan the groups again only if there is a broker to name.
-        let frozen = health
-            .frozen
-            .is_some()
-            .then(|| frozen_brokers(volume, &clock, extras));
+        let clock = Clock::of(volume, snapshot.time);
         Some(Self {
             assignment: assignment.clone(),
             groups: groups.collect(),
             gaps: volume.gaps(),
-            health,
-            frozen_brokers: clock.has_file_times().then(|| frozen.unwrap_or_default()),
+            problems: Vec::new(),
+            has_file_times: clock.has_file_times(),
+            has_stateful_set: snapshot.extras.rollout.is_some(),
             committing: clock
                 .has_file_times()
                 .then(|| clock.committing(volume).collect()),
@@ -158,41 +156,20 @@ impl PlanStart {
         })
     }
 
-    /// The brokers that are down or draining, as `guard` names them when it refuses a step.
-    pub(super) fn absent_brokers(&self) -> Vec<Subject> {
-        let absent = self
-            .assignment
-            .brokers
+    /// The brokers that may be frozen.
+    pub(super) fn suspects(&self) -> Vec<String> {
+        let frozen = self
+            .problems
             .iter()
-            .filter(|row| row.health != Health::Alive);
-        absent
-            .map(|row| Subject::of(Field::Broker, &*row.id).of_kind(registry::BROKER_NOT_BACK))
+            .filter(|one| one.kind.suspects_freeze());
+        frozen
+            .filter_map(Problem::broker)
+            .map(str::to_owned)
             .collect()
     }
 
-    /// The unfinished rollout, as `guard` names it.
-    pub(super) fn rollout(&self) -> Option<Subject> {
-        (self.health.is_rolling_out)
-            .then(|| Subject::of(Field::Code, registry::ROLLOUT_UNFINISHED.name))
-    }
-
-    /// What keeps a restart from beginning now.
-    pub(super) fn hold(&self) -> Option<Warning> {
-        let problem = self
-            .health
-            .hold
-            .and_then(|kind| worst_problem(&[], &[(kind, 0)]));
-        let lacks_broker = !self.health.accepts_outage && !self.absent_brokers().is_empty();
-        problem
-            .map(Warning::Problem)
-            .or(self.rollout().map(|_| Warning::UnfinishedRollout))
-            .or(lacks_broker.then_some(Warning::MissingBroker))
-    }
-
-    /// Leaves out the exempt groups and outages.
-    pub(super) fn exempt(&mut self, ignore: &mut Ignore) {
-        self.health.accepts_outage |= ignore.exempt_all(&self.absent_brokers());
-        self.health.is_rolling_out &= !ignore.exempt_all(self.rollout().as_slice());
+    /// Leaves out the exempt groups.
+    fn exempt(&mut self, ignore: &mut Ignore) {
         if !ignore.is_empty() {
             self.groups.retain(|id, _| !ignore.exempt_group(id));
             let entries = &mut Arc::make_mut(&mut self.assignment).consumer_groups;
@@ -225,11 +202,12 @@ impl PlanStart {
             (id.clone(), facts)
         });
         Some(Self {
+            problems: out_of_service(cluster.reference()?.assignment()),
             assignment: cluster.reference()?.assignment().clone(),
             groups: groups.collect(),
             gaps: Vec::new(),
-            health: VolumeHealth::default(),
-            frozen_brokers: Some(Vec::new()),
+            has_file_times: true,
+            has_stateful_set: false,
             committing: None,
             accepted: BTreeSet::new(),
         })

@@ -158,7 +158,7 @@ impl Facts {
 }
 
 impl Problem {
-    /// A copy is cheap, because the names are shared.
+    /// A snapshot is cheap, because the names are shared.
     pub(crate) fn facts(&self) -> Facts {
         self.facts.as_deref().cloned().unwrap_or_default()
     }

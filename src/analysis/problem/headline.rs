@@ -99,13 +99,13 @@ pub(crate) fn worst_problem(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::registry::Evidenced;
+    use crate::registry::RequiredInput;
     use orrery_model::base::messages::Locale;
 
     #[test]
     fn every_harm_of_a_finding_has_its_own_sentence() {
         let mut harms = registry::ALL.to_vec();
-        harms.retain(|kind| kind.heading.is_some() && kind.seen_in == Evidenced::OneSnapshot);
+        harms.retain(|kind| kind.heading.is_some() && kind.seen_in == RequiredInput::OneSnapshot);
         harms.dedup_by_key(|kind| kind.heading);
         for locale in [Locale::English, Locale::Chinese] {
             let problems = harms.iter().map(|&harm| WorstProblem { harm, groups: 2 });

@@ -12,7 +12,6 @@ mod subjects;
 
 use std::cmp::Ordering;
 
-use crate::answer::Step;
 use orrery_input::tables::Location;
 use orrery_input::volume::AssignmentFile;
 use orrery_model::base::json::{JsonError, Path, Pos};
@@ -25,7 +24,7 @@ use serde::ser::SerializeStruct;
 use serde::{Serialize, Serializer};
 
 use self::facts::Facts;
-use crate::answer::then;
+use crate::answer::{Step, then};
 use crate::ignore::Subject;
 use crate::registry::{self, Kind};
 
@@ -46,6 +45,8 @@ pub struct Problem {
     pub(crate) is_finding: bool,
     /// The conclusion of an answer that begins with it. That of a finding follows from its kind.
     pub(crate) headline: Option<Message>,
+    /// Why a plan has this headline.
+    pub(crate) reason: Option<Message>,
     /// Its name in a conclusion that counts several of its kind.
     pub(crate) name: Option<String>,
     /// Its subjects, if they are not all that its facts name. No entry exempts a problem without any.
@@ -122,12 +123,14 @@ impl Problem {
     }
 
     /// A problem without a place in a file.
-    pub(crate) fn of(kind: &'static Kind, standing: Standing, message: impl Into<Message>) -> Self {
+    #[doc(hidden)]
+    pub fn of(kind: &'static Kind, standing: Standing, message: impl Into<Message>) -> Self {
         Self {
             kind,
             standing,
             is_finding: false,
             headline: None,
+            reason: None,
             name: None,
             subjects: None,
             repair: None,
@@ -175,12 +178,26 @@ impl Problem {
         }
     }
 
+    /// Sets the headline and its reason.
+    pub(crate) fn concluding(self, (headline, reason): (Message, Message)) -> Self {
+        Self {
+            headline: Some(headline),
+            reason: Some(reason),
+            ..self
+        }
+    }
+
     /// Adds a sentence to the message.
     pub(crate) fn followed_by(self, rest: Option<Message>) -> Self {
         Self {
             message: rest.into_iter().fold(self.message, then),
             ..self
         }
+    }
+
+    /// Makes it a suspicion, as when a damaged snapshot shows it.
+    pub(crate) const fn doubt(&mut self) {
+        self.standing = Standing::Unknown;
     }
 
     pub(crate) fn named(self, name: impl Into<String>) -> Self {

@@ -52,6 +52,8 @@ pub(crate) enum Detail {
     Halted,
     /// The partitions of a topic have lost records or their end offsets.
     Log,
+    /// Its message names a step of a plan, which its headline does not.
+    OfStep,
     Rollout(Box<Rollout>),
     Settings(Vec<Difference>),
 }

@@ -6,7 +6,7 @@ use super::Problem;
 use crate::ignore::{Field, Subject};
 use crate::problem::Detail;
 use crate::registry::{
-    BROKER_LISTED_DEAD, BROKER_WITHOUT_RECENT_COMMITS, GROUPS_STOPPED_COMMITTING,
+    BROKER_LISTED_DEAD, BROKER_WITHOUT_RECENT_COMMITS, GROUPS_STOPPED_COMMITTING, Id,
 };
 
 impl Problem {
@@ -44,6 +44,18 @@ impl Problem {
             // The file is the subject, because a failover changes the broker that reads it.
             file => code.with(Field::File, file),
         }]
+    }
+
+    /// Whether it affects this group. Some kinds decide where every group is, or whether it can move.
+    pub fn bears_on(&self, group: &str) -> bool {
+        let is_of_cluster = [
+            Id::ASSIGNMENT_IGNORED,
+            Id::ASSIGNMENT_WENT_BACK,
+            Id::NO_BROKER_ALIVE,
+            Id::QUORUM_LOST,
+        ]
+        .contains(&self.kind.id);
+        is_of_cluster || self.groups.iter().any(|id| id == group)
     }
 
     /// Whether the finding says that a broker stores no commits.

@@ -97,6 +97,15 @@ impl Redaction {
         finding.file = self.file(&finding.file);
         finding.path = finding.path.take().map(|path| self.path(&path));
         self.message(&mut finding.message);
+        finding
+            .headline
+            .iter_mut()
+            .for_each(|headline| self.message(headline));
+        finding
+            .reason
+            .iter_mut()
+            .for_each(|reason| self.message(reason));
+        finding.name = finding.name.take().map(|name| self.list(&name));
         for group in &mut finding.groups {
             self.replace(group);
         }

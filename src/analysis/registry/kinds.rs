@@ -2,7 +2,8 @@
 //!
 //! Where nothing else decides, problems are listed in the order of these rows.
 
-use super::{Evidenced::*, Kind, Loss, Outage, Restart, Severity, Stage};
+use super::RequiredInput::{Comparison, OneSnapshot, Plan};
+use super::{Kind, Loss, Outage, Restart, Severity, Stage};
 use crate::answer::Action::*;
 use crate::answer::Operation::*;
 use crate::answer::shared::*;
@@ -33,18 +34,18 @@ macro_rules! kinds {
         /// Orders kinds as they are listed, without comparing strings.
         #[allow(non_camel_case_types, clippy::upper_case_acronyms, reason = "named after the constants")]
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-        pub(crate) enum Id { $($harm,)+ $($note,)+ }
+        pub(crate) enum Id { $($harm,)+ $($note,)+ OF_LOG }
 
         $(pub const $harm: &Kind = &Kind {
             id: Id::$harm, name: $name, stored_as: &[$($stored)?], system: system!($system), seen_in: $seen,
             severity: Severity::$severity, urgency: Urgency::$urgency, restart: Restart::$restart, outage: Outage::$outage,
-            stage: Stage::$stage, loss: Loss::$loss, heading: Some($heading), texts: $texts, steps: $steps,
+            stage: Stage::$stage, loss: Loss::$loss, heading: Some($heading), words: None, texts: $texts, steps: $steps,
         };)+
 
         $(pub const $note: &Kind = &Kind {
             id: Id::$note, name: $note_name, stored_as: &[$($note_stored)?], system: system!($note_system), seen_in: $note_seen,
             severity: Severity::Info, urgency: Urgency::Nothing, restart: Restart::Allows, outage: Outage::No,
-            stage: Stage::Rest, loss: Loss::No, heading: None, texts: $note_texts, steps: $note_steps,
+            stage: Stage::Rest, loss: Loss::No, heading: None, words: None, texts: $note_texts, steps: $note_steps,
         };)+
 
         /// Every kind.
@@ -214,6 +215,9 @@ kinds! {
     OFFSET_BEYOND_END { name: "offset-beyond-end", system: Kafka, seen_in: OneSnapshot, severity: Warning,
         urgency: Check, restart: Allows, outage: No, stage: Rest, loss: No, heading: "invalid-offsets",
         texts: Some([FINDING_OFFSET_BEYOND_END, FINDING_OFFSET_BEYOND_END_ADVICE]), steps: &[Run(STEP_CONFIRM_BEYOND_END, Group("")), Say(STEP_STOP_FOR_RESET), Run(STEP_RESET_BEYOND_END, Reset), Say(STEP_START_AFTER_RESET)] }
+    OFFSET_BEFORE_START { name: "offset-before-start", system: Kafka, seen_in: OneSnapshot, severity: Warning,
+        urgency: Check, restart: Allows, outage: No, stage: Rest, loss: No, heading: "invalid-offsets",
+        texts: Some([FINDING_OFFSET_BEFORE_START, FINDING_OFFSET_BEFORE_START_ADVICE]), steps: &[Advice(Group(""))] }
     STOPPED_GROUP_LAG { name: "empty-group-lag", system: Kafka, seen_in: OneSnapshot, severity: Warning,
         urgency: Check, restart: Allows, outage: No, stage: Rest, loss: No, heading: "stopped",
         texts: Some([FINDING_EMPTY_GROUP_LAG, FINDING_EMPTY_GROUP_LAG_ADVICE]), steps: &[Advice(Group(""))] }

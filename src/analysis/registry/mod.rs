@@ -19,16 +19,18 @@ pub struct Kind {
     pub(crate) stored_as: &'static [&'static str],
     /// `None` if both have it.
     pub system: Option<System>,
-    pub seen_in: Evidenced,
+    pub seen_in: RequiredInput,
     pub severity: Severity,
     pub urgency: Urgency,
     restart: Restart,
     outage: Outage,
-    pub(crate) stage: Stage,
+    pub stage: Stage,
     loss: Loss,
     /// Selects its sentences in `harm-label`, `harm-repair` and `verdict-worst`. An answer lists the problems with
     /// one heading together. A note has none.
     pub heading: Option<&'static str>,
+    /// The label, the repair and the explanation of a kind that another crate declares with its own messages.
+    words: Option<[Key; 3]>,
     /// Its message and its advice. `None` if its detector chooses the sentence.
     pub texts: Option<[Key; 2]>,
     pub(crate) steps: Procedure,
@@ -36,10 +38,11 @@ pub struct Kind {
 
 /// The evidence that a kind usually needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Evidenced {
+pub enum RequiredInput {
     OneSnapshot,
     Comparison,
     Plan,
+    Log,
 }
 
 /// The severity of a finding, most severe first.
@@ -57,6 +60,8 @@ pub enum Severity {
 /// When a problem is repaired among others of the same urgency, earliest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Stage {
+    /// A consumer's own settings or code keep it from running, whatever the cluster does.
+    Clients,
     Topics,
     Brokers,
     Files,
@@ -105,29 +110,65 @@ enum Loss {
 
 impl PartialEq for Kind {
     fn eq(&self, other: &Self) -> bool {
-        self.id == other.id
+        self.id == other.id && (self.id != Id::OF_LOG || self.name == other.name)
     }
 }
 
 impl Eq for Kind {}
 
 impl Kind {
+    /// The row of a cause in logs. It stands in the crate `diagnose`, beside its advice for each client.
+    pub const fn of_log(
+        name: &'static str,
+        system: Option<System>,
+        urgency: Urgency,
+        stage: Stage,
+        words: [Key; 3],
+    ) -> Self {
+        Self {
+            id: Id::OF_LOG,
+            name,
+            stored_as: &[],
+            system,
+            seen_in: RequiredInput::Log,
+            severity: Severity::Error,
+            urgency,
+            restart: Restart::Allows,
+            outage: Outage::No,
+            stage,
+            loss: Loss::No,
+            heading: Some(name),
+            words: Some(words),
+            texts: None,
+            steps: &[],
+        }
+    }
+
     /// A few words, such as "Offset lost".
     pub fn label(&self) -> Message {
-        match self.heading {
-            Some(heading) => Message::new(keys::HARM_LABEL).with("variant", heading),
-            None => keys::OVERVIEW_NOTES.into(),
+        match (self.words, self.heading) {
+            (Some([label, ..]), _) => label.into(),
+            (None, Some(heading)) => Message::new(keys::HARM_LABEL).with("variant", heading),
+            (None, None) => keys::OVERVIEW_NOTES.into(),
         }
     }
 
     /// What its steps achieve, such as "Bring the brokers back".
     pub fn repair(&self) -> Message {
-        Message::new(keys::HARM_REPAIR).with("variant", self.heading.unwrap_or_default())
+        match self.words {
+            Some([_, repair, _]) => repair.into(),
+            None => {
+                Message::new(keys::HARM_REPAIR).with("variant", self.heading.unwrap_or_default())
+            }
+        }
     }
 
     /// Why it matters.
     pub fn explanation(&self) -> Message {
-        Message::new(keys::key(Catalogue::Findings, self.name))
+        Message::new(self.words.map_or_else(
+            || keys::key(Catalogue::Findings, self.name),
+            |[.., explanation]| explanation,
+        ))
     }
 
     /// Its steps, with shell variables in place of names.
@@ -171,7 +212,7 @@ impl Kind {
     }
 
     /// Whether more is lost the longer it goes unrepaired.
-    pub(crate) const fn is_loss(&self) -> bool {
+    pub const fn is_loss(&self) -> bool {
         matches!(self.loss, Loss::Past | Loss::Records | Loss::Topics)
     }
 
@@ -183,6 +224,16 @@ impl Kind {
     /// Whether its broker is listed as alive, but may not answer.
     pub fn suspects_freeze(&self) -> bool {
         [BROKER_NOT_READY, BROKER_STOPPED_COMMITTING].contains(&self)
+    }
+
+    /// Whether it can be a conclusion. Of the notes, only a broker without recent commits can.
+    pub fn matters(&self) -> bool {
+        self.heading.is_some() || self.suspects_broker()
+    }
+
+    /// Whether its broker may not answer, or shows no sign of work.
+    pub(crate) fn suspects_broker(&self) -> bool {
+        self.suspects_freeze() || self == BROKER_WITHOUT_RECENT_COMMITS
     }
 
     /// Whether its broker would assign producer ids that are in use.
@@ -215,7 +266,7 @@ pub fn harms() -> impl Iterator<Item = &'static Kind> {
 /// The kinds that one snapshot of this system can show, sorted by name.
 pub fn findings_in(system: System) -> Vec<&'static Kind> {
     let mut all = ALL.to_vec();
-    all.retain(|kind| kind.seen_in == Evidenced::OneSnapshot && kind.system == Some(system));
+    all.retain(|kind| kind.seen_in == RequiredInput::OneSnapshot && kind.system == Some(system));
     all.sort_by_key(|kind| kind.name);
     all
 }

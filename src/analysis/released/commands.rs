@@ -47,14 +47,6 @@ impl Problem {
 }
 
 impl Kind {
-    /// The command of this kind with placeholders.
-    #[must_use]
-    pub fn command_template(&'static self) -> Option<String> {
-        self.main_action()?
-            .command([None, None, None], Vec::new())
-            .map(Command::released)
-    }
-
     /// The first command of its steps that concerns the finding itself. One that needs a value from the user does not count.
     fn main_action(&self) -> Option<Action> {
         let mut own = actions(self.steps)

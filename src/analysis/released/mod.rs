@@ -6,9 +6,9 @@
 
 pub(crate) mod commands;
 pub(crate) mod findings;
-mod gate;
+
 pub(crate) mod moves;
-mod plan;
+
 pub(crate) mod tables_diff;
 pub(crate) mod verdict;
 pub(crate) mod volume_diff;

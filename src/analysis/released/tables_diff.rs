@@ -7,18 +7,12 @@ use orrery_model::kaas::movement::Move;
 use orrery_model::localize_fields;
 use serde::Serialize;
 
-use crate::detectors::changes::{Consumption, Regressions, TableFacts};
+use crate::difference::ComparedTables;
 use crate::difference::advice::trend::{self, Note};
-use crate::difference::conditions::TrendConditions;
-use crate::difference::{ComparedTables, Judgement};
-use crate::evidence::changes::history::OffsetHistory;
-use crate::evidence::changes::progress::GroupPair;
 use crate::evidence::changes::tables::TableChanges;
 use crate::evidence::changes::topics::require_same_cluster;
-use crate::evidence::changes::trend::{Case, GroupLag, Trend};
+use crate::evidence::changes::trend::{GroupLag, Trend};
 use crate::evidence::changes::{DiffGaps, DiffTotals};
-use crate::gate::Gate;
-use crate::ignore::Ignore;
 use crate::keys;
 
 /// The result of [`diff`]. It has all fields of a [diff of volumes](crate::volume::diff::Diff).
@@ -139,88 +133,5 @@ impl GroupLag {
             seconds_left: self.seconds_left,
             partitions_not_compared: self.partitions.not_compared,
         }
-    }
-}
-
-impl GroupTrend {
-    /// The reason for the trend is only a sentence here, so it is taken from the tables again.
-    /// A trend that the caller has changed still counts.
-    fn facts(&self, pair: Option<&GroupPair<'_>>) -> GroupLag {
-        let mut group = match pair {
-            Some(pair) => GroupLag::of(pair),
-            None => GroupLag {
-                id: self.group_id.clone(),
-                has_uncompared_records: true,
-                ..GroupLag::default()
-            },
-        };
-        if group.trend() != self.trend {
-            group.case = match self.trend {
-                Trend::Stalled => Case::NoCommits,
-                Trend::Slow => Case::Slow,
-                Trend::Reset => Case::MovedBack,
-                Trend::CatchingUp => Case::CatchingUp,
-                Trend::Unknown => Case::NoOffsets,
-                Trend::CaughtUp => Case::CaughtUp,
-            };
-        }
-        group
-    }
-}
-
-impl TrendConditions {
-    /// Checks the comparison of these tables.
-    #[must_use]
-    pub fn check(&self, tables: [&Tables; 2], diff: &Diff) -> Gate {
-        let (mut groups, mut consumption) = (Vec::new(), Vec::new());
-        for given in &diff.groups {
-            let id = &given.group_id;
-            let pair = match tables.map(|tables| tables.groups.get(id)) {
-                [Some(old), Some(new)] => Some(GroupPair::new(id, [old, new], given.interval_ms)),
-                _ => None,
-            };
-            groups.push(given.facts(pair.as_ref()));
-            if self.fails_on_worse {
-                consumption.push(
-                    pair.as_ref()
-                        .map(|pair| Consumption::of(pair, None, false))
-                        .unwrap_or_default(),
-                );
-            }
-        }
-        let changes = TableChanges {
-            moved: diff.moved.clone(),
-            only_before: diff.only_before.clone(),
-            only_after: diff.only_after.clone(),
-            totals: diff.totals,
-            gaps: diff.gaps.clone(),
-            reversed: diff.reversed,
-        };
-        let none = Extras::default();
-        let extras = [&none; 2];
-        let history = OffsetHistory::of(
-            None,
-            tables.map(|tables| (tables, &none)),
-            OffsetHistory::add_tables,
-        );
-        let facts = TableFacts {
-            extras,
-            whole: tables,
-            judged: tables,
-            changes: &changes,
-            groups: &groups,
-            offsets: &changes.offsets(&history, tables, &none, false),
-            interruptions: &history.interruptions,
-            gaps: &history.gaps,
-            former_findings: &history.former_findings,
-            deletions: &history.deletions,
-            counters: &history.counters,
-            earlier: None,
-            is_guarded: false,
-        };
-        let ignore = &mut Ignore::default();
-        let worse = (self.fails_on_worse)
-            .then(|| Regressions::of_tables(facts, consumption.into_iter(), ignore));
-        Judgement::of_tables(self, facts, worse, ignore).gate
     }
 }

@@ -1,7 +1,9 @@
 //! Explains which Kafka broker coordinates a group.
 
+use std::collections::BTreeSet;
 use std::num::NonZeroU32;
 
+use orrery_input::copy::Extras;
 use orrery_input::tables::{OffsetsPartition, Tables, UNNAMED_GROUP};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::hash::java_hash_code;
@@ -13,9 +15,11 @@ use serde::Serialize;
 
 use super::{GroupReport, Lag};
 use crate::answer::Command;
-use crate::detectors::kafka::checks::findings_at;
+use crate::detectors::kafka::{self, Input};
 use crate::evidence::lacking_tables::unread;
+use crate::ignore::{Field, Ignore};
 use crate::keys;
+use crate::tables::Replicas;
 use crate::volume::Problem;
 use crate::wording::listed;
 
@@ -74,24 +78,32 @@ localize_fields!(ExplanationStep: text);
 ///
 /// `partitions` is `offsets.topic.num.partitions`. A description of the topic overrides it.
 #[must_use]
-pub fn explain(tables: &Tables, group: &str, partitions: Option<NonZeroU32>) -> Explanation {
-    explain_as(tables, group, group, partitions)
+pub fn explain(
+    tables: &Tables,
+    extras: &Extras,
+    group: &str,
+    partitions: Option<NonZeroU32>,
+) -> Explanation {
+    explain_as(tables, extras, group, group, partitions)
 }
 
 /// Like [`explain`], with the pseudonyms of [`Tables::redacted`].
 #[must_use]
 pub fn explain_redacted(
     tables: &Tables,
+    extras: &Extras,
     group: &str,
     partitions: Option<NonZeroU32>,
 ) -> Explanation {
     let pseudonym = tables.group_pseudonyms()(group);
-    explain_as(&tables.redacted(), group, &pseudonym, partitions)
+    let [(tables, extras)] = Tables::redacted_copies([(tables, extras)]);
+    explain_as(&tables, &extras, group, &pseudonym, partitions)
 }
 
 /// `group` is the name that the group with this id has in the tables.
 fn explain_as(
     tables: &Tables,
+    extras: &Extras,
     id: &str,
     group: &str,
     partitions: Option<NonZeroU32>,
@@ -176,7 +188,7 @@ fn explain_as(
         partitions: count.get(),
         group: known.map(|(_, known)| GroupReport::new(tables, group, known)),
         lag: Lag::of(known),
-        findings: findings_at(tables, group, row),
+        findings: findings(tables, extras, group, row),
         notes: [
             absence,
             row.and_then(failover),
@@ -214,4 +226,51 @@ fn preferred_leader(row: &OffsetsPartition) -> Option<Message> {
     let preferred = *row.replicas.first()?;
     (preferred != row.leader?)
         .then(|| Message::new(keys::TABLES_PREFERRED).with("broker", preferred.to_string()))
+}
+
+/// The findings that bear on the group or on its offsets partition, even if no table names the group.
+fn findings(
+    tables: &Tables,
+    extras: &Extras,
+    group: &str,
+    row: Option<&OffsetsPartition>,
+) -> Vec<Problem> {
+    let mut all = kafka::all(
+        Input {
+            whole: tables,
+            judged: tables,
+            extras,
+            replicas: &Replicas::of(tables, extras),
+        },
+        &mut Ignore::default(),
+    );
+    let rows = tables
+        .groups
+        .get(group)
+        .into_iter()
+        .flat_map(|group| &group.offsets);
+    let read = BTreeSet::from_iter(rows.filter_map(|row| Some(&*row.partition.as_ref()?.0)));
+    all.retain_mut(
+        |finding| match row.filter(|row| finding.partitions().contains(&row.index)) {
+            Some(row) => {
+                finding.at.iter_mut().for_each(|at| at.line = row.at.line);
+                finding.groups = vec![group.to_owned()];
+                true
+            }
+            None => {
+                let is_of_topic = || {
+                    finding.subjects().iter().any(|one| {
+                        one.get(Field::Group).is_none()
+                            && one
+                                .get(Field::Topic)
+                                .is_some_and(|topic| read.contains(topic))
+                    })
+                };
+                finding.is_finding
+                    && finding.partitions().is_empty()
+                    && (finding.bears_on(group) || is_of_topic())
+            }
+        },
+    );
+    all
 }

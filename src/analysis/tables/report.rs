@@ -9,9 +9,8 @@ use orrery_model::localize_fields;
 use serde::Serialize;
 
 use super::verdict::assess;
-use crate::detectors::kafka::checks::remaining;
 use crate::detectors::kafka::lag::Lag;
-use crate::detectors::kafka::{controllers, replication, settings};
+use crate::detectors::kafka::{self, Input};
 use crate::evidence::replicas::Replicas;
 use crate::evidence::tally;
 use crate::ignore::Ignore;
@@ -130,12 +129,17 @@ impl<'t> Analysis<'t> {
     #[must_use]
     pub fn of_copy(tables: &'t Tables, extras: &Extras, ignore: &mut Ignore) -> Self {
         let [judged] = ignore.filtered([tables]);
-        let mut findings = remaining(tables, &judged, ignore);
         let replicas = Replicas::of(tables, extras);
-        findings.extend(replication::of_topics(&judged, &replicas, ignore));
-        findings.extend(controllers::findings(extras, ignore));
-        findings.extend(settings::findings(&judged, extras, ignore));
-        findings.sort_by_cached_key(|finding| finding.kind.id);
+        let all = kafka::all(
+            Input {
+                whole: tables,
+                judged: &judged,
+                extras,
+                replicas: &replicas,
+            },
+            ignore,
+        );
+        let (findings, states): (Vec<_>, Vec<_>) = all.into_iter().partition(|one| one.is_finding);
         let judged = ignore.without_lag(judged);
         let count = |severity| {
             let kinds = findings.iter().map(|finding| finding.kind);
@@ -154,7 +158,9 @@ impl<'t> Analysis<'t> {
             Cow::Owned(filtered) => Lag::of(&filtered.groups),
         };
         let unseen = unseen::all(tables, extras);
-        let assessment = assess(&judged, extras, totals, &findings, judged_lag, unseen);
+        let assessment = assess(
+            &judged, extras, totals, &findings, judged_lag, states, unseen,
+        );
         let report = Report {
             verdict: Verdict::of(&assessment),
             totals,
@@ -172,6 +178,15 @@ impl<'t> Analysis<'t> {
             replicas,
             assessment,
         }
+    }
+
+    /// All problems: the findings, worst first, and then the lag.
+    pub fn problems(&self) -> impl Iterator<Item = Problem> {
+        self.report
+            .findings
+            .iter()
+            .chain(&self.assessment.states)
+            .cloned()
     }
 
     /// What the tables do not show.

@@ -7,16 +7,12 @@ use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 
 use super::Totals;
-use crate::detectors::kafka::lag::{Lag, most_lagging, without_commits};
-use crate::evidence::LAG_MIN;
-use crate::evidence::coverage::Conclusion;
+use crate::detectors::kafka::lag::{self, Lag, most_lagging, without_commits};
 use crate::evidence::lacking_tables::unchecked;
+use crate::judge::GateStatus;
 use crate::problem::worst_problem;
 use crate::verdict::{Assessment, GroupNames, Headline, Line, Status, coverage};
 use crate::volume::Problem;
-
-/// Longer than the longest usual commit interval, which is the minute of Kafka Connect.
-const STALL_MS_MIN: u64 = 75_000;
 
 pub(super) fn assess(
     tables: &Tables,
@@ -24,17 +20,18 @@ pub(super) fn assess(
     totals: Totals,
     findings: &[Problem],
     lag: Option<Lag>,
+    states: Vec<Problem>,
     unseen: Vec<Message>,
 ) -> Assessment {
     let unchecked = unchecked(tables);
-    let (lagging, trend) = lagging(tables, extras).unzip();
+    let (lagging, trend) = lagging(tables, extras, &states).unzip();
     let has_fault = totals.errors > 0 || totals.warnings > 0;
     let status = match coverage(totals.groups, &unchecked).conclude(has_fault) {
-        Conclusion::Failed if totals.errors > 0 => Status::Errors,
-        Conclusion::Failed => Status::Warnings,
-        Conclusion::Unknown => Status::Incomplete,
-        Conclusion::Passed(_) if lagging.is_some() => Status::Inconclusive,
-        Conclusion::Passed(_) => Status::Healthy,
+        GateStatus::Failed if totals.errors > 0 => Status::Errors,
+        GateStatus::Failed => Status::Warnings,
+        GateStatus::Unknown => Status::Incomplete,
+        GateStatus::Passed if lagging.is_some() => Status::Inconclusive,
+        GateStatus::Passed => Status::Healthy,
     };
     let mut summary = overview(tables, lag);
     summary.extend(trend.into_iter().flatten());
@@ -54,17 +51,21 @@ pub(super) fn assess(
         warnings: totals.warnings,
         summary,
         unchecked,
+        notes: totals.infos,
+        states,
         unseen,
     }
 }
 
 /// The stalled group with the largest lag, or else any with the largest, and what is known of its trend.
-fn lagging(tables: &Tables, extras: &Extras) -> Option<(Headline, Vec<Line>)> {
-    let stalled = extras.earlier.iter().filter_map(|(id, old)| {
-        let new = Progress::of(tables.groups.get(id)?)?;
-        let ms = u64::try_from(new.time_ms?.checked_sub(old.time_ms?)?).ok()?;
-        let stands = new.committed == old.committed && old.lag.min(new.lag) >= LAG_MIN;
-        (stands && ms >= STALL_MS_MIN).then_some((new.lag, id, ms))
+fn lagging(tables: &Tables, extras: &Extras, states: &[Problem]) -> Option<(Headline, Vec<Line>)> {
+    let stalled = states.iter().filter_map(|state| {
+        let (id, group) = tables.groups.get_key_value(state.group()?)?;
+        Some((
+            Progress::of(group)?.lag,
+            id,
+            lag::stalled_ms(id, group, extras)?,
+        ))
     });
     let trend = |id: &str, after| match extras.earlier.get(id) {
         Some(old) => Line::Trend {

@@ -43,6 +43,8 @@ pub struct Draft<'a> {
     pub(crate) minor_gaps: Vec<Message>,
     pub(crate) has_passed_gate: bool,
     finding: Option<Problem>,
+    /// The first few problems of each kind.
+    pub(crate) problems: Vec<Problem>,
 }
 
 /// Hides the names in the parts from which an answer is built.
@@ -130,6 +132,19 @@ impl<'a> Draft<'a> {
         if assessment.status == Status::Incomplete && assessment.unchecked.iter().any(is_of_copy) {
             draft.answer.advise_first(&Remedy::WholeCopy);
         }
+        draft.problems.clone_from(&assessment.states);
+        if let Some(redaction) = redaction {
+            draft
+                .problems
+                .iter_mut()
+                .for_each(|state| redaction.hide_in_finding(state));
+        }
+        draft
+            .problems
+            .splice(..0, samples.into_iter().flat_map(|sample| sample.findings));
+        if assessment.headline == Headline::VolumeDamaged {
+            draft.problems.iter_mut().for_each(Problem::doubt);
+        }
         draft
     }
 
@@ -204,6 +219,7 @@ impl<'a> Draft<'a> {
             answer,
             minor_gaps,
             has_passed_gate: false,
+            problems: Vec::new(),
             finding: findings.first().copied().cloned(),
         }
     }
@@ -214,7 +230,9 @@ impl<'a> Draft<'a> {
         if self.assessment.status == Status::Errors || own.is_some_and(Kind::holds_restart) {
             return;
         }
-        let hold = samples.iter().find(|sample| sample.kind.holds_restart());
+        let hold = samples
+            .iter()
+            .find(|sample| sample.findings.iter().any(Problem::holds_restart));
         let limit =
             |sample: &Sample| Message::new(keys::VERDICT_HOLD).with("code", sample.kind.name);
         self.answer.limits.extend(hold.map(limit));

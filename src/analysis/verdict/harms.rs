@@ -11,13 +11,11 @@ use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 use super::{Assessment, Headline, Line, NAMES_MAX, Outage, Redact, SAMPLE_MAX, problem};
 use crate::answer::{Harm, Remedy, Tone, then};
+use crate::evidence::controllers::METADATA_TOPIC;
 use crate::ignore::Field;
 use crate::keys;
 use crate::registry::{self, Kind};
 use crate::volume::{Problem, Severity};
-
-/// The log that the controllers of Kafka replicate.
-const METADATA_TOPIC: &str = "__cluster_metadata";
 
 /// The first findings of one kind, and the number of all.
 pub(crate) struct Sample {
@@ -28,8 +26,12 @@ pub(crate) struct Sample {
 
 impl Sample {
     /// One for each kind among these findings.
-    pub fn of(findings: &[Problem]) -> Vec<Self> {
-        let kinds = grouped(findings.iter().map(|finding| (finding.kind.name, finding)));
+    pub fn of<'p>(findings: impl IntoIterator<Item = &'p Problem>) -> Vec<Self> {
+        let kinds = grouped(
+            findings
+                .into_iter()
+                .map(|finding| (finding.kind.name, finding)),
+        );
         let sample = |(_, all): (_, Vec<&Problem>)| {
             Some(Self {
                 kind: all.first()?.kind,
@@ -207,7 +209,7 @@ fn stalled(assessment: &Assessment) -> Option<Harm> {
     Some(harm.described_if(assessment.headline.stalled_group().is_some()))
 }
 
-/// The kaas brokers that are dead, or missing from the list. One whose pod is Ready has a finding instead.
+/// The kaas brokers that are dead or missing from the list, and an unfinished rollout. One whose pod is Ready has a finding instead.
 fn down(
     assessment: &Assessment,
     samples: &[Sample],
@@ -229,9 +231,25 @@ fn down(
     let names = BTreeSet::from_iter(ids.iter().map(|id| shown(id)));
     let fact = phrase(Noun::Broker, &names, true);
     let harm = Harm::of(registry::BROKER_NOT_BACK, Tone::Warning, [fact]);
-    let harm = harm.repaired_by(match &assessment.upgrade {
+    let mut harm = harm.repaired_by(match &assessment.upgrade {
         Some(upgrade) => upgrade.steps(redaction.is_some()),
         None => vec![Remedy::CheckPods.step()],
     });
-    (!ids.is_empty()).then(|| harm.described_if(assessment.headline == Headline::Degraded))
+    let is_rolling_out = assessment
+        .summary
+        .iter()
+        .any(|line| matches!(line, Line::UnfinishedRollout));
+    if ids.is_empty() {
+        let rollout = || {
+            Harm::of(
+                registry::ROLLOUT_UNFINISHED,
+                Tone::Warning,
+                [Line::UnfinishedRollout.message()],
+            )
+        };
+        return (assessment.headline == Headline::RollingOut).then(|| rollout().described_if(true));
+    }
+    harm.kinds
+        .extend(is_rolling_out.then_some(registry::ROLLOUT_UNFINISHED.name));
+    Some(harm.described_if(assessment.headline == Headline::Degraded))
 }

@@ -4,26 +4,31 @@
 //! [`Verdict`](crate::volume::report::Verdict) are derived from its result.
 
 mod answer;
+mod conditions;
 mod harms;
 mod headline;
 mod problem;
-mod rollback;
+
 mod summary;
 mod tables;
 
 use orrery_model::base::messages::Message;
 use serde::Serialize;
 
+use crate::detectors::kaas::rollback::WaitingUpgrade;
+use crate::evidence::coverage::Coverage;
+use crate::keys;
+use crate::problem::Problem;
+
 pub use self::answer::{Draft, Redact, ReportAnswer};
+pub use self::conditions::{Conditions, Judged};
 pub(crate) use self::harms::{Sample, found};
 pub(crate) use self::headline::Headline;
 pub(crate) use self::problem::{NAMES_MAX, SAMPLE_MAX, listing};
-pub(crate) use self::rollback::WaitingUpgrade;
+
 pub(crate) use self::summary::{Line, Outage};
 pub use self::tables::Table;
-use crate::evidence::coverage::Coverage;
 pub use crate::evidence::unchecked::{GroupData, GroupNames, Unchecked};
-use crate::keys;
 
 /// What an analysis concludes from its findings and from the gaps in its input.
 pub(crate) struct Assessment {
@@ -32,6 +37,9 @@ pub(crate) struct Assessment {
     pub headline: Headline,
     pub errors: u32,
     pub warnings: u32,
+    pub notes: u32,
+    /// The problems that are no findings.
+    pub states: Vec<Problem>,
     pub summary: Vec<Line>,
     pub unchecked: Vec<Unchecked>,
     /// What a pass does not cover. Unlike `unchecked`, it keeps no gate from passing.

@@ -7,8 +7,10 @@ mod tasks;
 mod terms;
 
 use orrery_analysis::answer::{Procedure, Step, System, Target, shared, steps_of};
-use orrery_analysis::registry::{self, Evidenced, Kind};
-use orrery_diagnose::incident::{Cause, Remedy, essential_remedies, remedies, remedies_of_entry};
+use orrery_analysis::registry::{self, Kind, RequiredInput};
+use orrery_diagnose::incident::{
+    Cause, ScopedAdvice, essential_remedies, remedies, remedies_of_entry,
+};
 use orrery_input::log::{KafkaError, Program};
 use orrery_model::base::messages::{Catalogue, Locale, Message};
 use orrery_scenario::Flavor;
@@ -136,7 +138,7 @@ pub struct RunbookEntry {
     pub lesson: Option<usize>,
 }
 
-fn scoped(Remedy { scope, text }: Remedy, locale: Locale) -> String {
+fn scoped(ScopedAdvice { scope, text }: ScopedAdvice, locale: Locale) -> String {
     let message = match scope.is_empty() {
         false => Message::new(keys::RUNBOOK_SCOPED)
             .with("scope", scope.join(", "))
@@ -158,7 +160,7 @@ fn lesson_about(id: &str) -> Option<usize> {
 }
 
 /// Clients that have the same remedy share a line.
-fn shared_remedies(cause: Cause) -> Vec<Remedy> {
+fn shared_remedies(cause: Cause) -> Vec<ScopedAdvice> {
     let mut all = remedies(cause);
     all.dedup_by(|next, kept| {
         let is_same =
@@ -256,7 +258,7 @@ impl RunbookEntry {
             Some(System::Kafka) => keys::RUNBOOK_KAFKA,
             Some(System::Kaas) => keys::RUNBOOK_KAAS,
         };
-        let check = match problem.seen_in == Evidenced::OneSnapshot {
+        let check = match problem.seen_in == RequiredInput::OneSnapshot {
             true => keys::RUNBOOK_CHECK_FINDING,
             false => keys::RUNBOOK_CHECK_HARM,
         };

@@ -35,8 +35,8 @@ pub(super) fn add(investigation: &Investigation, answer: &mut Answer) {
     let notes = doubts.chain(&investigation.notes).cloned();
     for note in notes.chain(investigation.other_errors()) {
         let explains = match note {
-            Note::Volume { .. } => !investigation.volumes.are_told(),
-            Note::NeedsLongerLog | Note::TableFinding { .. } | Note::TableLag => true,
+            Note::Volume { .. } => !investigation.volumes.has_answers(),
+            Note::NeedsLongerLog | Note::TableLag => true,
             _ => false,
         };
         if matches!(note, Note::NeedsLog) {
@@ -86,10 +86,8 @@ fn is_limit(note: &Note, investigation: &Investigation, is_stated: bool) -> bool
         | Note::SkippedLines(_)
         | Note::ThinnedLines(_) => true,
         Note::TimelineCut { .. } | Note::ForeignLines(_) => false,
-        Note::Volume { .. } if investigation.volumes.are_told() => false,
-        Note::Volume { .. } | Note::TableFinding { .. } | Note::TableLag | Note::OtherErrors(_) => {
-            cause.is_none()
-        }
+        Note::Volume { .. } if investigation.volumes.has_answers() => false,
+        Note::Volume { .. } | Note::TableLag | Note::OtherErrors(_) => cause.is_none(),
         Note::SharedExpiry { .. } => cause == Some(Cause::SessionTimeout),
         Note::UnknownLines(_) if matches!(investigation.headline, Headline::UnknownLines) => false,
         _ => !is_stated,

@@ -5,23 +5,25 @@ mod effect;
 mod limits;
 mod markdown;
 mod sections;
+mod snapshots;
 mod steps;
 mod values;
-mod volume;
 
 use orrery_analysis::answer::{Answer, CauseRemedy, Harm, Tone, Urgency, sentence, then};
+use orrery_analysis::judge::GateStatus;
+use orrery_analysis::registry::Stage;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::duration::approximate;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
 use orrery_scenario::Flavor;
 
-pub use self::sections::Section;
-pub(crate) use self::volume::VolumeAnswers;
 use crate::headline::Headline;
-use crate::incident::{Case, Cause, Severity};
-use crate::note::Note;
+use crate::incident::{Case, Cause};
 use crate::{Confidence, DiagnosedCause, Investigation, Remark, Role, Status, keys};
+
+pub use self::sections::Section;
+pub(crate) use self::snapshots::SnapshotAnswers;
 
 impl Investigation {
     /// The answer of the most important cause, or else the status, with what the input leaves open.
@@ -31,11 +33,8 @@ impl Investigation {
             (Some(first), _) => first.answer(),
             (None, Status::Healthy) => Answer::new(Tone::Ok, self.headline()),
             (None, _) => {
-                let mut steps = candidates::of_symptoms(self);
-                let is_finding = |note: &Note| matches!(note, Note::TableFinding { .. });
-                if self.notes.iter().any(is_finding) {
-                    steps.push(CauseRemedy::new(keys::STEP_ANALYZE_TABLES, None));
-                }
+                let steps = candidates::of_symptoms(self);
+
                 let restart = (self.has_ended_consumer()).then(|| {
                     CauseRemedy::new(keys::STEP_RESTART_ENDED, None).under(keys::HEADING_RESTART)
                 });
@@ -63,6 +62,7 @@ impl Investigation {
                 answer: analysis, ..
             },
         ) = (self.causes.first(), &self.headline)
+            && !self.volumes.has_answers()
         {
             // Without a known cause, tables need what `analyze` advises for them.
             answer.tone = analysis.tone;
@@ -70,7 +70,7 @@ impl Investigation {
             answer.steps.clone_from(&analysis.steps);
             answer.target = self.target.clone();
         }
-        volume::add(self, &mut answer, &mut harms);
+        snapshots::add(self, &mut answer, &mut harms);
         answer = answer.with_harms(harms);
         limits::add(self, &mut answer);
         let is_open = matches!(self.headline, Headline::Harmless | Headline::ValidSettings);
@@ -100,17 +100,25 @@ impl Investigation {
     /// The exit code that says what the first line of the answer says: 0 to go on, 1 for a fault, and 2 if the input does not tell.
     #[must_use]
     pub fn exit_code(&self) -> u8 {
-        match (self.status, self.answer().urgency) {
-            (Status::Diagnosed, _) | (_, Some(Urgency::ActNow | Urgency::ActSoon)) => 1,
-            (Status::Healthy, None | Some(Urgency::Nothing | Urgency::Review)) => 0,
-            _ => 2,
-        }
+        let status = match (self.status, self.answer().urgency) {
+            (Status::Diagnosed, _) | (_, Some(Urgency::ActNow | Urgency::ActSoon)) => {
+                GateStatus::Failed
+            }
+            (Status::Healthy, None | Some(Urgency::Nothing | Urgency::Review)) => {
+                GateStatus::Passed
+            }
+            _ => GateStatus::Unknown,
+        };
+        status.exit_code()
     }
 
     /// One for each cause, with its effect on each group.
     fn harms(&self) -> Vec<Harm> {
         // A volume lists its own harms.
-        let causes = self.causes.iter().filter(|found| !self.volumes.tell(found));
+        let causes = self
+            .causes
+            .iter()
+            .filter(|found| !self.volumes.includes(found));
         let by_cause = grouped(causes.map(|found| {
             (
                 (
@@ -152,7 +160,8 @@ impl Investigation {
                 .with("symptom", vec![remark.text.clone()]),
             None => remark.text.clone(),
         };
-        let facts = Vec::from_iter(self.remarks_in(Role::Unexplained).map(symptom));
+        let mut facts = Vec::from_iter(self.remarks_in(Role::Unexplained).map(symptom));
+        facts.dedup();
         let words = [keys::HARM_UNEXPLAINED, keys::HEADING_CANDIDATES].map(Message::new);
         (!facts.is_empty())
             .then(|| Harm::of_log("unexplained", words, Urgency::Check, Tone::Warning, facts))
@@ -217,21 +226,20 @@ impl DiagnosedCause {
     pub(crate) fn urgency(&self) -> Urgency {
         let (found, cause) = (&self.diagnosis, self.diagnosis.cause);
         let recurrence = self.timer.and_then(|timer| timer.recurrence);
-        match self.case.map_or(cause.severity(), |case| case.severity) {
+        match Case::rank(self.case, cause) {
             _ if found.facts.has_given_up => Urgency::ActNow,
             _ if found.confidence == Confidence::Low => Urgency::Check,
             // Settings do not show that a consumer runs with them.
-            Severity::Stopped if found.events.is_empty() => Urgency::ActSoon,
-            Severity::Passing => Urgency::Check,
+            (_, Stage::Clients) if found.events.is_empty() => Urgency::ActSoon,
+            (Urgency::Check, _) => Urgency::Check,
             _ if matches!(recurrence, Some((3.., _))) => Urgency::ActNow,
-            Severity::NoCoordinator | Severity::Removal if self.has_recovered == Some(true) => {
+            (_, Stage::Brokers | Stage::Consumers) if self.has_recovered == Some(true) => {
                 Urgency::ActSoon
             }
             _ if cause == Cause::CoordinatorLoading => Urgency::Wait,
             _ if cause == Cause::UncleanShutdown => Urgency::ActSoon,
-            Severity::Removal if self.has_recovered.is_none() => Urgency::Check,
-            Severity::Rebalances if cause != Cause::RebalanceLoop => Urgency::ActSoon,
-            _ => Urgency::ActNow,
+            (_, Stage::Consumers) if self.has_recovered.is_none() => Urgency::Check,
+            (usual, _) => usual,
         }
     }
 }

@@ -164,14 +164,14 @@ pub fn remedies_of_entry(id: &str) -> Vec<Message> {
 
 /// Every remedy of a cause, for the runbook.
 #[must_use]
-pub fn remedies(cause: Cause) -> Vec<Remedy> {
+pub fn remedies(cause: Cause) -> Vec<ScopedAdvice> {
     listed(cause).into_iter().map(scoped).collect()
 }
 
 /// The [`remedies`] that a summary must show: the usual one for each system, and the cautions.
 #[doc(hidden)]
 #[must_use]
-pub fn essential_remedies(cause: Cause) -> Vec<Remedy> {
+pub fn essential_remedies(cause: Cause) -> Vec<ScopedAdvice> {
     let all = listed(cause);
     let usual = [Flavor::Kafka, Flavor::Kaas].map(|flavor| {
         let is_foreign =
@@ -225,7 +225,7 @@ fn listed(cause: Cause) -> Vec<&'static Instruction> {
 }
 
 /// An instruction in the names of its client, or else in those of the Java client.
-fn scoped(instruction: &'static Instruction) -> Remedy {
+fn scoped(instruction: &'static Instruction) -> ScopedAdvice {
     let conditions = instruction.conditions;
     let client = conditions.iter().find_map(|condition| match condition {
         Condition::Client(library) => Some(*library),
@@ -240,7 +240,7 @@ fn scoped(instruction: &'static Instruction) -> Remedy {
     let reset = Advice::Remedy(instruction).reset(&facts, &[], None);
     let text = paragraph(actions(instruction, library, &facts, target), target);
     let text = with_reset(text, reset, target);
-    Remedy { scope, text }
+    ScopedAdvice { scope, text }
 }
 
 fn actions(
@@ -321,9 +321,9 @@ pub(super) fn concept(setting: &str) -> Message {
     Message::new(keys::ADVICE_CONCEPT).with("setting", setting)
 }
 
-/// One thing to do about a cause.
+/// One thing to do about a cause, as the runbook lists it for every client.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Remedy {
+pub struct ScopedAdvice {
     /// The client library, protocol and system that it is limited to.
     pub scope: Vec<&'static str>,
     /// The instruction.

@@ -1,6 +1,7 @@
 //! The causes of incidents.
 
-use orrery_analysis::answer::Target;
+use orrery_analysis::answer::{System, Target};
+use orrery_analysis::registry::Kind;
 use orrery_model::base::messages::Message;
 use orrery_scenario::Flavor;
 use serde::Serialize;
@@ -8,7 +9,7 @@ use strum::{IntoStaticStr, VariantArray};
 
 use super::Facts;
 use super::advice::about;
-use super::catalogue::{Severity, confirmation, entry};
+use super::catalogue::{confirmation, entry};
 
 /// The root cause of an incident. Up to `DuplicateMemberId`, the commonest come first.
 #[derive(
@@ -82,7 +83,7 @@ pub enum Cause {
 impl Cause {
     /// What its remedies achieve.
     pub(crate) fn repair(self) -> Message {
-        entry(self).repair.into()
+        self.kind().repair()
     }
 
     /// Every cause, in order.
@@ -97,13 +98,13 @@ impl Cause {
     /// A one-line title.
     #[must_use]
     pub fn title(self) -> Message {
-        Message::new(entry(self).title)
+        self.kind().label()
     }
 
     /// What happens, and its effect on the group.
     #[must_use]
     pub fn explanation(self) -> Message {
-        Message::new(entry(self).explanation)
+        self.kind().explanation()
     }
 
     /// What confirms it, and where to look.
@@ -126,7 +127,9 @@ impl Cause {
     /// Whether the cause can occur in this system.
     #[must_use]
     pub fn applies_to(self, flavor: Flavor) -> bool {
-        entry(self).only_in.is_none_or(|only| only == flavor)
+        self.kind()
+            .system
+            .is_none_or(|only| (only == System::Kaas) == (flavor == Flavor::Kaas))
     }
 
     /// What logs, exceptions and admin tools show. One text can have several causes.
@@ -135,7 +138,8 @@ impl Cause {
         entry(self).error_texts
     }
 
-    pub(crate) const fn severity(self) -> Severity {
-        entry(self).severity
+    /// Its row in the registry.
+    pub const fn kind(self) -> &'static Kind {
+        &entry(self).kind
     }
 }

@@ -32,10 +32,10 @@ pub(crate) use self::advice::{Advice, about, with_reset};
 pub(crate) use self::catalogue::{Case, Ending, STATEMENTS};
 pub(crate) use self::instruction::{Purpose, Tool};
 pub use crate::released::replay::{FixedReplay, Replay, replay};
-pub use advice::{Remedy, advice, remedies};
+pub use advice::{ScopedAdvice, advice, remedies};
 #[doc(hidden)]
 pub use advice::{essential_remedies, remedies_of_entry};
-pub(crate) use catalogue::Severity;
+
 pub use cause::Cause;
 #[doc(hidden)]
 pub use comparison::costs;

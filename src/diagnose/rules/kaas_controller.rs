@@ -13,7 +13,7 @@ const STOP_MS: i64 = 10 * SECOND;
 /// A broker reads assignment.json again within this time.
 const REREAD_MS: i64 = 10 * SECOND;
 /// A new controller has written its assignment within this time.
-const FAILOVER_MS: i64 = 30 * SECOND;
+pub(super) const FAILOVER_MS: i64 = 30 * SECOND;
 
 pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     let brokers =

@@ -3,11 +3,12 @@
 use orrery_input::log::{Kind, Signal};
 
 use super::common::{MINUTE, STALL_MS, removes_member};
+use super::kaas_controller::FAILOVER_MS;
 use crate::Confidence;
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
 use crate::incident::{Ending, STATEMENTS};
-use crate::timeline::Entry;
+use crate::timeline::{Entry, span};
 
 /// Lines that are further apart than this show separate faults.
 const REPETITION_MS: i64 = 30 * MINUTE;
@@ -74,7 +75,12 @@ fn has_passed(lines: &[Entry<'_>], ending: Ending, cluster: &Cluster<'_>) -> boo
         })
     };
     match ending {
-        Ending::NotRepeated => lines.is_sorted_by(|one, next| next.at - one.at > REPETITION_MS),
+        // Brokers that take the Lease together in one election lose it too.
+        Ending::NotRepeated => lines
+            .chunk_by(|one, next| next.at - one.at <= REPETITION_MS)
+            .all(|run| {
+                run.len() == 1 || span(run) <= FAILOVER_MS && is_followed(Kind::Published, 0)
+            }),
         Ending::FollowedBy(kind) => is_followed(kind, 0),
         Ending::NextController => {
             is_followed(Kind::Elected, ELECTION_MS)

@@ -14,6 +14,7 @@
 
 mod answers;
 mod application;
+mod combined;
 mod coverage;
 mod errors;
 mod evidence;

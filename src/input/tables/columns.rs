@@ -162,7 +162,7 @@ impl Header {
             CoordinatorId => broker_id(cell).is_some(),
             State => STATES.contains(&cell),
             Type => ["Classic", "Consumer", "Share", "Streams", "Unknown"].contains(&cell),
-            Committed | End | Lag | Epoch | Number => {
+            Committed | End | Lag | Epoch | Number | Column::Start => {
                 matches!(cell, "-" | "unknown") || whole_number(cell).is_some()
             }
             Topic | Host | Other => !cell.is_empty() && !cell.contains(char::is_whitespace),
@@ -176,7 +176,10 @@ impl Header {
         let lags = offsets.zip(row.number(Column::Lag));
         if lags.is_some_and(|((end, committed), lag)| {
             committed >= 0 && (0..end.saturating_sub(committed)).contains(&lag)
-        }) && row.cell(Column::Number).is_none()
+        }) && row
+            .cell(Column::Number)
+            .or(row.cell(Column::Start))
+            .is_none()
         {
             return false;
         }

@@ -74,6 +74,8 @@ pub struct Offset {
     pub partition: Option<(Arc<str>, u32)>,
     /// The committed offset.
     pub committed: Option<u64>,
+    /// The log start offset, which only rpk prints.
+    pub start: Option<u64>,
     /// The log end offset.
     pub end: Option<u64>,
     /// The lag in records; `None` without a committed offset.
@@ -349,6 +351,7 @@ impl Group {
                 .map(|name| shared(name, topic))
                 .zip(row.count(Column::Partition)),
             committed,
+            start: offset(Column::Start),
             end,
             lag: lag.filter(|_| has_commit),
             member: member.map(|id| shared(id, above.and_then(|row| row.member.as_ref()))),

@@ -45,6 +45,8 @@ pub(super) enum Column {
     Number,
     /// Why rpk could not read an offset.
     Error,
+    /// The log start offset, which only rpk prints.
+    Start,
     Other,
 }
 
@@ -60,6 +62,7 @@ impl Column {
             "PARTITION" | "Pid" => Self::Partition,
             "CURRENT-OFFSET" | "Offset" => Self::Committed,
             "LOG-END-OFFSET" | "logSize" => Self::End,
+            "LOG-START-OFFSET" => Self::Start,
             "LAG" | "Lag" => Self::Lag,
             "CONSUMER-ID" | "MEMBER-ID" | "OWNER" | "Owner" | "CONSUMER" => Self::Member,
             "GROUP-INSTANCE-ID" | "INSTANCE-ID" | "INSTANCE" => Self::Instance,
@@ -178,7 +181,9 @@ impl Header {
     /// Why a header has no layout. Kafka's tool prints the committed offset before any other.
     pub fn refusal(&self) -> Message {
         Message::new(
-            match self.has(Column::Number) && !self.has(Column::Committed) {
+            match (self.has(Column::Number) || self.has(Column::Start))
+                && !self.has(Column::Committed)
+            {
                 true => keys::TABLES_OTHER_OFFSETS,
                 false => keys::TABLES_HEADER,
             },

@@ -170,7 +170,11 @@ impl Tables {
         let first = files.first().map(|file| Location::start_of(&file.label));
         let paths = Vec::from_iter(files.iter().map(|file| file.path.as_str()));
         let (mut part_times, mut missing_error) = (BTreeMap::new(), None);
-        for file in files.iter().filter(|file| is_manifest(&file.path)) {
+        let mut manifests = files.iter().filter(|file| is_manifest(&file.path));
+        if let Some(file) = manifests.next() {
+            if let Some(second) = manifests.next() {
+                return Err(Location::start_of(&second.label).error(keys::MANIFEST_SECOND.into()));
+            }
             let refused = |reason| Location::start_of(&file.label).error(reason);
             let manifest = Manifest::parse(&file.text).map_err(refused)?;
             part_times.extend(manifest.locate(&file.path, &paths).map_err(refused)?);

@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::evidence::coverage::{Conclusion, Coverage};
+use orrery_analysis::evidence::coverage::Coverage;
+use orrery_analysis::judge::GateStatus;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::duration::tenths;
 use orrery_model::base::json::{quoted, shortened};
@@ -127,17 +128,17 @@ impl Observer {
         };
         let (status, exit_code, headline) = match coverage.conclude(failure.is_some()) {
             _ if conditions.is_empty() => (Status::Passed, 0, keys::LAB_VERDICT_UNCHECKED.into()),
-            Conclusion::Failed => (
+            GateStatus::Failed => (
                 Status::Failed,
                 1,
                 because(keys::LAB_VERDICT_FAILED, failure.as_ref()),
             ),
-            Conclusion::Unknown => (
+            GateStatus::Unknown => (
                 Status::Unknown,
                 2,
                 because(keys::LAB_VERDICT_UNKNOWN, coverage.missing.first()),
             ),
-            Conclusion::Passed(_) => (Status::Passed, 0, keys::LAB_VERDICT_PASSED.into()),
+            GateStatus::Passed => (Status::Passed, 0, keys::LAB_VERDICT_PASSED.into()),
         };
         Report {
             status,

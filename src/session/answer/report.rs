@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use orrery_analysis::answer::{Answer, Tone, Worse};
-use orrery_analysis::gate::GateStatus;
+use orrery_analysis::judge::GateStatus;
 use orrery_analysis::wording::counted;
 use orrery_input::volume::Gap;
 use orrery_model::base::cast::u64_of;
@@ -13,8 +13,7 @@ use orrery_model::client::State;
 use orrery_model::protocol::api::consumer_group::MemberState;
 use orrery_model::protocol::event::Event;
 use orrery_model::sim::Simulation;
-use orrery_scenario::Flavor;
-use orrery_scenario::{Interpreter, RunReport, Scenario};
+use orrery_scenario::{Flavor, Interpreter, RunReport, Scenario};
 
 use super::harm::{Harm, Harms, SwitchedOff};
 use super::limit::qualify;

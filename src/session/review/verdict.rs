@@ -2,7 +2,7 @@
 
 use orrery_analysis::answer::{Answer, Tone, sentence};
 use orrery_analysis::evidence::coverage::Coverage;
-use orrery_analysis::gate::Gate;
+use orrery_analysis::judge::Gate;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::design::OffsetsLoad;

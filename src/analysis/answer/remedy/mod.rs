@@ -69,7 +69,7 @@ pub enum Remedy<'a> {
     // Brokers
     CheckPods,
     CheckBroker(&'a str),
-    CheckBrokers(&'a [String]),
+    CheckSuspects(Vec<&'a str>),
     CheckListener(u32),
     CheckInactiveBroker,
     CheckAllBrokers,
@@ -95,7 +95,7 @@ pub enum Remedy<'a> {
 
     // Rollouts
     AwaitRollout,
-    AwaitRolloutAndPlan,
+
     PauseRollout(&'a Rollout),
     /// Resumes the rollout with the `partition` that the `StatefulSet` had before the pause.
     ResumeRollout(u32),
@@ -129,8 +129,8 @@ pub enum Remedy<'a> {
     // Files of kaas
     /// Comes before anything that can move a group in kaas.
     SaveOffsets,
-    RepairOffsets(&'a [&'a OffsetsRepair]),
-    RepairProducerIds(&'a [&'a String]),
+    RepairOffsets(&'a [OffsetsRepair]),
+    RepairProducerIds(&'a [String]),
 
     // Clients
     StopConsumers(&'a [String]),
@@ -217,7 +217,7 @@ impl Remedy<'_> {
             Self::CheckListener(id) => Step::new(
                 Message::new(keys::WORSE_DO_CHECK_LISTENER).with("broker", id.to_string()),
             ),
-            Self::CheckBrokers(ids) => {
+            Self::CheckSuspects(ids) => {
                 Step::new(Message::new(keys::GATE_FROZEN_BROKERS).with("items", ids.join(", ")))
             }
             Self::CheckInactiveBroker => run(keys::PLAN_DO_FIND_BROKER, Command::Analyze),
@@ -272,7 +272,7 @@ impl Remedy<'_> {
             Self::AcceptDowntime => Step::new(keys::PLAN_DO_ACCEPT_DOWNTIME),
 
             Self::AwaitRollout => run(keys::WORSE_DO_AWAIT_ROLLOUT, Command::AwaitRollout),
-            Self::AwaitRolloutAndPlan => run(keys::PLAN_DO_AWAIT_ROLLOUT, Command::AwaitRollout),
+
             Self::PauseRollout(rollout) => {
                 let ordinal = rollout.partition.unwrap_or_default();
                 Step::new(Message::new(keys::WORSE_DO_PAUSE).with("ordinal", ordinal))
@@ -406,7 +406,7 @@ fn reassign(text: Message) -> Step {
         .running(Command::Reassign(Vec::new()))
 }
 
-fn repair_offsets(repairs: &[&OffsetsRepair]) -> Step {
+fn repair_offsets(repairs: &[OffsetsRepair]) -> Step {
     let ids = repairs.iter().map(|(id, _)| id);
     let mut step = Step::for_groups(keys::PLAN_DO_REPAIR_OFFSETS, ids);
     let edits = repairs.iter().filter_map(|(id, fix)| {

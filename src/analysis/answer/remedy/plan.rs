@@ -19,12 +19,11 @@ impl Remedy<'_> {
             | Self::OrLowerMinIsr
             | Self::MoveReplicas => keys::PLAN_HEADING_REPLICAS,
             Self::CompleteInput
-            | Self::CheckBrokers(_)
+            | Self::CheckSuspects(_)
             | Self::CheckInactiveBroker
             | Self::CheckAllBrokers
             | Self::ResolveErrors(_)
-            | Self::ResolveHold
-            | Self::AwaitRolloutAndPlan => keys::PLAN_HEADING_CHECK,
+            | Self::ResolveHold => keys::PLAN_HEADING_CHECK,
             Self::PlanAgain(_) => keys::PLAN_HEADING_AGAIN,
             _ => return self.step().under(keys::PLAN_HEADING_RUN).routine(),
         })

@@ -1,4 +1,4 @@
-//! What a group did before the step, between the earlier copy and the first one.
+//! What a group did before the step, between the earlier snapshot and the first one.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -13,7 +13,7 @@ use crate::evidence::changes::progress::{
 /// How a group consumed a partition before the step.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Pace {
-    /// It kept up, or the copies do not show otherwise.
+    /// It kept up, or the snapshots do not show otherwise.
     Current,
     /// It committed, with a lag too old for a rare commit to explain it.
     Behind,
@@ -22,7 +22,7 @@ pub enum Pace {
 }
 
 impl Pace {
-    /// `pair` is the group in the earlier and in the first copy.
+    /// `pair` is the group in the earlier and in the first snapshot.
     pub(crate) fn of(change: &Change<'_>, pair: &GroupPair<'_>) -> Self {
         let is_old = change.flow().is_old(pair.interval_ms);
         let is_overdue = pair.interval_ms.is_some_and(|ms| ms >= COMMIT_MS_MAX);
@@ -44,7 +44,7 @@ impl Pace {
     }
 }
 
-/// The partitions of one group that were not current. It is empty without an earlier copy.
+/// The partitions of one group that were not current. It is empty without an earlier snapshot.
 #[derive(Default)]
 pub struct Baseline<'g> {
     /// The pace of each partition, and the number of records that the group consumed from it.

@@ -80,7 +80,7 @@ pub fn of_views(
 
 /// The Kafka brokers that are no longer in sync for any partition, or no longer lead an offsets partition.
 ///
-/// If the second copy describes only some topics, a broker that leads nothing counts as not back, because its other replicas
+/// If the second snapshot describes only some topics, a broker that leads nothing counts as not back, because its other replicas
 /// may still be catching up. If it `shows_all_topics`, such a broker is no problem, and is returned in the second list.
 pub fn of_tables(
     tables @ [before, after]: [&Tables; 2],

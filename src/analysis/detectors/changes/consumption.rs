@@ -24,7 +24,7 @@
 //!   1,200 in 120 s, a lag of 750 records is one of 75 s.
 //! - An owner is *silent* in a partition if the first table shows it there, and that committed offset has not advanced.
 //! - A *backlog* is a lag in the first table of over 100 records and over 120 s, or 300 s with a silent owner.
-//!   It is *known*, at any size, if an [earlier copy](Baseline) shows that the group was behind or had stopped.
+//!   It is *known*, at any size, if an [earlier snapshot](Baseline) shows that the group was behind or had stopped.
 //! - A lag has *grown* if it was no backlog, and rose by at least 20 records to at least 100, or to any
 //!   number with a silent owner. This is tested for each partition, then for the sum of each member's
 //!   partitions, then for the sum of all.
@@ -309,7 +309,7 @@ struct Topic<'c> {
     known: Vec<&'c Change<'c>>,
     /// The records in each new or formerly empty partition without a committed offset.
     uncommitted: BTreeMap<u32, u64>,
-    /// Whether a member owned a partition in `behind` whose backlog no earlier copy confirms.
+    /// Whether a member owned a partition in `behind` whose backlog no earlier snapshot confirms.
     has_unknown_pace: bool,
     /// Whether the group has no offset in any topic, as if it stored them elsewhere.
     never_commits: bool,

@@ -1,4 +1,4 @@
-//! Tells the second copy's new findings from those that the first copy had too.
+//! Tells the second snapshot's new findings from those that the first snapshot had too.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -7,14 +7,9 @@ use orrery_input::tables::Tables;
 use orrery_input::volume::{Gap, Volume};
 
 use crate::detectors::changes::TableFacts;
-use crate::detectors::kafka::checks::remaining;
-use crate::detectors::kafka::{controllers, replication};
-use crate::evidence::replicas::Replicas;
-use crate::ignore::{Field, Ignore, Subject, entries};
+use crate::ignore::{Field, Subject, entries};
 use crate::problem::{Problem, Standing};
-use crate::registry::{self, Kind};
-use crate::volume::Severity;
-use crate::volume::report::LazyReport;
+use crate::registry::{self, Kind, Severity};
 
 /// The findings about the replicas of an offsets partition, worst first. A change to a milder one is not a new problem.
 const OF_REPLICAS: [&Kind; 4] = [
@@ -55,8 +50,8 @@ pub fn lasting_subjects(problems: &[Problem]) -> impl Iterator<Item = Subject> {
     findings.flat_map(Problem::subjects)
 }
 
-/// A finding is no harm of the step if a copy from before the first has shown it.
-pub fn excuse(findings: &mut [Problem], former: &BTreeSet<Subject>) {
+/// A finding is no harm of the step if a snapshot from before the first has shown it.
+pub fn mark_known(findings: &mut [Problem], former: &BTreeSet<Subject>) {
     for problem in findings.iter_mut().filter(|one| {
         one.subjects()
             .iter()
@@ -82,17 +77,17 @@ pub fn lagging_groups(findings: &[Problem]) -> BTreeSet<String> {
         .collect()
 }
 
-/// The errors and warnings of the second volume. Two copies show better than a finding that a broker has become silent.
-pub fn of_volumes(copies: [(&Volume, &LazyReport); 2]) -> Vec<Problem> {
-    // `brokers.rs` reports a broker that is not back.
-    let is_compared = |kind: &Kind| kind.severity != Severity::Info && !kind.is_of_pod();
-    let [old, new] = copies.map(|(volume, report)| report.findings_of(volume, is_compared));
-    let old = BTreeSet::from_iter(old.flat_map(|finding| finding.subjects()));
+/// The errors and warnings of the second volume. Two snapshots show better than a finding that a broker has become silent.
+pub fn of_volumes(volumes: [&Volume; 2], old: &[Problem], new: Vec<Problem>) -> Vec<Problem> {
+    let old = BTreeSet::from_iter(old.iter().flat_map(Problem::subjects));
+    let new = new
+        .into_iter()
+        .filter(|one| one.kind.severity != Severity::Info);
     let mut problems = Vec::from_iter(new.map(|finding| compare(finding, &old)));
     problems.retain(|problem| problem.standing == Standing::Known || !problem.is_about_activity());
-    // The gate names the damage of a copy. A finding may be new only because that copy lacks a file.
+    // The gate names the damage of a snapshot. A finding may be new only because that snapshot lacks a file.
     let [is_old_damaged, is_new_damaged] =
-        copies.map(|(volume, _)| volume.gaps().iter().any(Gap::is_damage));
+        volumes.map(|volume| volume.gaps().iter().any(Gap::is_damage));
     problems.retain(|problem| {
         let is_of_gap = |kind: &Kind| {
             [
@@ -128,21 +123,25 @@ pub fn drop_offsets_of(topics: &BTreeSet<Arc<str>>, findings: &mut Vec<Problem>)
 }
 
 /// The errors and warnings of the second tables, without the new ones that an `absent` broker explains.
-pub fn of_tables(facts: TableFacts<'_>, absent: &[Problem]) -> Vec<Problem> {
-    let ([before, after], [judged_before, judged_after]) = (facts.whole, facts.judged);
-    let findings = |whole, judged| {
-        let findings = remaining(whole, judged, &mut Ignore::default()).into_iter();
-        findings.filter(|finding| finding.kind.severity != Severity::Info)
-    };
-    let old =
-        BTreeSet::from_iter(findings(before, judged_before).flat_map(|finding| implied(&finding)));
+pub fn of_tables(
+    facts: TableFacts<'_>,
+    old: &[Problem],
+    new: Vec<Problem>,
+    absent: &[Problem],
+) -> Vec<Problem> {
+    let ([_, after], [old_extras, new_extras]) = (facts.whole, facts.extras);
+    let old = BTreeSet::from_iter(old.iter().flat_map(implied));
     let is_explained = |subject: &Subject| {
         let mut absent = absent.iter().flat_map(Problem::subjects);
         let broker = subject.get(Field::Broker);
         absent.any(|absent| broker.is_none() || absent.get(Field::Broker) == broker)
     };
     let mut problems = Vec::new();
-    for finding in findings(after, judged_after) {
+    // `replicas.rs` compares the replicas of other topics broker by broker.
+    for finding in new
+        .into_iter()
+        .filter(|one| one.kind.severity != Severity::Info && one.kind != registry::UNDER_REPLICATED)
+    {
         let kind = finding.kind;
         // Groups are skewed by chance, and leaders after any restart, until the next preferred election.
         let is_expected = kind.is_like(registry::COORDINATORS_SKEWED)
@@ -150,8 +149,18 @@ pub fn of_tables(facts: TableFacts<'_>, absent: &[Problem]) -> Vec<Problem> {
                 || facts.shows_all_topics() && !has_preferred_leaders(after));
         let mut problem = compare(finding, &old);
         if problem.standing == Standing::Worse {
-            if OF_LAG.contains(&kind) || is_expected {
+            // `logs.rs` finds the records that were deleted unread, unless only the rows of rpk show where the logs start.
+            if OF_LAG.contains(&kind)
+                || is_expected
+                || kind == registry::OFFSET_BEFORE_START && !new_extras.log_starts.is_empty()
+            {
                 continue;
+            }
+            // If the first snapshot does not show the controllers, they may have been down before.
+            if old_extras.quorum.is_none()
+                && [registry::QUORUM_LOST, registry::CONTROLLER_BEHIND].contains(&kind)
+            {
+                problem.doubt();
             }
             if kind == registry::OFFSETS_UNDER_REPLICATED
                 || kind.is_like(registry::COORDINATORS_SKEWED)
@@ -160,8 +169,13 @@ pub fn of_tables(facts: TableFacts<'_>, absent: &[Problem]) -> Vec<Problem> {
                     .subjects_mut()
                     .retain(|subject| !is_explained(subject));
             }
-            // With an earlier copy, the progress of any group shows whether its rebalance does harm.
-            if kind == registry::IDLE_MEMBERS
+            // With an earlier snapshot, the progress of any group shows whether its rebalance does harm.
+            if [
+                registry::IDLE_MEMBERS,
+                registry::REASSIGNMENT_RUNNING,
+                registry::DANGEROUS_SETTING,
+            ]
+            .contains(&kind)
                 || kind == registry::GROUP_REBALANCING && facts.earlier.is_some()
                 || kind.is_like(registry::COORDINATORS_SKEWED) && has_preferred_leaders(after)
             {
@@ -171,41 +185,6 @@ pub fn of_tables(facts: TableFacts<'_>, absent: &[Problem]) -> Vec<Problem> {
         if !problem.subjects().is_empty() {
             problems.push(problem);
         }
-    }
-    problems
-}
-
-/// The partitions of other topics that are offline or refuse writes. A new reassignment is only a change.
-pub fn of_topics(
-    facts: TableFacts<'_>,
-    [old, new]: [&Replicas; 2],
-    ignore: &mut Ignore,
-) -> Vec<Problem> {
-    let [before, after] = facts.judged;
-    let old = replication::of_topics(before, old, &mut Ignore::default());
-    let old = BTreeSet::from_iter(old.iter().flat_map(implied));
-    let mut new = replication::of_topics(after, new, ignore);
-    new.retain(|finding| finding.kind != registry::UNDER_REPLICATED);
-    let problem = |finding: Problem| {
-        let is_reassignment = finding.kind == registry::REASSIGNMENT_RUNNING;
-        let mut problem = compare(finding, &old);
-        if is_reassignment {
-            problem.standing = problem.standing.max(Standing::Changed);
-        }
-        problem
-    };
-    new.into_iter().map(problem).collect()
-}
-
-/// The controllers that are down or behind. If the first copy does not show them, they may have been so before.
-pub fn of_controllers(facts: TableFacts<'_>, ignore: &mut Ignore) -> Vec<Problem> {
-    let [before, after] = facts.extras;
-    let old = controllers::findings(before, &mut Ignore::default());
-    let old = BTreeSet::from_iter(old.iter().flat_map(Problem::subjects));
-    let new = controllers::findings(after, ignore).into_iter();
-    let mut problems = Vec::from_iter(new.map(|finding| compare(finding, &old)));
-    for problem in problems.iter_mut().filter(|_| before.quorum.is_none()) {
-        problem.standing = problem.standing.max(Standing::Unknown);
     }
     problems
 }

@@ -1,4 +1,4 @@
-//! Finds the outages of a step that have ended, and the stretches without evidence. An outage that lasts is a finding of the last copy.
+//! Finds the outages of a step that have ended, and the stretches without evidence. An outage that lasts is a finding of the last snapshot.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -13,14 +13,15 @@ use crate::answer::System;
 use crate::detectors::changes::{TableFacts, places};
 use crate::evidence::changes::gaps::Sign;
 use crate::evidence::changes::interruptions::{Interruption, Interruptions};
-use crate::evidence::controllers::{Controllers, is_quorum_lost};
+use crate::evidence::controllers::{Controllers, METADATA_TOPIC, is_quorum_lost};
 use crate::evidence::replicas::{Replicas, State};
+use crate::ignore::Field;
 use crate::keys;
 use crate::problem::{Problem, Standing};
 use crate::registry::{self, Kind};
 use crate::wording::{listed, listed_partitions, utc_time};
 
-/// `restarted` has the brokers with a sign of a restart in the last copy.
+/// `restarted` has the brokers with a sign of a restart in the last snapshot.
 pub fn problems(
     facts: TableFacts<'_>,
     [first, last]: [&Replicas; 2],
@@ -100,6 +101,7 @@ fn interrupted_quorum(interruption: Interruption) -> Problem {
         status_of(interruption),
         keys::WORSE_QUORUM_SUSPECTED,
     )
+    .about_each(Field::Topic, [METADATA_TOPIC])
     .repaired_by(registry::CONTROLLER_BEHIND.step_templates());
     accepted_as(
         match interruption {

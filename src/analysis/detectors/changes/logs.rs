@@ -125,7 +125,7 @@ pub fn deleted_records(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
     })
 }
 
-/// The limit of a pass if a group had a backlog, and the copies do not show whether that was deleted.
+/// The limit of a pass if a group had a backlog, and the snapshots do not show whether that was deleted.
 pub fn unseen_deletions(facts: TableFacts<'_>) -> Option<Message> {
     let [before, _] = facts.judged;
     let mut rows = before.groups.values().flat_map(|group| &group.offsets);

@@ -23,7 +23,6 @@ mod traffic;
 mod volumes;
 
 use std::collections::BTreeSet;
-use std::rc::Rc;
 use std::sync::Arc;
 
 use orrery_input::copy::{Extras, Rollout};
@@ -36,12 +35,12 @@ use crate::answer::sentence;
 use crate::evidence::changes::counters::Counters;
 use crate::evidence::changes::deletions::Deletions;
 use crate::evidence::changes::gaps::Gaps;
+use crate::evidence::changes::history::OffsetHistory;
 use crate::evidence::changes::interruptions::Interruptions;
 use crate::evidence::changes::offsets::{OffsetDiff, by_topic};
 use crate::evidence::changes::tables::TableChanges;
 use crate::evidence::changes::trend::GroupLag;
 use crate::evidence::coverage::Coverage;
-use crate::gate::Gate;
 use crate::ignore::{Field, Ignore, Subject, entries};
 use crate::keys;
 use crate::problem::{Detail, Problem, Standing};
@@ -50,14 +49,12 @@ use crate::registry::{self, Kind};
 use crate::wording::listed_groups;
 
 pub use self::consumption::Consumption;
+pub use self::volumes::Wording;
 
 /// If a problem is in more topics than this, one entry of `--ignore` stands for all.
 const TOPICS_NAMED_MAX: usize = 5;
 
-/// A gate's reasons name at most this many problems of each status.
-const REASONS_MAX: usize = 20;
-
-/// The result of the condition `worse`: the problems of the second copy, and what the copies do not show.
+/// The result of the condition `worse`: the problems of the second snapshot, and what the snapshots do not show.
 #[derive(Default)]
 pub struct Regressions {
     /// The problems that are not exempt, worst first.
@@ -68,13 +65,13 @@ pub struct Regressions {
     pub limits: Vec<Message>,
     /// The parts of the cluster that a pass does not cover. These sentences have no names.
     pub unseen: Vec<Message>,
-    /// The pseudonyms for the names in `problems`. Tables need none: they are redacted beforehand.
-    pub redaction: Option<Rc<Redaction>>,
-    /// Whether the second copy shows all replicas of all topics in sync.
+    /// Whether the names in `problems` were replaced. Tables are redacted beforehand.
+    pub is_redacted: bool,
+    /// Whether the second snapshot shows all replicas of all topics in sync.
     pub is_in_sync: bool,
     /// The Kafka brokers that are in sync but have lost their leadership, as after any restart.
     pub followers: Vec<u32>,
-    /// Whether the copies are too close to show a group that has stopped.
+    /// Whether the snapshots are too close to show a group that has stopped.
     pub is_too_early: bool,
 }
 
@@ -138,15 +135,12 @@ impl Regressions {
             .filter(move |problem| problem.standing == status)
     }
 
-    pub fn gate(&self) -> Gate {
-        let texts = |status| {
-            let problems = self.with(status).take(REASONS_MAX);
-            problems.map(|problem| self.redacted(problem.cited()))
-        };
-        let mut coverage = self.coverage.clone();
-        coverage.missing.extend(texts(Standing::Unknown));
-        coverage.assumed.extend_from_slice(&self.limits);
-        Gate::new(texts(Standing::Worse).collect(), coverage)
+    /// The coverage, with the limits among its assumptions.
+    pub fn whole_coverage(&self) -> Coverage {
+        Coverage {
+            assumed: [&*self.coverage.assumed, &self.limits].concat(),
+            ..self.coverage.clone()
+        }
     }
 
     /// Whether nothing but running consumers keeps a step from starting.
@@ -183,31 +177,21 @@ impl Regressions {
         let report = |problem: &Problem| ProblemReport {
             status: problem.standing,
             code: problem.kind.name,
-            text: self.redacted(problem.cited()),
+            text: problem.cited(),
             ignore: entries(&problem.subjects()),
         };
         self.problems.iter().map(report).collect()
     }
 
-    pub fn redact(&mut self, redaction: &Rc<Redaction>) {
+    pub fn redact(&mut self, redaction: &Redaction) {
         for message in self.coverage.missing.iter_mut().chain(&mut self.limits) {
             redaction.message(message);
         }
-        // A list of changes would name their subjects.
         for problem in &mut self.problems {
-            if problem.standing == Standing::Changed {
-                problem.subjects_mut().clear();
-            }
+            redaction.finding(problem);
+            problem.subjects_mut().clear();
         }
-        self.redaction = Some(redaction.clone());
-    }
-
-    /// Every message about a problem must pass through here before it is shown.
-    pub fn redacted(&self, mut message: Message) -> Message {
-        if let Some(redaction) = &self.redaction {
-            redaction.message(&mut message);
-        }
-        message
+        self.is_redacted = true;
     }
 }
 
@@ -231,7 +215,7 @@ pub struct TableFacts<'a> {
     pub is_guarded: bool,
 }
 impl TableFacts<'_> {
-    /// Whether the second copy shows the under-replicated partitions of all topics.
+    /// Whether the second snapshot shows the under-replicated partitions of all topics.
     pub const fn shows_all_topics(&self) -> bool {
         let [_, after] = self.extras;
         after.under_replicated.is_some()
@@ -306,4 +290,13 @@ fn places(partitions: &BTreeSet<(Arc<str>, u32)>) -> impl Iterator<Item = Subjec
     partitions
         .iter()
         .map(|(topic, index)| Subject::partition(topic, *index).naming_partition())
+}
+
+/// The [`Evidence`](crate::evidence::Evidence) of one system: volumes, or sets of tables.
+#[derive(Clone, Copy)]
+pub struct Inputs<'a, T> {
+    pub earlier: Option<(&'a T, &'a Extras)>,
+    pub pair: [&'a T; 2],
+    pub extras: [&'a Extras; 2],
+    pub history: Option<&'a OffsetHistory>,
 }

@@ -8,7 +8,7 @@ use orrery_model::base::cast::u32_of;
 use crate::answer::{Assigned, Remedy};
 use crate::detectors::changes::{TOPICS_NAMED_MAX, TableFacts};
 use crate::detectors::kafka::replication::{subject_of_replica, subject_of_replicas};
-use crate::evidence::replicas::{Partition, Replicas, missing};
+use crate::evidence::replicas::{Partition, Replicas};
 use crate::ignore::{Field, Ignore, Subject};
 use crate::problem::{Detail, Problem, Standing};
 use crate::wording::listed_partitions;
@@ -134,6 +134,6 @@ fn lagging(replicas: &Replicas) -> BTreeSet<(u32, &Arc<str>, u32)> {
         .iter()
         .filter(|one| !one.holds_offsets());
     others
-        .flat_map(|one| missing(&one.row).map(|id| (*id, &one.topic, one.row.index)))
+        .flat_map(|one| one.out_of_sync().map(|id| (*id, &one.topic, one.row.index)))
         .collect()
 }

@@ -3,7 +3,7 @@
 //! A frozen broker stays listed as alive, so the only sign is that its groups stop committing. [`Commits::of`] collects when
 //! each group committed. A broker that [is silent](is_silent) then gets the first of these [statuses](Commits::status):
 //!
-//! 1. The gate cannot tell if the first copy has no reliable time, and none of the broker's groups has committed since.
+//! 1. The gate cannot tell if the first snapshot has no reliable time, and none of the broker's groups has committed since.
 //! 2. It fails if two or more of the broker's groups were active.
 //! 3. It fails if one was, and the active groups of the other brokers have all stopped too.
 //! 4. It cannot tell if one group was certainly active, because that may be a job that has finished.
@@ -20,8 +20,7 @@ use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
 
 use crate::answer::Remedy;
-use crate::detectors::changes::change;
-use crate::difference::Inputs;
+use crate::detectors::changes::{Inputs, change};
 use crate::evidence::changes::offsets::OffsetDiff;
 use crate::evidence::changes::progress::COMMIT_MS_MAX;
 use crate::evidence::clock::Clock;
@@ -33,30 +32,30 @@ use crate::{keys, registry};
 /// Hardly any step of a rollout takes longer than this.
 const STEP_MS_MAX: i64 = 900_000;
 
-/// The groups of one broker in the second copy.
+/// The groups of one broker in the second snapshot.
 #[derive(Default)]
 struct Activity<'v> {
     last_write_ms: Option<i64>,
-    /// The groups that were committing when the first copy was taken, or have since.
+    /// The groups that were committing when the first snapshot was taken, or have since.
     active: Vec<&'v str>,
     has_advanced: bool,
 }
 
-/// What the copies show of the groups' commits.
+/// What the snapshots show of the groups' commits.
 #[derive(Default)]
 struct Commits<'v> {
     brokers: BTreeMap<&'v str, Activity<'v>>,
-    /// The groups that had stopped committing by the earlier copy, and those that have stopped since.
+    /// The groups that had stopped committing by the earlier snapshot, and those that have stopped since.
     stopped_before: Vec<&'v str>,
     stopped: Vec<&'v str>,
-    /// The time of the second copy.
+    /// The time of the second snapshot.
     now_ms: i64,
-    /// Whether any group has committed shortly before the second copy.
+    /// Whether any group has committed shortly before the second snapshot.
     has_writer: bool,
-    /// Whether the time of the first copy is reliable. Without a manifest it is that of the last write, which in an idle
-    /// cluster is long before the copy.
+    /// Whether the time of the first snapshot is reliable. Without a manifest it is that of the last write, which in an idle
+    /// cluster is long before the snapshot.
     is_dated: bool,
-    /// Whether a recent commit in the first copy proves activity. A copy that is dated by its last write always has one.
+    /// Whether a recent commit in the first snapshot proves activity. A snapshot that is dated by its last write always has one.
     shows_activity: bool,
 }
 
@@ -213,7 +212,7 @@ fn is_recent(written_ms: Option<i64>, at_ms: i64) -> bool {
     written_ms.is_some_and(|ms| at_ms.saturating_sub(ms) < COMMIT_MS_MAX.cast_signed())
 }
 
-/// Whether the broker's pod is Ready in the second copy.
+/// Whether the broker's pod is Ready in the second snapshot.
 fn is_ready(inputs: &Inputs<'_, Volume>, broker: &str) -> bool {
     let [_, after] = inputs.extras;
     after.is_ready(broker) == Some(true)

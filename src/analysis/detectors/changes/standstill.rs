@@ -26,7 +26,7 @@ const FAILED_MIN: u64 = 50;
 /// Two partitions keep step if their advances differ by at most a tenth.
 const STEP: u64 = 10;
 
-/// How far a copy shows each partition: its end in Kafka, and the highest committed offset in kaas.
+/// How far a snapshot shows each partition: its end in Kafka, and the highest committed offset in kaas.
 pub struct Positions<'c> {
     topics: BTreeMap<&'c str, BTreeMap<u32, u64>>,
     time_ms: Option<i64>,

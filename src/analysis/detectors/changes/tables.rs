@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use orrery_input::copy::Extras;
 use orrery_input::tables::Group;
 use orrery_model::base::duration;
 use orrery_model::base::json::quoted;
@@ -13,16 +14,18 @@ use super::{
     replicas, traffic,
 };
 use crate::answer::sentence;
+use crate::detectors;
 use crate::detectors::changes::{TableFacts, not_compared};
+use crate::detectors::kafka::{self, Input};
 use crate::evidence::changes::differences;
 use crate::evidence::changes::progress::COMMIT_MS_MAX;
 use crate::evidence::changes::reading::{cut_group, is_uncut};
 use crate::evidence::lacking_tables::unchecked;
 use crate::evidence::replicas::{Replicas, missing};
-use crate::evidence::unseen;
+use crate::evidence::unchecked::{GroupData, Unchecked};
+use crate::evidence::{Snapshot, unseen};
 use crate::ignore::Ignore;
 use crate::problem::{Problem, Standing};
-use crate::tables::{GroupData, Unchecked};
 use crate::wording::{counted, listed_groups};
 use crate::{keys, registry};
 
@@ -62,16 +65,33 @@ impl Regressions {
             interruptions::problems(facts, both, followers.iter().copied().chain(absent));
         worse.followers = followers;
         let replicas = replicas::problems(facts, both, &brokers, ignore);
-        let mut findings = findings::of_tables(facts, &brokers);
-        findings::excuse(&mut findings, facts.former_findings);
+        let [judged_before, judged_after] = facts.judged;
+        let old = kafka::all(
+            Input {
+                whole: before,
+                judged: judged_before,
+                extras: old_extras,
+                replicas: first,
+            },
+            &mut Ignore::default(),
+        );
+        let new = kafka::all(
+            Input {
+                whole: after,
+                judged: judged_after,
+                extras: new_extras,
+                replicas: last,
+            },
+            ignore,
+        );
+        let mut findings = findings::of_tables(facts, &old, new, &brokers);
+        findings::mark_known(&mut findings, facts.former_findings);
         if let Some(earlier) = facts.earlier.filter(|_| !facts.is_guarded) {
-            let only_earlier = TableFacts {
-                whole: [earlier; 2],
-                judged: [earlier; 2],
-                ..facts
-            };
-            let former = findings::of_tables(only_earlier, &[]);
-            findings::excuse(
+            let former = detectors::of_snapshot(
+                Snapshot::of_tables(earlier, &Extras::default()),
+                &mut Ignore::default(),
+            );
+            findings::mark_known(
                 &mut findings,
                 &findings::lasting_subjects(&former).collect(),
             );
@@ -95,22 +115,37 @@ impl Regressions {
         }
         worse.problems.extend(logs::lost_topics(facts, ignore));
         let differences = differences::tables::between(facts.whole, facts.extras, &first.brokers);
-        let problems = findings::of_topics(facts, both, ignore)
+        let differing = differing::problems(
+            differences::with_undone(differences, &facts.interruptions.settings),
+            |cause| {
+                differing::is_of_broker(cause, facts.extras)
+                    || differing::threatens_backlog(cause, facts.judged)
+            },
+            ignore,
+        );
+        // A setting that has changed is reported with its former value.
+        let has_new_danger = differing
+            .iter()
+            .any(|one| one.kind == registry::DANGEROUS_SETTING);
+        findings.retain(|one| {
+            !(has_new_danger
+                && one.kind == registry::DANGEROUS_SETTING
+                && one.standing == Standing::Changed)
+        });
+        let outages = findings.extract_if(.., |one| {
+            one.kind.is_outage() && one.partitions().is_empty()
+        });
+        let (of_topics, of_controllers): (Vec<_>, Vec<_>) =
+            outages.partition(|one| one.kind.lacks_replicas());
+        let problems = of_topics
             .into_iter()
             .chain(layout::grown_offsets_topic(facts.judged))
             .chain(interruptions)
             .chain(brokers)
-            .chain(findings::of_controllers(facts, ignore))
+            .chain(of_controllers)
             .chain(replicas)
             .chain(layout::removed_voters(facts.extras))
-            .chain(differing::problems(
-                differences::with_undone(differences, &facts.interruptions.settings),
-                |cause| {
-                    differing::is_of_broker(cause, facts.extras)
-                        || differing::threatens_backlog(cause, facts.judged)
-                },
-                ignore,
-            ))
+            .chain(differing)
             .chain(added::unread_in_tables(facts.judged))
             .chain(added::in_tables(facts.judged))
             .chain(facts.earlier.into_iter().flat_map(|earlier| {
@@ -134,8 +169,8 @@ impl Regressions {
         worse
     }
 
-    /// Records the checks that cannot run on the second copy. A check counts as missing input if it could run on the
-    /// first copy, and otherwise only as a limit of the result. Missing rows of a group are always a limit.
+    /// Records the checks that cannot run on the second snapshot. A check counts as missing input if it could run on the
+    /// first snapshot, and otherwise only as a limit of the result. Missing rows of a group are always a limit.
     fn add_unchecked(&mut self, facts: TableFacts<'_>) {
         let ([old, new], [_, after], [_, extras]) =
             (facts.judged.map(unchecked), facts.whole, facts.extras);

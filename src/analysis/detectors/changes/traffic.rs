@@ -10,7 +10,7 @@ use crate::problem::Problem;
 use crate::wording::{listed, listed_groups};
 use crate::{keys, registry};
 
-/// Writes have stopped if they fall by this factor. Some still arrive between the first copy and the step.
+/// Writes have stopped if they fall by this factor. Some still arrive between the first snapshot and the step.
 const DROP: u64 = 5;
 /// A group with a backlog reads as fast as it can, so it is unlikely to get this much faster.
 const JUMP: u64 = 10;
@@ -69,7 +69,7 @@ pub fn problems(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
     jumps.into_iter().chain(idle).chain(drops)
 }
 
-/// A job that assigns its own partitions has no members either, but the earlier copy shows it reading.
+/// A job that assigns its own partitions has no members either, but the earlier snapshot shows it reading.
 fn jumped_without_members(facts: TableFacts<'_>) -> impl Iterator<Item = &String> {
     let [before, after] = facts.judged;
     after.groups.iter().filter_map(move |(id, new)| {

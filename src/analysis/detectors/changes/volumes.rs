@@ -16,20 +16,27 @@ use super::{
     Regressions, added, brokers, differing, findings, halted, interruptions, layout, logs,
 };
 use crate::answer::{Known, Remedy, System, sentence};
-use crate::detectors::changes::{change, groups_phrase, not_compared};
-use crate::difference::{Inputs, OffsetHistory, Request};
+use crate::detectors::changes::{Inputs, change, groups_phrase, not_compared};
+use crate::detectors::kaas::rollback::WaitingUpgrade;
 use crate::evidence::changes::differences;
+use crate::evidence::changes::history::OffsetHistory;
 use crate::evidence::changes::offsets::OffsetDiff;
 use crate::evidence::changes::topics::deleted_in_kaas;
 use crate::evidence::changes::volumes::{LazyDiff, has_gone_back, is_older};
 use crate::evidence::clock::Clock;
+use crate::evidence::{Snapshot, group_ids};
 use crate::ignore::{Field, Ignore, Subject};
-use crate::keys;
 use crate::problem::{Problem, Standing};
-use crate::registry::{self, Kind};
-use crate::verdict::WaitingUpgrade;
-use crate::volume::report::{LazyReport, Options};
 use crate::wording::{listed, listed_groups};
+use crate::{detectors, keys, registry};
+
+/// What the sentences and steps may name.
+#[derive(Clone, Copy)]
+pub struct Wording {
+    pub is_redacted: bool,
+    /// Whether the caller asks its user for a missing time, so that no option is named for it.
+    pub asks_for_times: bool,
+}
 
 impl Regressions {
     /// `offsets` is `None` if the volumes are in the wrong order. `now` is the time of the second.
@@ -39,12 +46,15 @@ impl Regressions {
         offsets: Option<&OffsetDiff>,
         history: &OffsetHistory,
         now: Option<WallTime>,
-        request: &mut Request,
+        ignore: &mut Ignore,
+        Wording {
+            is_redacted,
+            asks_for_times,
+        }: Wording,
     ) -> Self {
         let ([before, after], [then, copied]) =
             (inputs.pair, inputs.extras.map(|extras| extras.time));
-        let (counters, is_redacted) = (&history.counters, request.is_redacted);
-        let (now, ignore) = (now.or(copied), &mut request.ignore);
+        let counters = &history.counters;
         let mut worse = Self::default();
         worse.coverage.missing = diff.gaps.labelled();
         let Some(offsets) = offsets else {
@@ -59,7 +69,7 @@ impl Regressions {
             worse.coverage.missing.push(keys::WORSE_NOT_EARLIER.into());
         }
         if inputs.history.is_none() && is_same(before, after) {
-            // An idle cluster writes nothing, so only manifests can prove that these are one copy.
+            // An idle cluster writes nothing, so only manifests can prove that these are one snapshot.
             let list = if then.is_some() && copied == then {
                 &mut worse.coverage.missing
             } else {
@@ -81,29 +91,30 @@ impl Regressions {
 
         worse.check_rollout(inputs.extras, ignore);
 
-        let options = |now| Options {
-            now,
-            ..Options::default()
-        };
-        let ([old_extras, new_extras], none) = (inputs.extras, &mut Ignore::default());
-        let report = LazyReport::of_copy(after, new_extras, options(now), none);
-        let mut findings = findings::of_volumes([
-            (
-                before,
-                &LazyReport::of_copy(before, old_extras, options(then), none),
-            ),
-            (after, &report),
-        ]);
-        findings::excuse(&mut findings, &history.former_findings);
+        let [old_extras, new_extras] = inputs.extras;
+        let detect = |snapshot| detectors::of_snapshot(snapshot, &mut Ignore::default());
+        // `brokers.rs` compares the brokers that are not back.
+        let is_of_broker =
+            |one: &Problem| one.kind.is_of_pod() || one.kind == registry::BROKER_NOT_BACK;
+        let (mut not_back, new): (Vec<_>, Vec<_>) =
+            detect(Snapshot::of_volume(after, new_extras).at(now))
+                .into_iter()
+                .partition(is_of_broker);
+        let mut findings = findings::of_volumes(
+            inputs.pair,
+            &detect(Snapshot::of_volume(before, old_extras)),
+            new,
+        );
+        findings::mark_known(&mut findings, &history.former_findings);
         if let Some((earlier, extras)) = inputs.earlier.filter(|_| inputs.history.is_none()) {
-            let report = LazyReport::of_copy(earlier, extras, options(extras.time), none);
-            let former = findings::of_volumes([(earlier, &report); 2]);
-            findings::excuse(
+            let former = detect(Snapshot::of_volume(earlier, extras));
+            findings::mark_known(
                 &mut findings,
                 &findings::lasting_subjects(&former).collect(),
             );
         }
-        let groups = Message::new(keys::COVERAGE_GROUPS).with("count", report.report.totals.groups);
+        let groups =
+            Message::new(keys::COVERAGE_GROUPS).with("count", u32_of(group_ids(after).len()));
         worse.coverage.read.push(groups);
 
         let (mut absent, mut silent) = (Vec::new(), Vec::new());
@@ -112,14 +123,13 @@ impl Regressions {
             let vanished = deleted_in_kaas([old.assignment(), new.assignment()]);
             findings::drop_offsets_of(&vanished, &mut findings);
             (worse.problems).extend(logs::unless_exempt(vanished, false, System::Kaas, ignore));
-            let is_not_ready = |kind: &Kind| kind.is_of_pod() && !is_redacted;
-            let not_ready = Vec::from_iter(report.findings_of(after, is_not_ready));
+
             let upgrade = WaitingUpgrade::of(new_extras);
             let repair = |id: &str| match upgrade.as_ref().filter(|upgrade| upgrade.waits_for(id)) {
                 Some(upgrade) => Some(upgrade.steps(is_redacted)),
-                None => not_ready
+                None => not_back
                     .iter()
-                    .find(|one| one.broker() == Some(id))
+                    .find(|one| one.kind.is_of_pod() && one.broker() == Some(id) && !is_redacted)
                     .map(Problem::steps),
             };
             absent = brokers::of_views(old, new, inputs.extras, repair, ignore);
@@ -136,8 +146,14 @@ impl Regressions {
                 )),
             }
         }
+        not_back.retain(|own| {
+            !absent
+                .iter()
+                .any(|one| one.kind == registry::BROKER_NOT_BACK && one.broker() == own.broker())
+        });
+        absent.extend(not_back);
         if now.is_none() {
-            let asks = u32::from(request.asks_for_times);
+            let asks = u32::from(asks_for_times);
             worse
                 .limits
                 .push(Message::new(keys::WORSE_NO_NOW).with("asks", asks));

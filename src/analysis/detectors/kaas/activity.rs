@@ -20,7 +20,6 @@ use crate::registry::{
     BROKER_LISTED_DEAD, BROKER_NOT_READY, BROKER_STOPPED_COMMITTING, BROKER_WITHOUT_RECENT_COMMITS,
     GROUPS_STOPPED_COMMITTING,
 };
-use crate::volume::report::view_of;
 use crate::wording::age;
 
 /// When a group last stored a commit.
@@ -35,7 +34,7 @@ pub(super) fn findings(
     clock: &Clock,
     extras: &Extras,
 ) -> Vec<Problem> {
-    // The files that a partial copy lacks may be the recent ones.
+    // The files that a partial snapshot lacks may be the recent ones.
     let (Some(Content::Loaded(file)), true) = (&volume.assignment, volume.has_all_groups()) else {
         return Vec::new();
     };
@@ -148,16 +147,6 @@ fn with_extent<'a>(
         .with("unready", 1_u32)
         .with("partitions", u32_of(led.len()))
         .with_groups(groups)
-}
-
-/// The brokers that may be frozen.
-pub(crate) fn frozen_brokers(volume: &Volume, clock: &Clock, extras: &Extras) -> Vec<String> {
-    view_of(volume)
-        .into_iter()
-        .flat_map(|view| findings(volume, &view, clock, extras))
-        .filter(|finding| finding.kind.suspects_freeze())
-        .filter_map(|finding| finding.broker().map(str::to_owned))
-        .collect()
 }
 
 /// The sorted times of each group's last commit, on the brokers that still store commits.

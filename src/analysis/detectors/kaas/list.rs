@@ -51,6 +51,10 @@ pub(super) struct Deferred {
 pub(crate) struct FindingList {
     /// The findings that are not an [`EntryIssue`].
     pub built: Vec<Problem>,
+    /// The problems that are no findings, because they have no place in a file.
+    pub states: Vec<Problem>,
+    /// Those of them that are exempt. They still keep the cluster from being called healthy.
+    pub exempt_states: Vec<Problem>,
     pub preconditions: Preconditions,
     exposure: Exposure,
     deferred: Vec<Deferred>,
@@ -119,6 +123,7 @@ impl FindingList {
     pub fn exempt(&mut self, source: Source<'_>, ignore: &mut Ignore) {
         let mut is_kept = |finding: &Problem| !ignore.exempt_all(&finding.subjects());
         self.built.retain(&mut is_kept);
+        self.exempt_states = self.states.extract_if(.., |one| !is_kept(one)).collect();
         (self.deferred).retain(|deferred| source.build(deferred).as_ref().is_none_or(&mut is_kept));
     }
 
@@ -193,6 +198,28 @@ impl FindingList {
         self.exposure.added_to(self.preconditions.added_to(finding))
     }
 
+    /// Builds the problems of some kinds: the findings, worst first, and then the states.
+    pub fn problems<'a>(
+        &'a self,
+        source: Source<'a>,
+        is_wanted: impl Fn(&Kind) -> bool + 'a,
+    ) -> impl Iterator<Item = Problem> + 'a {
+        let states = Vec::from_iter(
+            self.states
+                .iter()
+                .filter(|one| is_wanted(one.kind))
+                .cloned(),
+        );
+        let kinds = self
+            .by_kind(usize::MAX)
+            .into_iter()
+            .filter(move |summary| is_wanted(summary.kind));
+        kinds
+            .flat_map(|summary| summary.indexes)
+            .filter_map(move |index| self.get(source, index))
+            .chain(states)
+    }
+
     /// The kind of each finding, in order.
     pub fn kinds(&self) -> impl Iterator<Item = &'static Kind> {
         let mut built = self.positions.iter().zip(&self.built).peekable();
@@ -247,10 +274,7 @@ impl FindingList {
             .iter()
             .flatten()
             .filter_map(|deferred| source.build(deferred));
-        let built = self
-            .built
-            .iter()
-            .filter(|finding| finding.groups.iter().any(|group| group == id));
+        let built = self.built.iter().filter(|finding| finding.bears_on(id));
         let all = deferred.chain(built.cloned());
         let mut found = Vec::from_iter(all.map(|finding| self.completed(finding)));
         found.sort_by_key(|finding| finding.kind.id);

@@ -2,6 +2,7 @@
 
 pub(crate) mod activity;
 pub(crate) mod assignment;
+pub(crate) mod brokers;
 pub(crate) mod counts;
 mod entries;
 mod exposure;
@@ -9,6 +10,8 @@ pub(crate) mod list;
 mod markers;
 mod names;
 mod offsets;
+pub(crate) mod rollback;
+pub(crate) mod scan;
 pub(crate) mod scanner;
 mod transactions;
 mod unicode;

@@ -48,7 +48,7 @@ pub(super) fn findings(
         }
     }
     found.extend(context.check_shared_ids());
-    // A partial copy may lack files that the volume has.
+    // A partial snapshot may lack files that the volume has.
     if volume.unread.is_empty() {
         found.extend(context.check_missing_blocks());
     }

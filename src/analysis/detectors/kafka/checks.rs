@@ -1,63 +1,37 @@
-//! Finds the problems in admin tables.
+//! Finds the problems of Kafka's groups, and of the load on their coordinators.
 
-use orrery_input::tables::{Group, Location, OffsetsPartition, Tables};
+use orrery_input::copy::Extras;
+use orrery_input::tables::{Group, Location, Tables};
 use orrery_model::base::cast::u32_of;
 
-use super::{lag, replication};
+use super::{Input, lag};
 use crate::evidence::tally;
 use crate::ignore::{Ignore, Subject};
-use crate::problem::Skew;
-use crate::volume::Problem;
+use crate::problem::{Problem, Skew};
 use crate::wording::listed;
 use crate::{keys, registry};
 
-/// All findings, worst first.
-#[must_use]
-pub fn findings(tables: &Tables) -> Vec<Problem> {
-    remaining(tables, tables, &mut Ignore::default())
+pub fn of_coordinators(Input { judged, .. }: Input<'_>, _: &mut Ignore) -> Vec<Problem> {
+    Vec::from_iter(skewed_leaders(judged).or_else(|| skewed_groups(judged)))
 }
 
-/// The findings that are not exempt. `judged` is `tables` without the exempt groups and topics.
-pub(crate) fn remaining(tables: &Tables, judged: &Tables, ignore: &mut Ignore) -> Vec<Problem> {
-    let mut all = replication::of_offsets(judged);
-    all.extend(skewed_leaders(judged).or_else(|| skewed_groups(judged)));
+pub fn of_groups(
+    Input {
+        whole,
+        judged,
+        extras,
+        ..
+    }: Input<'_>,
+    _: &mut Ignore,
+) -> Vec<Problem> {
+    let mut all = Vec::new();
     // Both maps are sorted by id, so one pass pairs their groups.
     let mut judged_groups = judged.groups.iter().peekable();
-    for (id, unfiltered) in &tables.groups {
+    for (id, unfiltered) in &whole.groups {
         if let Some((_, group)) = judged_groups.next_if(|(judged_id, _)| *judged_id == id) {
-            all.extend(of_group(judged, id, group, unfiltered));
+            all.extend(of_group(judged, extras, id, group, unfiltered));
         }
     }
-    all.sort_by_cached_key(|finding| finding.kind.id);
-    all.retain(|finding| ignore.is_empty() || !ignore.exempt_all(&finding.subjects()));
-    all
-}
-
-/// The findings about a group or its offsets partition, even if no table names the group.
-#[must_use]
-pub fn group_findings(tables: &Tables, group: &str) -> Vec<Problem> {
-    findings_at(tables, group, tables.offsets_partition(group))
-}
-
-pub(crate) fn findings_at(
-    tables: &Tables,
-    group: &str,
-    row: Option<&OffsetsPartition>,
-) -> Vec<Problem> {
-    let of_partition = row.and_then(|row| {
-        let mut all = replication::of_offsets(tables).into_iter();
-        let shared = all.find(|finding| finding.partitions().contains(&row.index))?;
-        let mut finding = Problem::in_tables(shared.kind, &row.at);
-        (finding.message, finding.partitions) = (shared.message, shared.partitions);
-        finding.facts = shared.facts;
-        finding.groups = vec![group.to_owned()];
-        Some(finding)
-    });
-    let mut all = Vec::from_iter(of_partition);
-    if let Some(known) = tables.groups.get(group) {
-        all.extend(of_group(tables, group, known, known));
-    }
-    all.sort_by_cached_key(|finding| finding.kind.id);
     all
 }
 
@@ -161,9 +135,16 @@ fn hottest_partition(tables: &Tables, broker: u32) -> Option<(u32, Vec<String>)>
 }
 
 /// `unfiltered` is the group with its exempt topics: a member that consumes only those is not idle.
-fn of_group(tables: &Tables, id: &str, group: &Group, unfiltered: &Group) -> Vec<Problem> {
+fn of_group(
+    tables: &Tables,
+    extras: &Extras,
+    id: &str,
+    group: &Group,
+    unfiltered: &Group,
+) -> Vec<Problem> {
     let mut found = Vec::from_iter(mismatch(group, tables.coordinator_of(group)));
     found.extend(lag::beyond_end(group));
+    found.extend(lag::before_start(group, extras));
     if let Some(at) = group
         .rebalance_warning
         .as_ref()

@@ -1,13 +1,14 @@
 //! Finds the controllers of Kafka that are down or behind.
 
-use orrery_input::copy::{Extras, MANIFEST};
+use orrery_input::copy::MANIFEST;
 use orrery_input::tables::Location;
 use orrery_model::base::cast::u32_of;
 
+use super::Input;
 use crate::evidence::controllers::{Controllers, is_quorum_lost};
 use crate::ignore::{Field, Ignore, Subject};
+use crate::problem::Problem;
 use crate::registry;
-use crate::volume::Problem;
 use crate::wording::listed;
 
 /// An entry of `--ignore` names a controller as a broker, because both have node ids.
@@ -15,15 +16,7 @@ pub fn subject(id: u32) -> Subject {
     Subject::of(Field::Broker, id.to_string()).of_kind(registry::CONTROLLER_BEHIND)
 }
 
-/// The findings that are not exempt.
-pub fn findings(extras: &Extras, ignore: &mut Ignore) -> Vec<Problem> {
-    let mut all = holds(extras, ignore);
-    all.retain(|finding| !ignore.exempt_all(&finding.subjects()));
-    all
-}
-
-/// Like [`findings`], for a plan. No leader moves without a quorum, so a plan cannot ignore its loss.
-pub fn holds(extras: &Extras, ignore: &mut Ignore) -> Vec<Problem> {
+pub fn findings(Input { extras, .. }: Input<'_>, ignore: &mut Ignore) -> Vec<Problem> {
     let manifest = Location {
         file: MANIFEST.into(),
         line: 1,

@@ -3,14 +3,19 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use orrery_input::copy::{Extras, Progress};
 use orrery_input::tables::{Group, Offset, Tables};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use serde::Serialize;
 
+use super::Input;
+use crate::answer::sentence;
 use crate::evidence::LAG_MIN;
-use crate::ignore::Subject;
-use crate::volume::Problem;
+use crate::evidence::changes::progress::MARKER_LAG;
+use crate::ignore::{Field, Ignore, Subject};
+use crate::problem::{Detail, Problem, Standing};
+use crate::wording::{age, listed_groups, listed_partitions};
 use crate::{keys, registry};
 
 /// A partition or member is skewed from this lag, if it also has [`SKEW_FACTOR`] times the median.
@@ -321,4 +326,91 @@ fn outlier<T>(items: Vec<(u64, T)>) -> Option<(T, Spread)> {
         total: u32_of(lags.len()),
     };
     (most >= threshold).then_some((item, spread))
+}
+
+/// Longer than the longest usual commit interval, which is the minute of Kafka Connect.
+const STALL_MS_MIN: u64 = 75_000;
+
+/// The groups whose lag is too large for one table to show that they are healthy, and those that stand still.
+pub fn states(Input { judged, extras, .. }: Input<'_>, ignore: &mut Ignore) -> Vec<Problem> {
+    let mut lagging = Vec::from_iter(
+        judged
+            .groups
+            .iter()
+            .filter(|(_, group)| group.lag() >= Some(LAG_MIN)),
+    );
+    lagging.retain(|(id, _)| {
+        ignore.is_empty() || !ignore.exempt(&Subject::of_group(id, registry::LAG))
+    });
+    let mut all = Vec::from_iter(lagging.iter().filter_map(|(id, group)| {
+        let duration = age(stalled_ms(id, group, extras)?);
+        let message = Message::new(keys::TABLES_STALLED)
+            .with("group", id.as_str())
+            .with("duration", duration);
+        let detail = if group.is_stopped() {
+            Detail::None
+        } else {
+            Detail::Halted
+        };
+        Some(
+            Problem::of(
+                registry::CONSUMPTION_STOPPED,
+                Standing::Known,
+                sentence(message),
+            )
+            .with_group(id)
+            .detailed(detail),
+        )
+    }));
+    let ids = || lagging.iter().map(|(id, _)| id);
+    let lag = listed_groups(ids()).map(|items| {
+        Problem::of(registry::LAG, Standing::Known, keys::TABLES_LAGGING_GROUPS)
+            .with("items", items)
+    });
+    all.extend(lag.map(|problem| problem.about_each(Field::Group, ids())));
+    all
+}
+
+/// For how long several descriptions show that the group has committed nothing, despite a lag.
+pub fn stalled_ms(id: &str, group: &Group, extras: &Extras) -> Option<u64> {
+    let (old, new) = (extras.earlier.get(id)?, Progress::of(group)?);
+    let ms = u64::try_from(new.time_ms?.checked_sub(old.time_ms?)?).ok()?;
+    (new.committed == old.committed && old.lag.min(new.lag) >= LAG_MIN && ms >= STALL_MS_MIN)
+        .then_some(ms)
+}
+
+/// The partitions whose log starts after the committed offset.
+pub(super) fn before_start(group: &Group, extras: &Extras) -> Option<Problem> {
+    let rows = Vec::from_iter(group.offsets.iter().filter_map(|row| {
+        let place = row.partition.as_ref()?;
+        // A member can commit and then delete what it has read between the calls of one snapshot.
+        let start = row.start.or_else(|| {
+            extras
+                .log_starts
+                .get(place)
+                .copied()
+                .filter(|_| group.is_stopped())
+        });
+        let count = start?
+            .checked_sub(row.committed?)
+            .filter(|count| *count > MARKER_LAG)?;
+        Some((&row.at, (&*place.0, place.1), count))
+    }));
+    let finding = Problem::in_tables(registry::OFFSET_BEFORE_START, rows.first()?.0)
+        .with(
+            "count",
+            rows.iter()
+                .map(|(.., count)| *count)
+                .fold(0, u64::saturating_add),
+        )
+        .with(
+            "items",
+            listed_partitions(rows.iter().map(|(_, place, _)| *place)),
+        );
+    Some(
+        finding.in_parts(
+            rows.iter()
+                .map(|(_, (topic, index), _)| Subject::partition(topic, *index)),
+        ),
+    )
 }

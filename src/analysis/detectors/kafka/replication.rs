@@ -2,21 +2,20 @@
 
 use std::collections::BTreeSet;
 
-use orrery_input::copy::Extras;
 use orrery_input::tables::{Location, OffsetsPartition, Tables};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
 
-use super::controllers;
+use super::Input;
 use crate::evidence::replicas::{Partition, Replicas, State, last_in_sync, missing, readers};
 use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
+use crate::problem::Problem;
 use crate::registry::{self, Kind};
-use crate::volume::Problem;
 use crate::wording::{listed, listed_partitions};
 
 /// One finding for all offsets partitions with the same problem.
-pub fn of_offsets(tables: &Tables) -> Vec<Problem> {
+pub fn of_offsets(Input { judged: tables, .. }: Input<'_>, _: &mut Ignore) -> Vec<Problem> {
     let rows = tables.partitions().iter();
     let problems = grouped(rows.filter_map(|row| Some((PartitionProblem::of(row)?, row))));
     problems
@@ -26,7 +25,14 @@ pub fn of_offsets(tables: &Tables) -> Vec<Problem> {
 }
 
 /// The findings about the remaining partitions, without those that are exempt.
-pub fn of_topics(tables: &Tables, replicas: &Replicas, ignore: &mut Ignore) -> Vec<Problem> {
+pub fn of_topics(
+    Input {
+        judged: tables,
+        replicas,
+        ..
+    }: Input<'_>,
+    ignore: &mut Ignore,
+) -> Vec<Problem> {
     let is_reported = |partition: &Partition| {
         let offsets = tables
             .offsets_topic
@@ -61,7 +67,7 @@ pub fn of_topics(tables: &Tables, replicas: &Replicas, ignore: &mut Ignore) -> V
 }
 
 /// The partitions that are being reassigned, without those that are exempt.
-pub fn reassignment(replicas: &Replicas, ignore: &mut Ignore) -> Option<Problem> {
+fn reassignment(replicas: &Replicas, ignore: &mut Ignore) -> Option<Problem> {
     let kind = registry::REASSIGNMENT_RUNNING;
     let subject = |one: &Partition| Subject::partition(&one.topic, one.row.index).of_kind(kind);
     let all = replicas.partitions.iter();
@@ -80,29 +86,12 @@ pub fn reassignment(replicas: &Replicas, ignore: &mut Ignore) -> Option<Problem>
     Some(finding.in_parts(moving.into_iter().map(subject)))
 }
 
-/// Whether a partition of any topic, or a controller, has a problem that holds a restart.
-#[must_use]
-pub fn lacks_replicas(tables: &Tables, extras: &Extras) -> bool {
-    let replicas = Replicas::of(tables, extras);
-    !holds(tables, &replicas, &mut Ignore::default()).is_empty()
-        || replicas
-            .partitions
-            .iter()
-            .any(Partition::is_being_reassigned)
-        || !controllers::findings(extras, &mut Ignore::default()).is_empty()
-}
-
-/// The findings about missing replicas, without those that are exempt.
-pub fn lacking(tables: &Tables, replicas: &Replicas, ignore: &mut Ignore) -> Vec<Problem> {
-    let mut findings = [of_offsets(tables), of_topics(tables, replicas, ignore)].concat();
-    findings.retain(|one| one.kind.lacks_replicas() && !ignore.exempt_all(&one.subjects()));
-    findings
-}
-
 /// The missing replicas that would have to be exempt for a restart to begin.
-pub fn holds(tables: &Tables, replicas: &Replicas, ignore: &mut Ignore) -> Vec<Subject> {
-    let findings = lacking(tables, replicas, ignore);
-    let subjects = findings.iter().flat_map(Problem::subjects);
+pub fn holds(problems: &[Problem], ignore: &mut Ignore) -> Vec<Subject> {
+    let subjects = problems
+        .iter()
+        .filter(|one| one.kind.lacks_replicas())
+        .flat_map(Problem::subjects);
     subjects.filter(|one| !ignore.exempt(one)).collect()
 }
 
@@ -187,7 +176,7 @@ fn under_replicated<'r>(
     ignore: &mut Ignore,
 ) -> Option<Problem> {
     let mut lagging =
-        Vec::from_iter(partitions.flat_map(|one| missing(&one.row).map(move |id| (one, *id))));
+        Vec::from_iter(partitions.flat_map(|one| one.out_of_sync().map(move |id| (one, *id))));
     let subject = |(one, id): &(&Partition, u32)| subject_of_replicas(*id, Some(&one.topic));
     lagging.retain(|(one, id)| !ignore.exempt(&subject_of_replica(*id, one.place())));
     let places = BTreeSet::from_iter(lagging.iter().map(|(one, _)| one.place()));

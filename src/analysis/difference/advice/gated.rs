@@ -3,61 +3,64 @@
 use orrery_model::base::messages::Message;
 
 use crate::answer::{Answer, Tone};
-use crate::difference::checks::{Checked, Doubt, Failure};
-use crate::difference::conditions::Condition;
-use crate::gate::GateStatus;
+use crate::difference::checks::Checked;
+use crate::judge::GateStatus;
 use crate::keys;
+use crate::problem::Standing;
+use crate::registry::Kind;
 
-/// Adds the gate's result to the answer without repeating anything. The answer already describes the condition
-/// `stated`, the data that the copies lack, and the doubts for which `is_stated` returns true.
-pub fn apply(
-    mut answer: Answer,
-    checked: Option<&Checked>,
-    stated: Option<Condition>,
-    is_stated: impl Fn(&Doubt) -> bool,
-) -> Answer {
-    let Some(Checked {
-        conditions,
-        objections,
-        gate,
-    }) = checked
-    else {
+/// Adds the gate's result to the answer without repeating anything. The answer already describes the kind `stated`,
+/// and the data that the snapshots lack.
+pub fn apply(mut answer: Answer, checked: Option<&Checked>, stated: Option<&Kind>) -> Answer {
+    let Some(checked) = checked else {
         return answer;
     };
-    let cause = match gate.status {
+    let status = checked.status();
+    let with = |standing| {
+        checked
+            .problems
+            .iter()
+            .filter(move |one| one.standing == standing)
+    };
+    let cause = match status {
         GateStatus::Failed => {
-            let mut failures = objections.failures.iter();
-            let mut told = Vec::from_iter(stated);
-            let mut cause = None;
-            if !failures
-                .clone()
-                .any(|failure| Some(failure.condition) == stated)
-            {
-                cause = failures.next().map(Failure::conclusion);
-            }
-            for failure in failures {
-                if !told.contains(&failure.condition) {
-                    told.push(failure.condition);
-                    answer.limits.push(failure.sentence());
-                }
-            }
+            let mut others = with(Standing::Worse).filter(|one| Some(one.kind) != stated);
+            let is_stated = with(Standing::Worse).any(|one| Some(one.kind) == stated);
+            let cause = (!is_stated)
+                .then(|| others.next()?.headline.clone())
+                .flatten();
+            answer.limits.extend(others.map(|one| one.message.clone()));
             cause
         }
         GateStatus::Unknown => {
-            let doubts = objections.doubts.iter().filter(|doubt| !is_stated(doubt));
-            answer.limits.extend(doubts.map(Doubt::message));
+            // No sentence is printed twice.
+            let said = Vec::from_iter(
+                answer
+                    .limits
+                    .iter()
+                    .chain(&answer.reason)
+                    .chain([&answer.conclusion])
+                    .cloned(),
+            );
+            answer.limits.extend(
+                with(Standing::Unknown)
+                    .map(|one| one.message.clone())
+                    .filter(|text| !said.contains(text)),
+            );
             Some(Message::new(keys::DIFF_GATE_UNKNOWN))
         }
         GateStatus::Passed => {
-            answer.limits.extend_from_slice(&gate.coverage.assumed);
+            answer.limits.extend_from_slice(&checked.coverage.assumed);
             Some(Message::new(keys::DIFF_GATE_PASSED))
         }
     };
-    let cause = cause.map(|cause| cause.with("conditions", conditions.names()));
     // A harm that no condition covers passes the gate, but with a warning.
     let is_harmful = answer.tone == Tone::Error;
-    let mut answer = answer.gated(gate.status, cause);
-    if is_harmful && gate.status == GateStatus::Passed {
+    let mut answer = answer.gated(
+        status,
+        cause.map(|cause| cause.with("conditions", checked.conditions.names())),
+    );
+    if is_harmful && status == GateStatus::Passed {
         answer.tone = Tone::Warning;
     }
     answer

@@ -7,7 +7,7 @@ use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Message;
 
 use crate::answer::{
-    Answer, Command, EDITS_MAX, Harm, Known, Remedy, Step, Tone, in_order_of_repair, then,
+    Answer, Command, EDITS_MAX, Harm, Known, Remedy, Step, Tone, Urgency, in_order_of_repair, then,
 };
 use crate::detectors::changes::Regressions;
 use crate::difference::Restore;
@@ -16,14 +16,14 @@ use crate::evidence::changes::offsets::{OffsetChange, OffsetDiff};
 use crate::ignore::{Field, Subject};
 use crate::keys;
 use crate::problem::{Detail, Problem, Standing};
-use crate::registry::{self, Evidenced, Id, Kind};
+use crate::registry::{self, Id, Kind, RequiredInput};
 use crate::volume::Severity;
 use crate::wording::listed;
 
 /// What the harms of a comparison are made from.
 pub struct Incident<'a> {
     pub worse: &'a Regressions,
-    /// `None` if the copies are in the wrong order. Its names are redacted already.
+    /// `None` if the snapshots are in the wrong order. Its names are redacted already.
     pub offsets: Option<&'a OffsetDiff>,
     /// Whether a group has changed its coordinator.
     pub has_moves: bool,
@@ -36,7 +36,7 @@ impl Incident<'_> {
     /// One harm for each kind of problem that has got worse, with its repair.
     pub fn harms(&self) -> Vec<Harm> {
         let worse = || self.worse.with(Standing::Worse);
-        let can_show = |one: &Problem| self.worse.redaction.is_none() || !has_named_steps(one);
+        let can_show = |one: &Problem| !self.worse.is_redacted || !has_named_steps(one);
         let stated = most_urgent(self.worse).map(Problem::harm);
         // One restore repairs both kinds of harm to offsets.
         let mut restore = self.restore_steps();
@@ -51,7 +51,7 @@ impl Incident<'_> {
                     .of_offsets(kind, changes)
                     .repaired_by(std::mem::take(&mut restore));
             }
-            let mut harm = of_problems(self.worse, kind, &problems);
+            let mut harm = of_problems(kind, &problems);
             harm.is_pressing |= stated.is_some_and(|stated| stated.is_like(kind));
             problems.retain(|one| can_show(one) && !self.is_reset(one));
             harm.repaired_by(repair(&problems, worse()))
@@ -59,7 +59,7 @@ impl Incident<'_> {
         harms.collect()
     }
 
-    /// While kaas can still move groups, it can erase more offsets than the copies show.
+    /// While kaas can still move groups, it can erase more offsets than the snapshots show.
     fn restore_steps(&self) -> Vec<Step> {
         let is_early = !self.restore_steps.is_empty() && self.worse.open().any(can_move_groups);
         let again = is_early.then(|| Remedy::CompareWhenBack.step());
@@ -136,14 +136,24 @@ const fn can_move_groups(problem: &Problem) -> bool {
     )
 }
 
-/// The harms of all problems that are more than a doubt.
-pub fn of_all(worse: &Regressions) -> Vec<Harm> {
-    let harm = |(kind, problems): (_, Vec<_>)| {
-        of_problems(worse, kind, &problems).repaired_by(repair(&problems, worse.problems.iter()))
+/// The harms of these problems, each with its repair.
+pub fn of<'w>(problems: impl Iterator<Item = &'w Problem> + Clone) -> Vec<Harm> {
+    let harm = |(kind, own): (_, Vec<_>)| {
+        of_problems(kind, &own).repaired_by(repair(&own, problems.clone()))
     };
-    by_kind(worse.problems.iter().filter(|one| !is_doubt(one)))
+    by_kind(problems.clone()).into_iter().map(harm).collect()
+}
+
+/// The harms that the snapshots neither show nor rule out.
+pub fn suspected(worse: &Regressions) -> Vec<Harm> {
+    let doubtful = |harm| Harm {
+        tone: Tone::Warning,
+        urgency: Urgency::Check,
+        ..harm
+    };
+    of(worse.with(Standing::Unknown))
         .into_iter()
-        .map(harm)
+        .map(doubtful)
         .collect()
 }
 
@@ -178,14 +188,12 @@ fn by_kind<'w>(
         .collect()
 }
 
-fn of_problems(worse: &Regressions, kind: &Kind, problems: &[&Problem]) -> Harm {
+fn of_problems(kind: &Kind, problems: &[&Problem]) -> Harm {
     let tone = match problems.first() {
         Some(first) if first.is_finding && first.kind.severity != Severity::Error => Tone::Warning,
         _ => Tone::Error,
     };
-    let facts = problems
-        .iter()
-        .map(|one| worse.redacted(one.message.clone()));
+    let facts = problems.iter().map(|one| one.message.clone());
     let names = grouped(problems.iter().map(|one| (one.kind.name, ())));
     Harm {
         kinds: names.into_iter().map(|(name, _)| name).collect(),
@@ -253,6 +261,6 @@ fn unsynced_broker(problem: &Problem) -> Option<u32> {
 /// Whether the problem says only that the evidence does not suffice.
 pub fn is_doubt(problem: &Problem) -> bool {
     problem.standing == Standing::Unknown
-        && problem.kind.seen_in == Evidenced::Comparison
+        && problem.kind.seen_in == RequiredInput::Comparison
         && problem.kind != registry::BROKER_NOT_BACK
 }

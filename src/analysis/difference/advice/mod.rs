@@ -10,14 +10,16 @@ pub mod trend;
 pub mod volumes;
 pub mod worse;
 
+use orrery_model::base::messages::Message;
+
 use self::harms::Incident;
 use super::Request;
 use super::checks::Checked;
 use super::judgement::Judgement;
-use crate::answer::{Answer, GateStatus, Side, Tone, Urgency, Worse, then};
+use crate::answer::{Answer, Side, Tone, Urgency, Worse, then};
 use crate::detectors::changes::is_routine;
-use crate::evidence::coverage::Conclusion;
 use crate::ignore::Ignore;
+use crate::judge::GateStatus;
 use crate::keys;
 use crate::problem::{Detail, Problem, Standing};
 use crate::registry::{self, Stage};
@@ -31,6 +33,9 @@ pub fn answer(
     request: &Request,
     describe: impl FnOnce(Option<&Checked>) -> Answer,
 ) -> Answer {
+    if request.lists_only_harms {
+        return only_harms(incident, || describe(None));
+    }
     let mut answer = match request.only_restore() {
         Some(directory) => {
             let described = judged(incident, None, &request.ignore, describe);
@@ -39,14 +44,19 @@ pub fn answer(
         None => judged(incident, judgement, &request.ignore, describe),
     };
     // Every answer names the groups that may have skipped records, and its reason may have done so.
+    let said = answer
+        .harms
+        .iter()
+        .flat_map(|harm| &harm.facts)
+        .chain(&answer.reason);
     let doubts = incident.worse.open().filter_map(|problem| {
         let choice = match problem.kind {
             kind if kind == registry::OFFSETS_AT_RISK => restore::choice(request),
             kind if kind.is_like(registry::BACKLOG_VANISHED) => None,
             _ => return None,
         };
-        let text = Some(incident.worse.redacted(problem.cited()));
-        text.filter(|text| Some(text) != answer.reason.as_ref())
+        let text = Some(problem.cited());
+        text.filter(|text| !said.clone().any(|other| other == text))
             .into_iter()
             .chain(choice)
             .reduce(then)
@@ -62,10 +72,7 @@ pub fn answer(
             ]
             .contains(&problem.kind)
     };
-    let changes = worse::changes(
-        incident.worse,
-        incident.worse.with(Standing::Changed).filter(is_shown),
-    );
+    let changes = worse::changes(incident.worse.with(Standing::Changed).filter(is_shown));
     answer.limits.splice(..0, doubts.into_iter().chain(changes));
     request.ignore.noted(answer)
 }
@@ -96,8 +103,8 @@ fn judged(
     if let Some(worse) = &judgement.worse {
         let has = |status| worse.with(status).next().is_some();
         answer.worse = Some(match worse.coverage.conclude(has(Standing::Worse)) {
-            Conclusion::Failed => Worse::Side(Side::After),
-            Conclusion::Passed(_) if !has(Standing::Unknown) => Worse::Neither,
+            GateStatus::Failed => Worse::Side(Side::After),
+            GateStatus::Passed if !has(Standing::Unknown) => Worse::Neither,
             _ => Worse::Unknown,
         });
     }
@@ -160,10 +167,23 @@ fn with_harms(answer: Answer, incident: &Incident<'_>, is_stated: bool) -> Answe
         answer.tone = Tone::Warning;
     }
     // The files of a restore have the real names.
-    if incident.worse.redaction.is_none() {
+    if !incident.worse.is_redacted {
         answer.limits.extend(restore::omissions(incident.restore));
     } else {
         answer.limits.push(keys::DIFF_STEPS_REDACTED.into());
     }
     answer
+}
+
+fn only_harms(incident: &Incident<'_>, describe: impl FnOnce() -> Answer) -> Answer {
+    let answer = worse::answer(incident.worse, &Ignore::default(), describe);
+    let suspected = harms::suspected(incident.worse);
+    let answer = Answer {
+        conclusion: Message::new(keys::WORSE_BETWEEN).with("rest", vec![answer.conclusion.clone()]),
+        urgency: Some(Urgency::Nothing),
+        steps: Vec::new(),
+        limits: Vec::from_iter(restore::omissions(incident.restore)),
+        ..answer
+    };
+    answer.with_harms(incident.harms().into_iter().chain(suspected).collect())
 }

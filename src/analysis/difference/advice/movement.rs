@@ -18,7 +18,7 @@ pub(super) struct Movement {
     pub groups: u32,
     /// Whether a group exists in only one state.
     has_others: bool,
-    /// Whether a copy lacks something.
+    /// Whether a snapshot lacks something.
     pub is_partial: bool,
     /// The groups without a running coordinator, before and after.
     pub unserved: [u32; 2],

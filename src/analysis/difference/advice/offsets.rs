@@ -4,14 +4,13 @@ use orrery_model::base::cast::{u32_of, u64_of};
 use orrery_model::base::messages::{Key, Message};
 
 use crate::answer::{Amount, Answer, Metric, Side, Step, Tone, Worse};
-use crate::difference::checks::Doubt;
-use crate::difference::conditions::Condition;
 use crate::evidence::changes::offsets::{OffsetChange, OffsetDiff, groups_of};
-use crate::evidence::changes::trend::Trend;
 use crate::keys;
+use crate::registry::{self, Kind};
+use crate::wording::listed_groups;
 
-/// The answer, and the condition that its conclusion describes. `None` if every offset was kept.
-pub fn harm(offsets: &OffsetDiff, restore: Vec<Step>) -> Option<(Answer, Condition)> {
+/// The answer, and the kind that its conclusion describes. `None` if every offset was kept.
+pub fn harm(offsets: &OffsetDiff, restore: Vec<Step>) -> Option<(Answer, &'static Kind)> {
     let mut answer = Answer::new(Tone::Warning, offsets.harm()?);
     answer.steps = restore;
     answer.worse = Some(Worse::Side(Side::After));
@@ -28,14 +27,14 @@ pub fn harm(offsets: &OffsetDiff, restore: Vec<Step>) -> Option<(Answer, Conditi
         .record(has_both, Metric::ResetOffsets, [bound(reset)]);
     if offsets.lost.is_empty() {
         answer.reason = Some(keys::OFFSETS_DIFF_RESET_ADVICE.into());
-        return Some((answer, Condition::Trend(Trend::Reset)));
+        return Some((answer, registry::OFFSET_RESET));
     }
     answer.tone = Tone::Error;
     answer.reason = Some(keys::DIFF_REASON_LOST.into());
     if has_both {
         answer.notes.push(keys::OFFSETS_DIFF_RESET_ADVICE.into());
     }
-    Some((answer, Condition::Lost))
+    Some((answer, registry::OFFSET_LOST))
 }
 
 impl OffsetDiff {
@@ -51,6 +50,14 @@ impl OffsetDiff {
         })
     }
 
+    /// Names the groups whose offsets were not compared.
+    pub(crate) fn left_out(&self) -> Option<Message> {
+        Some(
+            Message::new(keys::OFFSETS_DIFF_NOT_COMPARED)
+                .with("items", listed_groups(&self.not_compared)?),
+        )
+    }
+
     /// The headline, if offsets were lost or moved back.
     pub(crate) fn harm(&self) -> Option<Message> {
         counted(keys::OFFSETS_DIFF_LOST, &self.lost)
@@ -62,7 +69,7 @@ impl OffsetDiff {
         let notes = [
             (!self.lost.is_empty()).then(|| Message::new(keys::OFFSETS_DIFF_LOST_ADVICE_KAAS)),
             (!self.reset.is_empty()).then(|| Message::new(keys::OFFSETS_DIFF_RESET_ADVICE)),
-            Doubt::of_offsets(self).map(|doubt| doubt.message()),
+            self.left_out(),
         ];
         notes.into_iter().flatten().collect()
     }

@@ -19,7 +19,7 @@ use crate::wording::listed;
 /// More resets than these are too long to paste, and become one command with variables.
 const RESETS_MAX: usize = 100;
 
-/// `has_changed_pods` says whether a pod of kaas was replaced, added or removed between the copies.
+/// `has_changed_pods` says whether a pod of kaas was replaced, added or removed between the snapshots.
 pub fn steps(restore: &Restore, request: &Request, has_changed_pods: bool) -> Vec<Step> {
     if restore.is_wiped && restore.groups.is_empty() {
         return Vec::new();

@@ -5,8 +5,7 @@ use orrery_model::base::messages::Message;
 use super::trend::{self, Note};
 use super::{gated, offsets};
 use crate::answer::{Answer, Harm, Known, Step, Tone};
-use crate::difference::checks::{Checked, Doubt};
-use crate::difference::conditions::Condition;
+use crate::difference::checks::Checked;
 use crate::evidence::changes::offsets::OffsetDiff;
 use crate::evidence::changes::tables::TableChanges;
 use crate::evidence::changes::trend::{GroupLag, Trend};
@@ -21,28 +20,32 @@ pub fn answer(
     restore: Vec<Step>,
 ) -> Answer {
     let harm = offsets::harm(offsets, restore);
-    let is_about_trends = harm.is_none();
+
     let mut others = groups.iter();
-    let (mut answer, stated) = match harm {
-        Some((answer, condition)) => (answer, Some(condition)),
+    let (mut answer, stated, trend) = match harm {
+        Some((answer, kind)) => (answer, Some(kind), None),
         None => {
-            let worst = others.next().map(|group| Condition::Trend(group.trend()));
-            (of_trends(groups, changes.reversed), worst)
+            let worst = others.next().map(GroupLag::trend);
+            let kind = match worst {
+                Some(Trend::Stalled) => Some(registry::STALLED),
+                Some(Trend::Slow) => Some(registry::SLOW),
+                Some(Trend::Reset) => Some(registry::OFFSET_RESET),
+                _ => None,
+            };
+            (of_trends(groups, changes.reversed), kind, worst)
         }
     };
     answer.limits = changes.gaps.labelled();
     let others = others.filter(|group| group.trend() != Trend::CaughtUp);
     answer.notes.extend(others.map(named));
     for note in Note::all(groups, changes.totals) {
-        if matches!(stated, Some(Condition::Trend(trend)) if note.limits(trend)) {
+        if trend.is_some_and(|trend| note.limits(trend)) {
             answer.limits.push(note.message());
         } else {
             answer.notes.push(note.message());
         }
     }
-    gated::apply(answer, checked, stated, |doubt| {
-        is_about_trends && matches!(doubt, Doubt::NoTrends { .. })
-    })
+    gated::apply(answer, checked, stated)
 }
 
 fn of_trends(groups: &[GroupLag], reversed: bool) -> Answer {

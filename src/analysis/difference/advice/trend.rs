@@ -4,7 +4,6 @@ use orrery_model::base::cast::u32_of;
 use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 
-use crate::difference::checks::Doubt;
 use crate::evidence::changes::DiffTotals;
 use crate::evidence::changes::trend::{Case, GroupLag, Trend};
 use crate::keys;
@@ -12,7 +11,11 @@ use crate::keys;
 /// The trend of the first group, which is the worst, and how many groups have it.
 pub fn headline(groups: &[GroupLag], reversed: bool) -> Message {
     let Some(worst) = groups.first() else {
-        return Doubt::NoTrends { reversed }.message();
+        return Message::new(if reversed {
+            keys::TABLES_DIFF_REVERSED
+        } else {
+            keys::TABLES_DIFF_NO_OFFSETS
+        });
     };
     let alike = groups.iter().filter(|group| group.trend() == worst.trend());
     Message::new(keys::TABLES_DIFF_HEADLINE)

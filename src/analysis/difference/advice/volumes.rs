@@ -1,4 +1,4 @@
-//! The answer for two copies of a kaas volume.
+//! The answer for two snapshots of a kaas volume.
 
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
@@ -6,10 +6,10 @@ use orrery_model::base::messages::Message;
 use super::movement::Movement;
 use super::{gated, offsets};
 use crate::answer::{Amount, Answer, Metric, Remedy, Step, Tone, then};
-use crate::difference::checks::{Checked, Doubt};
+use crate::difference::checks::Checked;
 use crate::evidence::changes::offsets::{OffsetDiff, groups_of};
 use crate::evidence::changes::volumes::LazyDiff;
-use crate::gate::GateStatus;
+use crate::judge::GateStatus;
 use crate::keys;
 use crate::redact::Redaction;
 
@@ -28,12 +28,10 @@ pub fn answer(
             limits: diff.gaps.labelled(),
             ..Answer::new(Tone::Warning, keys::OFFSETS_DIFF_REVERSED)
         };
-        return gated::apply(answer, checked, None, |doubt| {
-            matches!(doubt, Doubt::VolumesReversed)
-        });
+        return gated::apply(answer, checked, None);
     };
     let movement = Movement::of_volumes(diff, redaction);
-    let mut not_compared = Doubt::of_offsets(offsets).map(|doubt| doubt.message());
+    let mut not_compared = offsets.left_out();
     let (harm, stated) = offsets::harm(offsets, restore).unzip();
     let (mut answer, is_about_offsets) = if let Some(mut harm) = harm {
         if let Some(moves) = moves_beside_losses(diff, offsets).filter(|_| redaction.is_none()) {
@@ -42,7 +40,7 @@ pub fn answer(
         }
         (harm, true)
     } else if not_compared.is_some() && !movement.is_partial && !movement.has_outage() {
-        // If both copies are complete, offsets that could not be compared matter more than changes of coordinator.
+        // If both snapshots are complete, offsets that could not be compared matter more than changes of coordinator.
         let headline = OffsetDiff::headline_of_volumes(Some(offsets));
         let mut answer = Answer::new(Tone::Warning, headline);
         answer.reason = not_compared.take();
@@ -83,18 +81,16 @@ pub fn answer(
         answer.limits.push(keys::DIFF_OFFSETS_ONLY.into());
     }
     let is_limit = not_compared.is_some() && !movement.is_partial;
-    let is_stated = is_limit || not_compared.is_none();
+
     if is_limit {
         answer.limits.extend(not_compared);
-    } else if checked.is_none_or(|checked| checked.gate.status != GateStatus::Unknown) {
+    } else if checked.is_none_or(|checked| checked.status() != GateStatus::Unknown) {
         answer.notes.extend(not_compared);
     }
-    gated::apply(answer, checked, stated, |doubt| {
-        is_stated && matches!(doubt, Doubt::OffsetsNotCompared(_))
-    })
+    gated::apply(answer, checked, stated)
 }
 
-/// Says that groups which lost offsets have also changed their coordinator. Two copies cannot prove that this was the cause.
+/// Says that groups which lost offsets have also changed their coordinator. Two snapshots cannot prove that this was the cause.
 fn moves_beside_losses(diff: &LazyDiff, offsets: &OffsetDiff) -> Option<Message> {
     let mut moves = groups_of(&offsets.lost)
         .filter_map(|id| diff.move_of(&id.into()))

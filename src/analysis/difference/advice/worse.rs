@@ -30,8 +30,13 @@ pub fn answer(worse: &Regressions, ignore: &Ignore, describe: impl FnOnce() -> A
         answer.reason = Some(gap);
     } else if let Some(problem) = worse.with(Standing::Unknown).next() {
         answer = of_problem(worse, problem);
+        answer.harms = harms::suspected(worse);
+        answer.harms.iter_mut().for_each(|harm| harm.steps.clear());
+        if let [only] = &mut *answer.harms {
+            only.is_described = only.facts.len() == 1;
+        }
         // The steps would show the real names.
-        if worse.redaction.is_none() {
+        if !worse.is_redacted {
             answer.steps = problem.steps();
         }
     } else {
@@ -62,15 +67,11 @@ pub fn answer(worse: &Regressions, ignore: &Ignore, describe: impl FnOnce() -> A
 }
 
 /// Describes the first few of these changes, names the kinds of the others, and counts routine.
-pub fn changes<'w>(
-    worse: &Regressions,
-    changes: impl Iterator<Item = &'w Problem>,
-) -> Vec<Message> {
+pub fn changes<'w>(changes: impl Iterator<Item = &'w Problem>) -> Vec<Message> {
     let (routine, to_review): (Vec<_>, Vec<_>) = changes.partition(|one| is_routine(one.kind));
     let mut changes = to_review.into_iter();
-    let described = |problem: &Problem| {
-        Message::new(keys::WORSE_CHANGED).with("rest", vec![worse.redacted(problem.cited())])
-    };
+    let described =
+        |problem: &Problem| Message::new(keys::WORSE_CHANGED).with("rest", vec![problem.cited()]);
     let mut all = Vec::from_iter(changes.by_ref().take(CHANGES_SHOWN).map(described));
     all.extend(by_code(keys::WORSE_MORE_CHANGES, changes));
     let kinds = grouped(routine.into_iter().map(|one| (one.kind.name, ())));
@@ -115,7 +116,7 @@ pub fn of_harm(
     answer
 }
 
-/// The codes of the problems that both copies have.
+/// The codes of the problems that both snapshots have.
 pub fn known(worse: &Regressions) -> Option<Message> {
     by_code(keys::WORSE_KNOWN, worse.with(Standing::Known))
 }
@@ -136,7 +137,9 @@ pub fn not_ready(worse: &Regressions) -> Answer {
     // The reason is not printed twice.
     let others = others.filter(|text| Some(text) != answer.reason.as_ref());
     answer.limits = others.take(NAMES_SHOWN).collect();
-    answer = answer.with_harms(harms::of_all(worse));
+    answer = answer.with_harms(harms::of(
+        worse.problems.iter().filter(|one| !harms::is_doubt(one)),
+    ));
     if worse.lacks_input() {
         answer.steps.clear();
         return answer;
@@ -159,7 +162,7 @@ fn of_problem(worse: &Regressions, problem: &Problem) -> Answer {
             .with("code", problem.kind.name)
             .with("count", u32_of(names.len()))
             .with("items", first_few(names, NAMES_SHOWN));
-        Some(worse.redacted(several))
+        Some(several)
     } else if problem.is_finding {
         // The headline of findings has no names to redact.
         worst_problem(
@@ -168,16 +171,13 @@ fn of_problem(worse: &Regressions, problem: &Problem) -> Answer {
         )
         .map(|worst| worst.message())
     } else {
-        problem
-            .headline
-            .clone()
-            .map(|headline| worse.redacted(headline))
+        problem.headline.clone()
     };
     let mut answer = Answer::new(
         Tone::Error,
         conclusion.unwrap_or(keys::WORSE_UNKNOWN.into()),
     );
-    answer.reason = Some(worse.redacted(problem.message.clone()));
+    answer.reason = Some(problem.message.clone());
     if problem.kind.lacks_replicas() {
         answer
             .limits

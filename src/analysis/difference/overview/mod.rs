@@ -13,11 +13,13 @@ use orrery_model::kaas::movement::Move;
 
 use super::advice::harms::most_urgent;
 use super::conditions::TrendConditions;
-use super::{ComparedTables, ComparedVolumes, Inputs, OffsetDiff, Request, Restore};
-use crate::answer::{Answer, GateStatus, Harm, Target, Tone, Urgency};
+use super::{Compared, OffsetDiff, Request, Restore};
+use crate::answer::{Answer, Harm, Target, Tone, Urgency};
 use crate::detectors::changes::Regressions;
 use crate::evidence::replicas::Replicas;
+use crate::evidence::{Evidence, Snapshot};
 use crate::ignore::{Field, Ignore, Subject};
+use crate::judge::GateStatus;
 use crate::keys;
 use crate::overview::{Blockage, Diagnosed};
 use crate::problem::{Detail, Standing};
@@ -29,7 +31,7 @@ pub use self::panels::{Cell, Measure, Panel, Row, State};
 
 const PANELS_MAX: usize = 2;
 
-/// What the user knows beyond the copies.
+/// What the user knows beyond the snapshots.
 #[derive(Clone, Default)]
 pub struct Given {
     pub ignore: Ignore,
@@ -45,7 +47,7 @@ pub struct Overview {
     /// Whether the interval of two tables, or the time of the second volume, could change the result.
     pub needs_time: bool,
     pub panels: Vec<Panel>,
-    /// The partitions that have lost their leader since the first copy.
+    /// The partitions that have lost their leader since the first snapshot.
     pub blockages: Vec<Blockage>,
     /// The number of further panels that would show a problem.
     pub omitted_panels: usize,
@@ -69,10 +71,9 @@ pub struct Statement {
 
 impl Overview {
     /// # Errors
-    /// The copies are from two clusters.
+    /// The snapshots are from two clusters.
     pub fn of(copies: Pair<'_>, given: Given) -> Result<Self, Message> {
         let extras @ [old, new] = copies.extras;
-        old.require_same_release(new)?;
         let request = Request {
             conditions: Some(TrendConditions::ONLY_WORSE),
             target: Target::new(&extras, given.paths, given.ignore.texts()),
@@ -81,18 +82,28 @@ impl Overview {
             ..Request::default()
         };
         let (mut answer, judgement, offsets, restore, moves);
-        match copies.copies {
-            Copies::Volumes(pair) => {
-                let inputs = Inputs::new(pair, extras);
-                let mut result = ComparedVolumes::of(inputs, given.now, request);
+        let [before, after] = match copies.copies {
+            Copies::Volumes([before, after]) => [
+                Snapshot::of_volume(before, old),
+                Snapshot::of_volume(after, new),
+            ],
+            Copies::Tables([before, after]) => [
+                Snapshot::of_tables(before, old),
+                Snapshot::of_tables(after, new),
+            ],
+        };
+        let evidence = Evidence {
+            interval_ms: given.interval_ms,
+            ..Evidence::of(before, after.at(given.now))
+        };
+        match Compared::of(evidence, request)? {
+            Compared::Volumes(mut result) => {
                 result.diff.exclude_created_and_deleted();
                 (answer, moves) = (result.answer(), result.diff.moves(0..usize::MAX));
                 (offsets, restore) = (result.offsets.unwrap_or_default(), result.restore);
                 judgement = result.judgement;
             }
-            Copies::Tables(pair) => {
-                let inputs = Inputs::new(pair, extras);
-                let result = ComparedTables::of(inputs, given.interval_ms, request)?;
+            Compared::Tables(result) => {
                 (answer, moves) = (result.answer(), result.changes.moved);
                 (offsets, restore) = (result.offsets, result.restore);
                 judgement = result.judgement;

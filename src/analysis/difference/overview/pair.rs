@@ -1,4 +1,4 @@
-//! Two copies of either system, and their order.
+//! Two snapshots of either system, and their order.
 
 use orrery_input::copy::Extras;
 use orrery_input::tables::{Group, Tables};
@@ -25,7 +25,7 @@ pub struct Pair<'a> {
 }
 
 impl Pair<'_> {
-    /// Whether the inputs are two parts of one set of tables. Two separate copies would overlap in what they describe.
+    /// Whether the inputs are two parts of one set of tables. Two separate snapshots would overlap in what they describe.
     #[must_use]
     pub fn is_one_set(self) -> bool {
         let Copies::Tables(both @ [one, other]) = self.copies else {
@@ -38,7 +38,7 @@ impl Pair<'_> {
             || self.extras.iter().all(|extras| extras.time.is_some()))
     }
 
-    /// Whether the copies have a group in common, and nothing shows them to be of two clusters.
+    /// Whether the snapshots have a group in common, and nothing shows them to be of two clusters.
     #[must_use]
     pub fn is_of_one_cluster(self) -> bool {
         let [old, new] = self.extras;
@@ -56,7 +56,7 @@ impl Pair<'_> {
             }
     }
 
-    /// Whether the second copy seems older. Without times, log end offsets suggest that, unless a topic was created again.
+    /// Whether the second snapshot seems older. Without times, log end offsets suggest that, unless a topic was created again.
     #[must_use]
     pub fn seems_reversed(self) -> bool {
         match (self.is_reversed(), self.copies) {
@@ -65,12 +65,12 @@ impl Pair<'_> {
         }
     }
 
-    /// `None` if the copies do not prove their order.
+    /// `None` if the snapshots do not prove their order.
     pub(super) fn is_reversed(self) -> Option<bool> {
         let times = self.extras.map(|extras| extras.time.map(WallTime::unix_ms));
         let [backwards, forwards] = match (times, self.copies) {
             ([Some(one), Some(other)], _) => [other < one, one < other],
-            // A copy that has only offsets files is taken for a backup, and so for the older copy.
+            // A snapshot that has only offsets files is taken for a backup, and so for the older copy.
             (_, Copies::Volumes([one, other])) => [(other, one), (one, other)].map(|(old, new)| {
                 is_older(old, new) || old.is_offsets_only() && !new.is_offsets_only()
             }),
@@ -82,7 +82,7 @@ impl Pair<'_> {
         (backwards != forwards).then_some(backwards)
     }
 
-    /// When each copy was taken or, failing that, last written to.
+    /// When each snapshot was taken or, failing that, last written to.
     pub(super) fn times(self, now: Option<WallTime>) -> [Message; 2] {
         let (kind, [first, second]) = match self.copies {
             Copies::Volumes(pair) => (

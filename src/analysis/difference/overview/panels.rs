@@ -51,7 +51,7 @@ pub struct Row {
 
 #[derive(Clone, Copy, Default)]
 pub struct Cell {
-    /// `None` if the copy does not have it.
+    /// `None` if the snapshot does not have it.
     pub value: Option<u64>,
     pub state: State,
 }

@@ -26,7 +26,7 @@ pub struct Counters {
     transactions: BTreeMap<String, (i64, i16)>,
     /// The transactional ids whose epoch went back, with both values.
     pub fallen_epochs: BTreeMap<String, [i16; 2]>,
-    /// The transactional ids whose state a later copy has lacked. kaas itself never removes one.
+    /// The transactional ids whose state a later snapshot has lacked. kaas itself never removes one.
     pub lost_transactions: BTreeSet<String>,
 }
 

@@ -35,7 +35,7 @@ struct Backlog {
     first: u64,
     committed: u64,
     time_ms: Option<i64>,
-    /// The committed offset and the time of the first copy that showed this backlog.
+    /// The committed offset and the time of the first snapshot that showed this backlog.
     origin: (u64, Option<i64>),
 }
 
@@ -54,16 +54,16 @@ impl Backlog {
 
 #[derive(Default)]
 pub struct Deletions {
-    /// The start of each log in the last copy that showed it, and in the last such copy before the step.
+    /// The start of each log in the last snapshot that showed it, and in the last such copy before the step.
     starts: BTreeMap<Partition, u64>,
     former_starts: BTreeMap<Partition, u64>,
-    /// The backlogs in the previous copy, by group and partition.
+    /// The backlogs in the previous snapshot, by group and partition.
     backlogs: BTreeMap<(Arc<str>, Partition), Backlog>,
     unread: BTreeMap<GroupTopic, BTreeMap<Proof, Counts>>,
 }
 
 impl Deletions {
-    /// Learns from a copy that was taken before the step.
+    /// Learns from a snapshot that was taken before the step.
     pub fn learn(&mut self, tables: &Tables, extras: &Extras) {
         self.former_starts.extend(extras.log_starts.clone());
         self.note_backlogs(tables);
@@ -77,7 +77,7 @@ impl Deletions {
                 else {
                     continue;
                 };
-                // A member can commit and then delete what it has read between the calls of one copy.
+                // A member can commit and then delete what it has read between the calls of one snapshot.
                 let is_owned = row.member.is_some() || hides_owners(group);
                 let start = extras
                     .log_starts
@@ -162,7 +162,7 @@ impl Deletions {
         })
     }
 
-    /// Whether copies from before and after the start of the step show where this log starts.
+    /// Whether snapshots from before and after the start of the step show where this log starts.
     pub fn covers(&self, place: &Partition) -> bool {
         self.former_starts.contains_key(place) && self.starts.contains_key(place)
     }

@@ -1,7 +1,7 @@
 //! The stretches of a step on Apache Kafka without evidence that the cluster worked.
 //!
 //! Kafka's tools block while the controllers have no quorum, and then print a healthy table. So a call that hangs or fails is
-//! evidence, and so is a metadata log that has not grown. What is normal is learned from the copies before the step.
+//! evidence, and so is a metadata log that has not grown. What is normal is learned from the snapshots before the step.
 
 use std::collections::BTreeMap;
 
@@ -44,11 +44,11 @@ pub struct Gaps {
     usual_ms: BTreeMap<Tool, i64>,
     /// When the first call began of those that have hung or failed since the tool's last prompt answer.
     unanswered_since_ms: BTreeMap<Tool, i64>,
-    /// The end of the metadata log in the last copy that showed it.
+    /// The end of the metadata log in the last snapshot that showed it.
     log: Option<LogEnd>,
     /// Whether the log grew all the time before the step.
     has_steady_log: bool,
-    /// Whether the groups were late or missing in a copy, as they are if no broker can be reached.
+    /// Whether the groups were late or missing in a snapshot, as they are if no broker can be reached.
     pub were_groups_late: bool,
     longest: BTreeMap<Sign, Gap>,
 }
@@ -60,7 +60,7 @@ struct LogEnd {
 }
 
 impl Gaps {
-    /// Learns from a copy that was taken before the step.
+    /// Learns from a snapshot that was taken before the step.
     pub fn learn(&mut self, extras: &Extras) {
         for call in extras.calls.iter().filter(|call| call.is_answered) {
             self.usual_ms

@@ -1,11 +1,11 @@
-//! What all copies of a run, in their order, show of each committed offset. A later copy can add a loss, and never takes one away.
+//! What all snapshots of a run, in their order, show of each committed offset. A later snapshot can add a loss, and never takes one away.
 //!
-//! 1. A lower or missing offset is a loss, unless the partition is offline or the copy lacks that part.
-//! 2. A Kafka group that a copy omits has lost all its offsets. If its coordinator has changed since the previous copy,
-//!    the new one may still be loading, so the next copy decides. It also decides if the coordinator is not the preferred
+//! 1. A lower or missing offset is a loss, unless the partition is offline or the snapshot lacks that part.
+//! 2. A Kafka group that a snapshot omits has lost all its offsets. If its coordinator has changed since the previous snapshot,
+//!    the new one may still be loading, so the next snapshot decides. It also decides if the coordinator is not the preferred
 //!    leader: an election can move the group to a broker that has just crashed, and the failover moves it back.
 //! 3. A group that first appeared after the step began may be deleted again. That is a loss only if the group returns.
-//! 4. An offsets file that kaas cannot load is a loss if an earlier copy had offsets in it.
+//! 4. An offsets file that kaas cannot load is a loss if an earlier snapshot had offsets in it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -37,7 +37,7 @@ pub struct OffsetHistory {
     pub(crate) deletions: Deletions,
     pub(crate) gaps: Gaps,
     pub(crate) moves: Moves,
-    /// What the findings of a guard's copies from before the step were about.
+    /// What the findings of a guard's snapshots from before the step were about.
     pub(crate) former_findings: BTreeSet<Subject>,
 }
 
@@ -46,12 +46,12 @@ struct GroupOffsets {
     /// Sorted by topic and partition.
     partitions: Vec<PartitionOffset>,
     is_streams: bool,
-    /// Whether the last copy shows an offset that the one before it did not.
+    /// Whether the last snapshot shows an offset that the one before it did not.
     has_committed: bool,
     coordinator: Option<u32>,
-    /// Whether the last copy has no sign of the group.
+    /// Whether the last snapshot has no sign of the group.
     is_absent: bool,
-    /// Whether the last copy omits the group, and a failover may explain that.
+    /// Whether the last snapshot omits the group, and a failover may explain that.
     is_omitted: bool,
     /// True if the group first appeared after the step began, and has been deleted since.
     is_gone: bool,
@@ -60,13 +60,13 @@ struct GroupOffsets {
 struct PartitionOffset {
     topic: Arc<str>,
     partition: i64,
-    /// The offset to restore: the last one that a copy showed before the step began and before the group lost any.
+    /// The offset to restore: the last one that a snapshot showed before the step began and before the group lost any.
     /// A later offset may have been committed after the consumer skipped records.
     restore_to: u64,
     /// True if the partition got its first offset after the step began, or after the group's first loss.
     /// That first offset is then the one to restore.
     is_new_since_step: bool,
-    /// The highest offset that a copy showed before the partition lost its offset or moved back.
+    /// The highest offset that a snapshot showed before the partition lost its offset or moved back.
     highest: u64,
     state: OffsetState,
 }
@@ -76,14 +76,14 @@ enum OffsetState {
     /// There is nothing to compare: the offset is new, or its group appeared during the step and was deleted again.
     New,
     Kept,
-    /// The last copy does not show whether the offset still exists.
+    /// The last snapshot does not show whether the offset still exists.
     Unknown,
     Lower(u64),
     Lost,
 }
 
 impl OffsetHistory {
-    /// Builds the history from these copies alone. No later copy will follow to show that an omitted group still exists.
+    /// Builds the history from these snapshots alone. No later snapshot will follow to show that an omitted group still exists.
     pub(crate) fn of<C>(
         earlier: Option<C>,
         [before, after]: [C; 2],
@@ -173,12 +173,12 @@ impl OffsetHistory {
             .map(|(id, apart_ms)| (id, *apart_ms))
     }
 
-    /// The kaas group whose file has this name, by the pins of all copies.
+    /// The kaas group whose file has this name, by the pins of all snapshots.
     pub(crate) fn group_of_file(&self, name: &str) -> Option<Arc<str>> {
         group_of(name, |id| self.escaped_pins.contains(id)).map(Arc::from)
     }
 
-    /// Whether the next copy has to decide on a group that the last one omits.
+    /// Whether the next snapshot has to decide on a group that the last one omits.
     pub(crate) fn has_omission(&self) -> bool {
         self.groups.values().any(|record| record.is_omitted)
     }
@@ -200,7 +200,7 @@ impl OffsetHistory {
             })
     }
 
-    /// `partial` has the groups of which the copy from before the step may lack offsets.
+    /// `partial` has the groups of which the snapshot from before the step may lack offsets.
     pub(crate) fn offsets<'c>(&self, partial: impl Iterator<Item = &'c String>) -> OffsetDiff {
         let mut diff = OffsetDiff::default();
         let mut unknown = BTreeSet::from_iter(partial.map(|id| Arc::from(id.as_str())));
@@ -236,7 +236,7 @@ impl OffsetHistory {
 }
 
 impl GroupOffsets {
-    /// Records what a copy shows of the group and of its known partitions.
+    /// Records what a snapshot shows of the group and of its known partitions.
     fn record_known(&mut self, reading: &Reading<'_>) {
         let may_have_moved =
             self.coordinator != reading.coordinator || reading.awaits_election && !self.is_absent;
@@ -312,7 +312,7 @@ impl PartitionOffset {
         (&self.topic, self.partition)
     }
 
-    /// The state of the offset once a copy has shown `value`. A loss is never taken back.
+    /// The state of the offset once a snapshot has shown `value`. A loss is never taken back.
     const fn state_after(&self, value: Value, is_group_gone: bool) -> OffsetState {
         match (self.state, value) {
             (OffsetState::Lost, _) | (_, Value::Missing) => OffsetState::Lost,

@@ -1,4 +1,4 @@
-//! The outages of a step that have ended, so that its last copy does not show them.
+//! The outages of a step that have ended, so that its last snapshot does not show them.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroUsize;
@@ -15,14 +15,14 @@ pub struct Interruptions {
     pub restarted: BTreeSet<String>,
     /// The number of nodes that the step is to restart, if the user has said so.
     pub expected: Option<NonZeroUsize>,
-    /// The settings that any copy of a guarded step has shown with another value.
+    /// The settings that any snapshot of a guarded step has shown with another value.
     pub settings: BTreeSet<Difference>,
-    /// How often the copies have shown each Kafka broker leave the in-sync replicas.
+    /// How often the snapshots have shown each Kafka broker leave the in-sync replicas.
     pub stops: BTreeMap<String, u32>,
-    /// How often the copies have shown a new active controller of Kafka, and the last one.
+    /// How often the snapshots have shown a new active controller of Kafka, and the last one.
     pub controller_changes: u32,
     controller: Option<u32>,
-    /// The Kafka brokers that have been out of sync in or since the last whole copy.
+    /// The Kafka brokers that have been out of sync in or since the last whole snapshot.
     unsynced: BTreeSet<String>,
     /// The largest set of brokers that were down at the same time.
     down_together: BTreeSet<String>,
@@ -33,7 +33,7 @@ pub struct Interruptions {
 pub enum Interruption {
     /// There are so few replicas or controllers that any restart causes the outage.
     Unavoidable,
-    /// No copy has shown the outage itself, and the evidence for it can have another cause.
+    /// No snapshot has shown the outage itself, and the evidence for it can have another cause.
     Suspected,
     Avoidable,
 }
@@ -80,7 +80,7 @@ impl Interruptions {
         self.controller_changes += u32::from(self.controller.replace(id).unwrap_or(former) != id);
     }
 
-    /// A broker that is down makes some tools fail. Such a copy can show that it has left, but not that it is back.
+    /// A broker that is down makes some tools fail. Such a snapshot can show that it has left, but not that it is back.
     pub fn add_unsynced(&mut self, brokers: BTreeSet<String>, is_whole: bool) {
         for id in brokers.difference(&self.unsynced) {
             *self.stops.entry(id.clone()).or_default() += 1;

@@ -1,4 +1,4 @@
-//! What changed between two copies. Nothing here judges a change.
+//! What changed between two snapshots. Nothing here judges a change.
 
 pub mod counters;
 pub mod deletions;
@@ -23,13 +23,13 @@ use serde::Serialize;
 use crate::keys;
 use crate::redact::Redaction;
 
-/// What each copy lacks. A group that is absent from such a copy may still exist.
+/// What each snapshot lacks. A group that is absent from such a snapshot may still exist.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct DiffGaps {
-    /// What the copy of the first volume lacks.
+    /// What the snapshot of the first volume lacks.
     #[serde(serialize_with = "Message::as_texts")]
     pub before: Vec<Message>,
-    /// What the copy of the second volume lacks.
+    /// What the snapshot of the second volume lacks.
     #[serde(serialize_with = "Message::as_texts")]
     pub after: Vec<Message>,
 }

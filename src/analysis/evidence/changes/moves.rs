@@ -1,6 +1,6 @@
-//! The running groups of kaas whose move fell between two distant copies.
+//! The running groups of kaas whose move fell between two distant snapshots.
 //!
-//! The first commit after a move can erase offsets, and a later one replaces them. Only copies that are close together show that.
+//! The first commit after a move can erase offsets, and a later one replaces them. Only snapshots that are close together show that.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -16,16 +16,16 @@ const CLOSE_MS_MAX: u64 = 5_000;
 
 #[derive(Default)]
 pub struct Moves {
-    /// The assignment and the pods of the last copy.
+    /// The assignment and the pods of the last snapshot.
     last: Option<(View, Extras)>,
     /// The groups that have moved, and may not have committed to their new coordinator yet.
     moving: BTreeSet<Arc<str>>,
-    /// The groups that are not cleared, each with the time between the two copies if that is known.
+    /// The groups that are not cleared, each with the time between the two snapshots if that is known.
     pub uncleared: BTreeMap<Arc<str>, Option<u64>>,
 }
 
 impl Moves {
-    /// `groups` has each group that has offsets, and whether it has committed since the last copy.
+    /// `groups` has each group that has offsets, and whether it has committed since the last snapshot.
     pub fn add<'g>(
         &mut self,
         (volume, extras): (&Volume, &Extras),

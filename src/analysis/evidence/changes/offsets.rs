@@ -1,4 +1,4 @@
-//! The committed offsets that are gone or lower in a later copy, in either system.
+//! The committed offsets that are gone or lower in a later snapshot, in either system.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -13,21 +13,21 @@ use crate::registry::{self, Kind};
 /// The committed offsets that differ for the worse. Each list is sorted by group.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OffsetDiff {
-    /// The offsets that the later copy no longer has.
+    /// The offsets that the later snapshot no longer has.
     pub lost: Vec<OffsetChange>,
-    /// The offsets that are lower in the later copy.
+    /// The offsets that are lower in the later snapshot.
     pub reset: Vec<OffsetChange>,
-    /// The groups of the earlier copy whose offsets either copy does not show.
+    /// The groups of the earlier snapshot whose offsets either copy does not show.
     pub not_compared: Vec<Arc<str>>,
     /// The groups that `lost` had before [`Self::exempt`] removed some of them.
     groups_with_losses: Vec<Arc<str>>,
-    /// The number of offsets that were looked up in the later copy.
+    /// The number of offsets that were looked up in the later snapshot.
     pub(crate) compared: u32,
     /// The number of those that are neither gone nor lower.
     pub(crate) kept: u32,
 }
 
-/// One partition's committed offset in both copies.
+/// One partition's committed offset in both snapshots.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct OffsetChange {

@@ -10,8 +10,9 @@ use std::sync::Arc;
 
 use orrery_input::tables::{Group, Offset, Tables};
 
-pub(crate) use crate::evidence::clock::COMMIT_MS_MAX;
 use crate::wording::listed_partitions;
+
+pub(crate) use crate::evidence::clock::COMMIT_MS_MAX;
 
 /// A lag of fewer records than this may all have arrived since the last commit.
 pub(crate) const WAITING_MIN: u64 = 20;

@@ -1,4 +1,4 @@
-//! What one copy shows of a group's committed offsets, and what it may lack.
+//! What one snapshot shows of a group's committed offsets, and what it may lack.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,7 +13,7 @@ pub enum Value {
     At(u64),
     /// A consumer would get no offset.
     Missing,
-    /// The copy has no sign of the group: it is deleted or, in Kafka, between two coordinators.
+    /// The snapshot has no sign of the group: it is deleted or, in Kafka, between two coordinators.
     Absent,
     #[default]
     Unknown,
@@ -44,7 +44,7 @@ impl Reading<'_> {
 pub struct VolumeReader<'c> {
     volume: &'c Volume,
     has_all_files: bool,
-    /// Whether a manifest shows that the copy is not truncated, so that a missing offsets directory is missing on the volume too.
+    /// Whether a manifest shows that the snapshot is not truncated, so that a missing offsets directory is missing on the volume too.
     is_uncut: bool,
 }
 
@@ -153,7 +153,7 @@ impl<'c> TableReader<'c> {
             || is_described && is_uncut(self.tables, self.extras)
     }
 
-    /// The groups that may have more offsets than these tables show. Only an earlier copy tells a new group from one
+    /// The groups that may have more offsets than these tables show. Only an earlier snapshot tells a new group from one
     /// whose rows a failover hid.
     pub fn partial_groups(
         &self,
@@ -180,7 +180,7 @@ pub(crate) const fn is_uncut(tables: &Tables, extras: &Extras) -> bool {
 }
 
 /// Whether the group's offset rows may be missing from the earlier tables. Having no rows is plausible only if the
-/// group has neither offsets nor members in both copies.
+/// group has neither offsets nor members in both snapshots.
 fn may_lack_rows(old: &Group, new: Option<&Group>) -> bool {
     let is_unused =
         |group: &Group| group.offsets.is_empty() && group.known_members().unwrap_or(0) == 0;

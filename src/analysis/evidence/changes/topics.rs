@@ -1,4 +1,4 @@
-//! The topics whose records are gone in the later of two copies.
+//! The topics whose records are gone in the later of two snapshots.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -19,7 +19,7 @@ pub struct LazyDiff {
     pub only_before: Vec<Arc<str>>,
     /// Groups with an entry or offsets file only in the second volume.
     pub only_after: Vec<Arc<str>>,
-    /// What the copies lack.
+    /// What the snapshots lack.
     pub gaps: DiffGaps,
     /// Whether the second volume is older than the first.
     pub reversed: bool,
@@ -27,7 +27,7 @@ pub struct LazyDiff {
     pub(crate) is_damaged: bool,
     /// Whether the first volume pins groups but has no offsets file, and no gap explains that.
     pub(crate) lacks_offsets_files: bool,
-    /// Whether a copy has only offsets files, so that coordinators are not compared.
+    /// Whether a snapshot has only offsets files, so that coordinators are not compared.
     pub(crate) is_offsets_only: bool,
     /// The number of groups without a running coordinator, before and after.
     pub(crate) unserved: [u32; 2],
@@ -113,7 +113,7 @@ impl LazyDiff {
 
     /// Removes created and deleted groups from the moves and the group count.
     ///
-    /// A group that is absent from a partial copy may still exist, so it stays.
+    /// A group that is absent from a partial snapshot may still exist, so it stays.
     pub fn exclude_created_and_deleted(&mut self) {
         let (groups, moved) = self.without_created_and_deleted();
         (self.groups, self.moved) = (groups, moved.into_iter().cloned().collect());

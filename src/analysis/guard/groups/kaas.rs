@@ -1,11 +1,11 @@
 //! The rules for which groups of kaas the guard waits for. A volume shows no lag, only the time of each group's last commit.
 //!
 //! 1. [`possibly_stopping`]: before the step, the guard waits for a group until it is clear whether its consumers run.
-//!    They do if they commit more than 10 s after the first copy. They have stopped if they commit nothing for 75 s.
+//!    They do if they commit more than 10 s after the first snapshot. They have stopped if they commit nothing for 75 s.
 //! 2. [`not_resumed`]: after the step, the guard waits for each group that has committed since 75 s before the step.
 //!    It waits until that group has committed with all brokers back, but for at most 75 s.
 //!
-//! Both return `None` for Apache Kafka, and if the time of a copy is unknown.
+//! Both return `None` for Apache Kafka, and if the time of a snapshot is unknown.
 
 use super::ClusterCopy;
 use crate::evidence::changes::progress::COMMIT_MS_MAX;
@@ -13,7 +13,7 @@ use crate::evidence::clock::Clock;
 use crate::ignore::{Ignore, Subject};
 use crate::registry;
 
-/// A consumer that was told to stop before the first copy makes its last commit within this time.
+/// A consumer that was told to stop before the first snapshot makes its last commit within this time.
 const CLOSE_MS: i64 = 10_000;
 /// A group that has not committed for this long has stopped.
 const SILENCE_MS: i64 = COMMIT_MS_MAX.cast_signed();
@@ -31,7 +31,7 @@ pub fn possibly_stopping(
     ))
 }
 
-/// `first` is the first copy in which all brokers were back.
+/// `first` is the first snapshot in which all brokers were back.
 pub fn not_resumed(
     before: &ClusterCopy,
     first: &ClusterCopy,
@@ -50,12 +50,12 @@ pub fn not_resumed(
     ))
 }
 
-/// Whether any group has committed after the copy `first`.
+/// Whether any group has committed after the snapshot `first`.
 pub fn has_commits(first: &ClusterCopy, copy: &ClusterCopy) -> bool {
     time_of(first).is_some_and(|first_ms| last_commits(copy).any(|(_, ms)| ms > first_ms))
 }
 
-/// The groups whose offsets file has other content than in the copy `first`. That needs no clock.
+/// The groups whose offsets file has other content than in the snapshot `first`. That needs no clock.
 pub fn committed_since<'c>(
     first: &'c ClusterCopy,
     copy: &'c ClusterCopy,

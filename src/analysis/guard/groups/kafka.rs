@@ -10,8 +10,8 @@
 //!
 //! After the step, the guard waits for a group if one of these rules applies:
 //!
-//! 1. [`keeps_rebalancing`]: neither this copy nor the previous one shows the group stable, although it was before the step.
-//! 2. [`is_lagging`]: the group has not kept up with a partition in any copy so far. It keeps up once the partition
+//! 1. [`keeps_rebalancing`]: neither this snapshot nor the previous one shows the group stable, although it was before the step.
+//! 2. [`is_lagging`]: the group has not kept up with a partition in any snapshot so far. It keeps up once the partition
 //!    [has a small lag](has_small_lag). If the partition was behind, a commit at the [former pace](has_former_pace) will do.
 //! 3. [`is_commit_overdue`]: a partition that was current has kept up, but its commits have stopped again.
 //!
@@ -44,7 +44,7 @@ fn has_too_few_commits(group: &GroupProgress, pair: &GroupPair<'_>) -> bool {
     (1..PACE_COMMITS).contains(&group.most_commits(&Vec::from_iter(behind)))
 }
 
-/// Records that arrived after the first copy count only if the group has not committed in any partition.
+/// Records that arrived after the first snapshot count only if the group has not committed in any partition.
 fn may_be_stuck(pair: &GroupPair<'_>) -> bool {
     let has_no_commit = pair.changes.iter().all(|change| change.consumed == 0);
     pair.changes.iter().any(|change| {
@@ -85,7 +85,7 @@ fn is_lagging(partition: &PartitionProgress) -> bool {
     }
 }
 
-/// Whether the lag is at most a quarter of the records that have arrived since the first copy, or the partition is drained.
+/// Whether the lag is at most a quarter of the records that have arrived since the first snapshot, or the partition is drained.
 pub fn has_small_lag(flow: Flow) -> bool {
     flow.after <= DRAINED_LAG.max(flow.produced / 4)
 }
@@ -110,7 +110,7 @@ pub fn has_former_pace(
         && !baseline.is_slower(backlog, since, group.now_ms.saturating_sub(first_ms), 0)
 }
 
-/// Whether records waited in the previous copy, and more have arrived since the last commit than any commit has covered.
+/// Whether records waited in the previous snapshot, and more have arrived since the last commit than any commit has covered.
 fn is_commit_overdue(partition: &PartitionProgress) -> bool {
     partition.had_lag && partition.arrived_since_commit > partition.largest_commit.max(DRAINED_LAG)
 }

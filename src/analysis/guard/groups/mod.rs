@@ -1,4 +1,4 @@
-//! Follows each group from one copy on, until the later copies show how it consumes.
+//! Follows each group from one snapshot on, until the later snapshots show how it consumes.
 //!
 //! Only the methods `record*` change anything. [`progress`] has what they record. The rules for which groups to wait
 //! for are in [`kafka`] and [`kaas`].
@@ -23,9 +23,9 @@ use crate::registry;
 
 pub(super) use self::kaas::committed_since;
 
-/// What the copies since one of them have shown of the groups.
+/// What the snapshots since one of them have shown of the groups.
 pub(super) struct GroupWatch {
-    /// The copy from which progress is measured.
+    /// The snapshot from which progress is measured.
     pub first: Rc<ClusterCopy>,
     /// Whether any group has committed since `first`.
     pub has_commits: bool,
@@ -42,7 +42,7 @@ impl GroupWatch {
         }
     }
 
-    /// Records the commits that a copy shows. `start` is `None` until the step has run.
+    /// Records the commits that a snapshot shows. `start` is `None` until the step has run.
     pub fn record(&mut self, copy: &ClusterCopy, start: Option<&Start>, ignore: &Ignore) {
         self.has_commits |= kaas::has_commits(&self.first, copy);
         for pair in pairs(&self.first, copy, ignore) {
@@ -59,7 +59,7 @@ impl GroupWatch {
         }
     }
 
-    /// Before the step: the groups whose pace the copies up to this one do not show.
+    /// Before the step: the groups whose pace the snapshots up to this one do not show.
     pub fn with_unknown_pace(&self, copy: &ClusterCopy, ignore: &Ignore) -> Vec<String> {
         let mut ids = self.kafka_groups(copy, ignore, kafka::has_unknown_pace);
         ids.extend(kaas::possibly_stopping(&self.first, copy, ignore).unwrap_or_default());
@@ -103,13 +103,13 @@ impl GroupWatch {
     }
 }
 
-/// The outage that a Kafka group with members shows, if it has committed nothing in a partition between these copies.
+/// The outage that a Kafka group with members shows, if it has committed nothing in a partition between these snapshots.
 pub(super) fn outage(first: &ClusterCopy, copy: &ClusterCopy, ignore: &Ignore) -> Option<Problem> {
     let replicas = Replicas::of(copy.tables()?, &copy.extras);
     halted::in_tables(&Vec::from_iter(pairs(first, copy, ignore)), &replicas)
 }
 
-/// Each Kafka group that has offsets in both copies, without the topics whose progress the user ignores.
+/// Each Kafka group that has offsets in both snapshots, without the topics whose progress the user ignores.
 fn pairs<'c>(
     first: &'c ClusterCopy,
     copy: &'c ClusterCopy,

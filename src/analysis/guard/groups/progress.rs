@@ -1,4 +1,4 @@
-//! Records what successive copies show of one Kafka group. All times count from the first copy of the watch.
+//! Records what successive snapshots show of one Kafka group. All times count from the first snapshot of the watch.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -15,39 +15,39 @@ use crate::evidence::changes::progress::{
 pub(super) struct GroupProgress {
     /// The partitions, by topic and index.
     pub partitions: BTreeMap<(Arc<str>, u32), PartitionProgress>,
-    /// The time of the latest copy.
+    /// The time of the latest snapshot.
     pub now_ms: u64,
     /// The records and the time up to the first commit in a partition with a backlog. That commit may cover work from
     /// before the step, so the pace is measured from there.
     pub first_backlog_commit: Option<(Flow, u64)>,
-    /// Whether the latest copy shows no new rebalance. It is `None` before the step, and for a group that is newer than the step.
+    /// Whether the latest snapshot shows no new rebalance. It is `None` before the step, and for a group that is newer than the step.
     pub is_stable: Option<bool>,
-    /// Whether the previous copy showed no new rebalance.
+    /// Whether the previous snapshot showed no new rebalance.
     pub was_stable: bool,
 }
 
 #[derive(Default)]
 pub(super) struct PartitionProgress {
-    /// The records that were produced and consumed since the first copy, and the lag then and now.
+    /// The records that were produced and consumed since the first snapshot, and the lag then and now.
     pub flow: Flow,
-    /// The number of copies that showed a new commit.
+    /// The number of snapshots that showed a new commit.
     pub commits: u32,
-    /// The most records that were committed between two copies.
+    /// The most records that were committed between two snapshots.
     pub largest_commit: u64,
-    /// The records that have arrived since a copy last showed a new commit.
+    /// The records that have arrived since a snapshot last showed a new commit.
     pub arrived_since_commit: u64,
-    /// When a copy last showed a new commit or a new record.
+    /// When a snapshot last showed a new commit or a new record.
     pub changed_ms: u64,
-    /// Whether records were waiting in the previous copy.
+    /// Whether records were waiting in the previous snapshot.
     pub had_lag: bool,
-    /// Whether any copy has shown that the group keeps up with it.
+    /// Whether any snapshot has shown that the group keeps up with it.
     pub has_kept_up: bool,
-    /// The pace that it must return to. It is `None` before the step, and if the latest copy lacks the partition.
+    /// The pace that it must return to. It is `None` before the step, and if the latest snapshot lacks the partition.
     pub expected_pace: Option<Pace>,
 }
 
 impl GroupProgress {
-    /// `pair` is the group in the first copy and in the latest one.
+    /// `pair` is the group in the first snapshot and in the latest one.
     pub fn record(&mut self, pair: &GroupPair<'_>) {
         let now_ms = pair.interval_ms.unwrap_or_default();
         self.now_ms = now_ms;
@@ -56,7 +56,7 @@ impl GroupProgress {
         }
     }
 
-    /// Records how the latest copy compares with the group `before` the step. Call it after [`Self::record`].
+    /// Records how the latest snapshot compares with the group `before` the step. Call it after [`Self::record`].
     pub fn record_recovery(
         &mut self,
         pair: &GroupPair<'_>,

@@ -1041,60 +1041,8 @@ plan-add = { $broker } is added
 plan-remove = { $broker } is removed
 plan-rule = Rule { $rule } becomes { $variant }
 plan-step-controller = The controller stops, so no group moves until another broker has its Lease. Consumers retry meanwhile, and get more errors.
-plan-verdict = { $touched } of { $groups ->
-    [one] 1 group
-   *[other] { $groups } groups
-} { $touched ->
-    [one] changes
-   *[other] change
-} { $repeats ->
-    [0] coordinator
-   *[other] coordinator at least once
-}, in { $moves ->
-    [one] 1 move
-   *[other] { $moves } moves
-}
-plan-go = Go: every group has a coordinator after each step.
-plan-go-with-moves = Stop the consumers first: a move can lose offsets. { plan-reason-served }
-plan-go-degraded = Go, with { $count ->
-    [one] 1 broker
-   *[other] { $count } brokers
-} down or draining: every group has a coordinator after each step.
-plan-no-go-outage = No-go: { $count } of { $groups ->
-    [one] 1 group
-   *[other] { $groups } groups
-} cannot commit during step { $step }.
-plan-no-go-offsets = No-go: a restart can lose the offsets of { $count ->
-    [one] 1 group whose offsets file
-   *[other] { $count } groups whose offsets files
-} kaas cannot load.
-plan-no-go-old-offsets = No-go: a restart can lose offsets that are stored in an old format.
-plan-no-go-producer-ids = No-go: a restarted broker can assign producer ids that are in use.
-plan-no-go-limit = No-go: the plan exceeds a limit.
-plan-unknown-groups = Unknown: groups may be missing from the input.
-plan-unknown-frozen = Unknown: a broker may be frozen, and the plan counts it as running.
-plan-unknown-errors = Unknown: the volume has { $count ->
-    [one] 1 error
-   *[other] { $count } errors
-} that the plan does not simulate.
-plan-unknown-times = Unknown: this snapshot lacks the modification times that would show a frozen broker.
-plan-unknown-limit = Unknown: a limit cannot be checked.
 plan-verdict-none = No group changes coordinator
-plan-verdict-outage = Outage: no running coordinator for { $count } of { $groups ->
-    [one] 1 group
-   *[other] { $groups } groups
-}
 plan-verdict-unknown = No known group changes coordinator, but the input is incomplete
-plan-rebalances = { $count ->
-    [one] 1 rebalance
-   *[other] { $count } rebalances
-}. The slowest group is stable again after about { $seconds } s.
-plan-rebalances-at-least = { $count ->
-    [one] 1 rebalance
-   *[other] { $count } rebalances
-}. The slowest group needs at least { $seconds } s to become stable again.
-plan-unconsumed = About { $seconds } partition-seconds unconsumed.
-plan-unconsumed-at-least = At least { $seconds } partition-seconds unconsumed.
 plan-controller-killed = The controller is killed. Another takes over only when its lock, a Kubernetes Lease, has expired, so its groups cannot commit or move for about 17 s.
 plan-kill-pauses = A kill also pauses the records of the partitions that the broker leads, for all groups, until they have new leaders.
 # shared
@@ -1103,23 +1051,6 @@ plan-ends-elsewhere = { $count ->
     [one] 1 group ends
    *[other] { $count } groups end
 } up on a different broker.
-plan-if-replaced = If each pod briefly leaves the broker list, expect { $moves ->
-    [one] 1 move
-   *[other] { $moves } moves
-} (--how replace).
-plan-findings = The volume has { $errors ->
-    [one] 1 error
-   *[other] { $errors } errors
-} and { $warnings ->
-    [one] 1 warning
-   *[other] { $warnings } warnings
-}. Run kaas-orrery analyze first.
-plan-frozen-broker = A broker may be frozen, but the plan counts it as running. Check it first; kaas-orrery analyze names it.
-plan-inactive-broker = A broker has no recent commits. The plan assumes that it is not frozen; kaas-orrery analyze names it.
-plan-corrupt-offsets = kaas cannot load the offsets file of { $count ->
-    [one] 1 group
-   *[other] { $count } groups
-}. After a move or a coordinator restart, such a group starts from auto.offset.reset.
 plan-missing-volume = The input is only assignment.json, without offsets files, so unpinned groups and all partitions are unknown. Use the whole volume.
 plan-missing-files = The snapshot of the volume is incomplete, so groups may be missing. Run kaas-orrery analyze for the cause, and take a new snapshot.
 plan-missing-activity = { $count ->
@@ -1213,12 +1144,7 @@ plan-answer-hold = Hold the { $restart ->
    *[other] restart
 }: the cluster is not ready
 plan-answer-condition = Hold: { $rest }
-plan-unknown-hold = Unknown: the plan cannot be judged until the cluster is ready.
-plan-missing-broker = assignment.json lists a broker as dead or draining.
 plan-unfinished-rollout = Kubernetes has not finished a change of the StatefulSet, so it may restart a pod at any time.
-plan-do-await-rollout =
-    .action = Wait until the StatefulSet has finished.
-    .note = Then plan again from a new snapshot.
 plan-do-resolve-hold =
     .action = Analyze the snapshot, and follow the steps of that answer.
     .note = Then plan again from a new snapshot.
@@ -1265,16 +1191,56 @@ plan-harm-outage = { $count } of { $groups ->
 } cannot commit after the step “{ $action }”.
 plan-harm-damaged = A new coordinator cannot load the files of { verdict-groups }: { $items }.
 plan-harm-producer-ids = { $items } can assign producer ids that are in use.
-plan-harm-existing = The cluster already has this problem.
+plan-other-problems = The snapshot also has these problems, which do not hold a restart: { $items }. Analyze it for their steps.
 overview-title = { $label }: { verdict-groups }
 overview-notes = Details that need no action
+# The same headings, short enough to stand below the name of a group.
+overview-label = { $variant ->
+    [broker-twice] restart is risky
+    [frozen] not committing
+    [offsets-directory] commits at risk
+    [no-coordinator] no coordinator
+    [draining] restart is risky
+    [fenced] commits fail
+    [producer-files] producer at risk
+    [unread-file] not checked
+    [conflicting-pins] restart is risky
+    [unstored-commits] commits at risk
+    [markers] pending transaction
+    [invalid-offsets] suspect offsets
+    [no-broker] no coordinator
+    [bad-offsets] bad offsets file
+    [producer-ids] producer at risk
+    [shared-producer-id] producer at risk
+    [wrong-slot] producer at risk
+    [stuck-transaction] pending transaction
+    [owed-markers] pending transaction
+    [no-timeout] pending transaction
+    [offline] no coordinator
+    [below-min-isr] commits fail
+    [topic-offline] topic unavailable
+    [topic-below-min-isr] topic unavailable
+    [stopped] not consumed
+    [unassigned] not consumed
+    [lag-skewed] lagging
+    [under-replicated] restart is risky
+    [no-redundancy] restart is risky
+    [mismatch] not checked
+    [rebalancing] rebalancing
+    [skewed] uneven load
+    [idle] uneven load
+    [ignored-assignment] restart is risky
+    [old-assignment] restart is risky
+    [listed-dead] restart is risky
+    [not-ready] not committing
+    [no-commits] not committing
+    [lag] lagging
+    [stalled] not consumed
+   *[other] warning
+}
 overview-not-committing = Not committing
 step-three-voters = Add controllers until the quorum has three voters.
 step-find-offsets = Analyze each snapshot to see why it lacks the offsets of the group.
-plan-harm-brokers = { $count ->
-    [one] Broker { $items } already has
-   *[other] Brokers { $items } already have
-} this problem.
 plan-harm-exposed = { verdict-groups } can lose offsets in a move unless the consumers are stopped: { $items }.
 plan-harm-exposed-further = { plan-harm-exposed } Some of them move only if a pod briefly leaves the broker list.
 plan-heading-change = Change the plan
@@ -1357,13 +1323,6 @@ plan-note-partitions = The unconsumed time of { $count ->
     [one] 1 rebalance
    *[other] { $count } rebalances
 } is unknown, because the group has no readable offsets to count its partitions from.
-plan-note-findings = The volume has { $errors ->
-    [one] 1 error
-   *[other] { $errors } errors
-} and { $warnings ->
-    [one] 1 warning
-   *[other] { $warnings } warnings
-}.
 plan-note-frozen = A broker may be frozen, but the plan counts it as running. Check it first.
 plan-note-no-commits = A broker has no recent commits. The plan assumes that it is not frozen.
 plan-note-files = The snapshot of the volume is incomplete, so groups may be missing. Take a new snapshot.

@@ -161,3 +161,5 @@ group-added = A group is new.
 group-removed = A group without offsets is gone.
 members-changed = A group has other members than before.
 transaction-added = A transactional id is new.
+offset-before-start = A partition's log starts after the offset that a group has committed. Kafka deleted the records in between, perhaps before the group read them.
+empty-group-lag-small = A group without members has a few records left to read.

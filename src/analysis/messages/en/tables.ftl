@@ -318,6 +318,9 @@ finding-offset-beyond-end = Group "{ $group }" has committed offset { $committed
     [0] {""}
    *[other] {" "}Further such partitions: { $count }.
 }
+finding-offset-before-start = Group "{ $group }" has not committed { $count } records of { $items } that are no longer in the log.
+finding-offset-before-start-advice = Check whether the group needed the deleted records. If so, have their producers send them again, and raise the topic's retention.
+tables-lagging-groups = Groups with a lag: { $items }.
 finding-offset-beyond-end-advice = { step-confirm-beyond-end } { step-stop-for-reset } { step-reset-beyond-end } { step-start-after-reset }
 
 ## diff
@@ -371,7 +374,6 @@ tables-trend-former-topics = { $trend } Partitions that were not judged because 
 
 gate-invalid = { $value } is not a condition; expected error, warning, info, none or "lag>N"
 gate-lag-in-volume = A kaas volume has no log end offsets, so it shows no lag. "lag>N" needs the output of kafka-consumer-groups --describe.
-gate-findings = --fail-on { $severity }: findings at or above this severity: { $count }.
 gate-not-checked = --fail-on { $severity } cannot pass, because some checks could not run.
 gate-not-healthy = --require-healthy: { $verdict }
 gate-damaged = Part of the input is cut off or could not be read.
@@ -598,32 +600,11 @@ tables-move-elected = The first available replica that is in sync or eligible le
 tables-plan-needs-topic = A plan needs the replicas of the offsets partitions. Add the output of kafka-topics --describe --topic __consumer_offsets.
 tables-plan-broker = Broker "{ $broker }" holds no replica of a described topic. The broker ids are { $items }.
 tables-plan-rule = Rule variants apply only to kaas.
-tables-plan-no-go = No-go: a step leaves { $count } of { $total } offsets partitions offline or below min.insync.replicas.
-tables-plan-unknown-input = Unknown: the input has a failed command, lines that could not be read, or conflicting descriptions of __consumer_offsets.
-tables-plan-unknown-min-isr = Unknown: every offsets partition keeps a leader, but the input does not show min.insync.replicas.
-tables-plan-unknown-groups = Unknown: every offsets partition stays writable, but groups may be missing from the input.
-tables-plan-outage = Outage: { $count } of { $total } { $total ->
-    [one] group
-   *[other] groups
-} cannot commit or rebalance
 tables-plan-unwritable = { $count } of { $total } offsets partitions will be offline or below min.insync.replicas
 tables-plan-leaders = { $count } of { $total } offsets partitions { $count ->
     [one] changes
    *[other] change
 } leader
-tables-plan-recovery = Consumers reach a new coordinator within about { $seconds } s. { $count ->
-    [0] The move itself causes no rebalance.
-   *[other] Rebalances: { $count }.
-}
-tables-plan-degraded = Before the first step, { $count } of { $total } offsets partitions already { $count ->
-    [one] lacks
-   *[other] lack
-} in-sync replicas. A replica catches up only if the plan restarts its broker. An ignored replica stays out of sync.
-tables-plan-under-replicated = Partitions already lack in-sync replicas, so another stop can halt their clients.{ $count ->
-    [0] {""}
-    [one] {" "}Broker { $brokers } is out of sync.
-   *[other] {" "}Brokers { $brokers } are out of sync.
-}
 tables-plan-outage-time = A step leaves partitions offline or below min.insync.replicas for an unknown time, which the impact does not include.
 tables-plan-active = The cluster is Apache Kafka. Active groups ({ $count }) are those that the tables do not show as empty.
 tables-plan-consumers = Consumers behave like the classic Java consumer with heartbeat.interval.ms={ $heartbeat }. Consumers per group, where the tables do not say: { $count }.
@@ -642,7 +623,6 @@ tables-plan-do-unless = If clients cannot tolerate the downtime, reassign these 
 tables-plan-do-move = Reassign all replicas to brokers that stay, while the others still run.
 tables-plan-copying = This copies their records without a throttle. When it has finished, plan again from a new snapshot.
 tables-plan-topics = Partitions of { $topics } will be offline or refuse writes
-tables-plan-no-go-topics = No-go: a step leaves partitions of { tables-topics } offline or below min.insync.replicas.
 tables-plan-loss = { tables-topics } will lose the last replica of a partition, and its records: { $items }
 tables-plan-veto = { tables-topics } will have partitions that are offline or refuse writes: { $items }
 tables-plan-condition = { tables-topics } with too few replicas will be interrupted by a restart in any order: { $items }
@@ -673,7 +653,6 @@ plan-do-restart-nodes = Restart { $count ->
     [one] node { $brokers }.
    *[other] the nodes { $batch } at a time: { $brokers }.
 }
-tables-plan-no-go-quorum = No-go: a step leaves the controllers without a quorum.
 tables-plan-quorum-lost = The controllers will lose their quorum
 tables-plan-quorum-condition = The controllers are too few to keep their quorum during a restart
 tables-plan-quorum-condition-reason = It takes three controllers to keep a majority while one of them restarts.
@@ -683,7 +662,6 @@ tables-plan-do-majority =
     .action = Keep a majority of the controllers running.
     .note = Let each one catch up before you stop the next.
 tables-plan-dedicated = The plan does not restart the dedicated controllers ({ $items }). To restart them, give their ids to kaas-orrery plan --restart.
-tables-plan-reassignment = A reassignment is running, and its new replicas cannot take over until they are in sync.
 tables-plan-do-lower =
     .either = Either add replicas
     .or = Or accept fewer replicas in sync
@@ -735,6 +713,8 @@ worse-passed = { $count ->
    *[other] , and all replicas are in sync
 }
 worse-follower = Broker { $broker } awaits the preferred leader election.
+volumes-unrelated = The snapshots seem to be from two clusters, because they have no group and no topic in common. To compare them anyway, take both with kaas-orrery copy.
+worse-between = Between the snapshots: { $rest }
 worse-unknown = the snapshots do not show whether something got worse
 worse-maybe-skipped = records may have been skipped
 worse-known = Already in the first snapshot: { $items }.

@@ -931,39 +931,12 @@ plan-add = 添加 { $broker }
 plan-remove = 移除 { $broker }
 plan-rule = 规则 { $rule } 改为 { $variant }
 plan-step-controller = 控制器停止，因此在其他 broker 获得其 Lease 之前不会迁移任何组。消费者在此期间不断重试，因而收到更多错误。
-plan-verdict = { $groups } 个消费者组中有 { $touched } 个{ $repeats ->
-    [0] 更换
-   *[other] 至少更换一次
-}协调器，共迁移 { $moves } 次
-plan-go = 可以执行：每一步之后，每个消费者组都有协调器。
-plan-go-with-moves = 请先停止消费者：迁移可能丢失 Offset。{ plan-reason-served }
-plan-go-degraded = 可以执行，但有 { $count } 个 broker 宕机或正在排空：每一步之后，每个消费者组都有协调器。
-plan-no-go-outage = 不可执行：第 { $step } 步期间，{ $groups } 个消费者组中有 { $count } 个无法提交。
-plan-no-go-offsets = 不可执行：kaas 无法加载 { $count } 个消费者组的 Offset 文件，重启可能丢失其 Offset。
-plan-no-go-old-offsets = 不可执行：重启可能丢失以旧格式保存的 Offset。
-plan-no-go-producer-ids = 不可执行：重启后的 broker 可能分配正在使用的生产者 ID。
-plan-no-go-limit = 不可执行：计划超过了上限。
-plan-unknown-groups = 无法判断：输入中可能缺少消费者组。
-plan-unknown-frozen = 无法判断：有 broker 可能已卡死，而计划仍按运行中计。
-plan-unknown-errors = 无法判断：该卷有 { $count } 个计划未模拟的错误。
-plan-unknown-times = 无法判断：此快照没有修改时间，无法发现卡死的 broker。
-plan-unknown-limit = 无法判断：有一项上限无法检查。
 plan-verdict-none = 没有消费者组更换协调器
-plan-verdict-outage = 服务中断：{ $groups } 个消费者组中有 { $count } 个没有运行中的协调器
 plan-verdict-unknown = 已知的消费者组都不更换协调器，但输入不完整
-plan-rebalances = { $count } 次重平衡。最慢的消费者组约 { $seconds } 秒后恢复稳定。
-plan-rebalances-at-least = { $count } 次重平衡。最慢的组至少需要 { $seconds } 秒才能恢复稳定。
-plan-unconsumed = 约 { $seconds } 分区·秒未被消费。
-plan-unconsumed-at-least = 至少 { $seconds } 分区·秒未被消费。
 plan-controller-killed = 控制器被强制终止。须等待它的锁（Kubernetes Lease）过期才有新的控制器，它的消费者组约 17 秒内无法提交 Offset 或迁移。
 plan-kill-pauses = 强制终止还会使该 broker 担任 leader 的分区暂停传递记录，所有组都受影响，直到这些分区有了新的 leader。
 plan-offsets-can-be-lost = Offset 可能丢失：迁移或协调器重启后，在有成员加入之前 OffsetFetch 返回 -1，在此之前提交或重置 Offset 会抹掉该组其他分区的 Offset。自动提交就可能造成这种情况。此后，使用 auto.offset.reset=latest 的消费者会跳过记录。发布之前，请复制卷上的 __consumer_offsets 目录以保存 Offset，并停止不允许跳过记录的消费者。
 plan-ends-elsewhere = { $count } 个消费者组最终位于另一个 broker。
-plan-if-replaced = 若每个 Pod 短暂离开 broker 列表，预计迁移 { $moves } 次（--how replace）。
-plan-findings = 该卷有 { $errors } 个错误和 { $warnings } 个警告。请先运行 kaas-orrery analyze。
-plan-frozen-broker = 有 broker 可能已卡死，但计划仍按运行中计。请先检查；kaas-orrery analyze 会指出该 broker。
-plan-inactive-broker = 有 broker 近期没有提交。计划假设它没有卡死；kaas-orrery analyze 会指出该 broker。
-plan-corrupt-offsets = kaas 无法加载 { $count } 个消费者组的 Offset 文件。迁移或协调器重启后，这些组将按 auto.offset.reset 开始消费。
 plan-missing-volume = 输入只有 assignment.json，没有 Offset 文件，因此未固定的消费者组和所有分区均未知。请使用完整的卷。
 plan-missing-files = 卷的快照不完整，可能缺少消费者组。请运行 kaas-orrery analyze 查看原因，并重新获取快照。
 plan-missing-activity = { $count } 个消费者组按不活跃计，但可能仍有消费者：kaas 不保存 Offset 未变的提交。请使用 --active all 或 --active FILE。
@@ -996,12 +969,7 @@ plan-answer-hold = 暂缓{ $restart ->
    *[other] 重启
 }：集群尚未就绪
 plan-answer-condition = 暂缓：{ $rest }
-plan-unknown-hold = 无法判断：集群就绪之前，无法评判此计划。
-plan-missing-broker = assignment.json 中有 broker 被列为宕机或正在排空。
 plan-unfinished-rollout = Kubernetes 尚未完成 StatefulSet 的变更，随时可能重启 Pod。
-plan-do-await-rollout =
-    .action = 等待 StatefulSet 完成更新。
-    .note = 然后用新的快照重新制定计划。
 plan-do-resolve-hold =
     .action = 分析该快照，并按其结果中的步骤处理。
     .note = 然后用新的快照重新制定计划。
@@ -1031,13 +999,56 @@ plan-unstored = { verdict-groups }的提交可能未被保存，即使停止消�
 plan-harm-outage = 在“{ $action }”这一步之后，{ $groups } 个消费者组中有 { $count } 个无法提交。
 plan-harm-damaged = 新的协调器无法加载 { verdict-groups }的文件：{ $items }。
 plan-harm-producer-ids = { $items } 可能分配已在使用的生产者 id。
-plan-harm-existing = 集群已经存在此问题。
+plan-other-problems = 快照中还有以下问题，它们不妨碍重启：{ $items }。分析该快照可查看处理步骤。
 overview-title = { $label }：{ verdict-groups }
 overview-notes = 无需处理的细节
+# The same headings, short enough to stand below the name of a group.
+overview-label = { $variant ->
+    [broker-twice] 重启时有风险
+    [frozen] 最近没有提交
+    [offsets-directory] 提交可能未保存
+    [no-coordinator] 无协调器
+    [draining] 重启时有风险
+    [fenced] 提交失败
+    [producer-files] 生产者有风险
+    [unread-file] 未检查
+    [conflicting-pins] 重启时有风险
+    [unstored-commits] 提交可能未保存
+    [markers] 事务未结束
+    [invalid-offsets] Offset 异常
+    [no-broker] 无协调器
+    [bad-offsets] Offset 无法加载
+    [producer-ids] 生产者有风险
+    [shared-producer-id] 生产者有风险
+    [wrong-slot] 生产者有风险
+    [stuck-transaction] 事务未结束
+    [owed-markers] 事务未结束
+    [no-timeout] 事务未结束
+    [offline] 无协调器
+    [below-min-isr] 提交失败
+    [topic-offline] 主题不可用
+    [topic-below-min-isr] 主题不可用
+    [stopped] 无人消费
+    [unassigned] 无人消费
+    [lag-skewed] 有积压
+    [under-replicated] 重启时有风险
+    [no-redundancy] 重启时有风险
+    [mismatch] 未检查
+    [rebalancing] 正在重平衡
+    [skewed] 负载不均
+    [idle] 负载不均
+    [ignored-assignment] 重启时有风险
+    [old-assignment] 重启时有风险
+    [listed-dead] 重启时有风险
+    [not-ready] 最近没有提交
+    [no-commits] 最近没有提交
+    [lag] 有积压
+    [stalled] 无人消费
+   *[other] 警告
+}
 overview-not-committing = 没有提交
 step-three-voters = 增加控制器，直到仲裁有三个投票者。
 step-find-offsets = 分别分析每个快照，查明它为何缺少该消费者组的 offset。
-plan-harm-brokers = { $count } 个 broker（{ $items }）已经存在此问题。
 plan-harm-exposed = 除非停止消费者，否则 { verdict-groups }可能在迁移中丢失 Offset：{ $items }。
 plan-harm-exposed-further = { plan-harm-exposed }其中一些只在 Pod 短暂离开 broker 列表时才迁移。
 plan-heading-change = 修改计划
@@ -1102,7 +1113,6 @@ plan-note-replaced = 若每个 Pod 短暂离开 broker 列表，预计迁移 { $
 plan-note-inactive = { $count } 个消费者组按不活跃计，但可能仍有消费者：kaas 不保存 Offset 未变的提交。
 plan-note-excluded = 所选的活跃组不含 { $count } 个可能有消费者的组。
 plan-note-partitions = { $count } 次重平衡的未消费时间未知，因为相应的消费者组没有可用于统计分区的 Offset。
-plan-note-findings = 该卷有 { $errors } 个错误和 { $warnings } 个警告。
 plan-note-frozen = 有 broker 可能已卡死，但计划仍按运行中计。请先检查该 broker。
 plan-note-no-commits = 有 broker 近期没有提交。计划假设它没有卡死。
 plan-note-files = 卷的快照不完整，可能缺少消费者组。请重新获取快照。

@@ -160,3 +160,5 @@ group-added = 有新的消费者组。
 group-removed = 某个没有 offset 的消费者组已不存在。
 members-changed = 某个消费者组的成员与之前不同。
 transaction-added = 有新的事务 id。
+offset-before-start = 某个分区的日志起点在消费者组已提交的 offset 之后。Kafka 删除了其间的记录，该组可能尚未读取它们。
+empty-group-lag-small = 没有成员的消费者组还有少量记录未读。

@@ -220,6 +220,9 @@ finding-offset-beyond-end = 消费者组 "{ $group }" 在分区 { $partition } �
     [0] {""}
    *[other] 另有 { $count } 个这样的分区。
 }
+finding-offset-before-start = 消费者组“{ $group }”尚未提交 { $items } 中的 { $count } 条记录，而这些记录已不在日志中。
+finding-offset-before-start-advice = 检查该消费者组是否需要这些已删除的记录。如果需要，请让生产者重新发送，并延长该主题的保留时间。
+tables-lagging-groups = 有积压的消费者组：{ $items }。
 finding-offset-beyond-end-advice = { step-confirm-beyond-end }{ step-stop-for-reset }{ step-reset-beyond-end }{ step-start-after-reset }
 
 ## diff
@@ -267,7 +270,6 @@ tables-trend-former-topics = { $trend }有 { $count } 个分区因其主题没�
 
 gate-invalid = { $value } 不是有效条件；应为 error、warning、info、none 或 "lag>N"
 gate-lag-in-volume = kaas 卷中没有日志末端 Offset，因此看不出积压。"lag>N" 需要 kafka-consumer-groups --describe 的输出。
-gate-findings = --fail-on { $severity }：有 { $count } 项发现达到或超过此级别。
 gate-not-checked = --fail-on { $severity } 无法通过，因为部分检查未能运行。
 gate-not-healthy = --require-healthy：{ $verdict }
 gate-damaged = 部分输入被截断或无法读取。
@@ -459,22 +461,8 @@ tables-move-elected = 第一个可用的同步副本或有资格当选的副本�
 tables-plan-needs-topic = 制定计划需要 Offset 分区的副本信息。请补充 kafka-topics --describe --topic __consumer_offsets 的输出。
 tables-plan-broker = Broker "{ $broker }" 没有任何已描述主题的副本。现有 broker ID：{ $items }。
 tables-plan-rule = 规则变体仅适用于 kaas。
-tables-plan-no-go = 不可执行：某一步会使 { $total } 个 Offset 分区中的 { $count } 个离线或低于 min.insync.replicas。
-tables-plan-unknown-input = 无法判断：输入中有失败的命令、无法读取的行，或相互矛盾的 __consumer_offsets 描述。
-tables-plan-unknown-min-isr = 无法判断：每个 Offset 分区都保有 leader，但输入未显示 min.insync.replicas。
-tables-plan-unknown-groups = 无法判断：所有 Offset 分区都保持可写，但输入中可能缺少消费者组。
-tables-plan-outage = 服务中断：{ $total } 个消费者组中有 { $count } 个无法提交或重平衡
 tables-plan-unwritable = { $total } 个 Offset 分区中有 { $count } 个将离线或低于 min.insync.replicas
 tables-plan-leaders = { $total } 个 Offset 分区中有 { $count } 个更换 leader
-tables-plan-recovery = 消费者约在 { $seconds } 秒内连上新的协调器。{ $count ->
-    [0] 迁移本身不会引起重平衡。
-   *[other] 重平衡 { $count } 次。
-}
-tables-plan-degraded = 在第一步之前，{ $total } 个 Offset 分区中已有 { $count } 个缺少同步副本。副本只有在未被忽略、且计划会重启其 broker 时才会恢复同步。
-tables-plan-under-replicated = 已有分区缺少同步副本，再停止 broker 可能使其客户端中断。{ $count ->
-    [0] {""}
-   *[other] 未同步的 broker：{ $brokers }。
-}
 tables-plan-outage-time = 某一步会使分区离线或低于 min.insync.replicas，持续时间未知，未计入影响估算。
 tables-plan-active = 集群为 Apache Kafka。除表格显示为空的组外，消费者组均视为活跃（{ $count } 个）。
 tables-plan-consumers = 消费者的行为与 heartbeat.interval.ms={ $heartbeat } 的 classic Java 消费者相同。成员数未知的组按 { $count } 个计算。
@@ -493,7 +481,6 @@ tables-plan-do-unless = 如果客户端不能容忍中断，请重新分配这�
 tables-plan-do-move = 趁其余 broker 仍在运行，把所有副本重新分配到保留的 broker。
 tables-plan-copying = 这会不限速地复制其记录。完成后，用新的快照重新制定计划。
 tables-plan-topics = { $topics }将有分区离线或拒绝写入
-tables-plan-no-go-topics = 不可执行：某一步会使 { tables-topics }的分区离线或低于 min.insync.replicas。
 tables-plan-loss = { tables-topics }将失去某个分区的最后一个副本及其记录：{ $items }
 tables-plan-veto = { tables-topics }将有分区离线或拒绝写入：{ $items }
 tables-plan-condition = { tables-topics }副本过少，按任何顺序重启都会中断：{ $items }
@@ -518,7 +505,6 @@ plan-do-restart-nodes = { $count ->
     [1] 重启节点 { $brokers }。
    *[other] 每次重启 { $batch } 个节点：{ $brokers }。
 }
-tables-plan-no-go-quorum = 不可执行：某一步会使控制器失去仲裁。
 tables-plan-quorum-lost = 控制器将失去仲裁
 tables-plan-quorum-condition = 控制器太少，重启期间无法保持仲裁
 tables-plan-quorum-condition-reason = 至少要有三个控制器，才能在其中一个重启时保持多数。
@@ -528,7 +514,6 @@ tables-plan-do-majority =
     .action = 保持过半数的控制器运行。
     .note = 等每个控制器追上之后，再停止下一个。
 tables-plan-dedicated = 本计划不重启专用控制器（{ $items }）。要重启它们，请把它们的 ID 传给 kaas-orrery plan --restart。
-tables-plan-reassignment = 重分配正在进行，新副本在同步之前无法接管。
 tables-plan-do-lower =
     .either = 可以增加副本
     .or = 或者接受更少的同步副本
@@ -579,6 +564,8 @@ worse-passed = { $ignored ->
    *[other] ，且所有副本均已同步
 }
 worse-follower = Broker { $broker } 正在等待首选 leader 选举。
+volumes-unrelated = 两份快照没有任何共同的消费者组或主题，似乎来自两个集群。如仍要比较，请都用 kaas-orrery copy 获取。
+worse-between = 两份快照之间：{ $rest }
 worse-unknown = 两份快照无法说明是否有情况变差
 worse-maybe-skipped = 可能有记录被跳过
 worse-known = 第一份快照中已有：{ $items }。

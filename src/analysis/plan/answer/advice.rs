@@ -8,7 +8,7 @@ use crate::answer::{BrokerAction, Election, Remedy, System};
 use crate::detectors::kafka::controllers;
 use crate::ignore::{Field, Subject};
 use crate::plan::action::StepKind;
-use crate::plan::facts::{Facts, Warning};
+use crate::plan::facts::Facts;
 use crate::plan::{Load, Plan};
 use crate::registry;
 
@@ -89,11 +89,6 @@ impl<'a> Remedy<'a> {
             election,
             command: action.guarded(facts.system, Vec::new()),
         }
-    }
-
-    /// Whether the step says all that the warning does.
-    pub(in crate::plan) fn states(&self, warning: &Warning) -> bool {
-        matches!(warning, Warning::SuspectBrokers(_)) && matches!(self, Self::CheckBrokers(_))
     }
 
     /// Whether the step is a reassignment, or the alternative to one.

@@ -17,7 +17,7 @@ impl Assessment<'_> {
         let count = |count: u32| [known(count.into(), self.has_all_groups, Amount::count)];
         // No group can move in a cluster of one broker.
         let shows_moves = has_effect && !plan.has_one_broker();
-        if shows_moves && self.harm.is_some() {
+        if shows_moves && self.veto().is_some() {
             costs.add_as(
                 Metric::MovedGroups,
                 keys::PLAN_COST_TOUCHED,

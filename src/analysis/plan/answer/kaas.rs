@@ -1,23 +1,24 @@
 //! Assesses a plan for kaas.
 
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
-use orrery_model::base::names::first_few;
 use orrery_model::protocol::design::Proposals;
 use orrery_model::sim::Progress;
 
 use super::advice::scaled_to;
-use super::risk::Damage;
-use super::{Assessment, Condition, Doubt, EXISTING_ERRORS, Judged, Method, WorstHarm};
-use crate::answer::{Answer, Election, GateStatus, Harm, OffsetsRepair, Remedy, Tone, then};
-use crate::ignore::Subject;
+use super::damage::Damage;
+use super::{Assessment, Judged, Method};
+use crate::answer::{Answer, Election, Remedy, then};
+use crate::ignore::Field;
 use crate::plan::classes::Groups;
 use crate::plan::decision::{Outage, has_only_restarts};
-use crate::plan::facts::{Effect, Facts, Proposal, Warning};
+use crate::plan::facts::{Facts, Proposal};
 use crate::plan::kaas::predict;
-use crate::plan::{Change, Forecast, Plan, PlanOptions, PlanStart, Repairs, ShutdownMode};
+use crate::plan::{Change, Forecast, Plan, PlanOptions, PlanStart, ShutdownMode};
+use crate::problem::{Problem, Standing};
 use crate::verdict::{NAMES_MAX, listing};
 use crate::{keys, registry};
 
@@ -25,8 +26,7 @@ use crate::{keys, registry};
 pub struct PlanInputs<'a> {
     /// The state before the first step.
     pub start: &'a PlanStart,
-    /// What the volume of that state needs.
-    pub repairs: &'a Repairs,
+
     /// The changes.
     pub changes: &'a [Change],
     /// The assumptions and limits.
@@ -50,41 +50,51 @@ impl<'a> PlanInputs<'a> {
             progress,
         )
         .await?;
-        let answer = self.judge(&plan, &facts).answer;
-        Ok((facts.forecast(plan), answer))
+        let judged = self.judge(&plan, &facts);
+        Ok((judged.forecast(plan, &facts), judged.answer))
     }
 
     pub(in crate::plan) fn judge(&self, plan: &'a Plan, facts: &'a Facts) -> Judged {
-        let can_change_go = |warning: &&Warning| match warning {
-            Warning::Unmeasured(_) | Warning::CorruptOffsets(_) => false,
-            Warning::Findings { errors, .. } => *errors > 0,
-            _ => true,
+        let (damaged, existing): (Vec<_>, Vec<_>) = self
+            .start
+            .problems
+            .iter()
+            .partition(self.reads_damaged_file(plan, facts));
+        let damage = Damage::of(&damaged);
+        let outage =
+            Outage::of(plan).map(|outage| outage.problem(plan, keys::PLAN_REASON_OUTAGE, &[]));
+        let remedies = if outage.is_some() {
+            vec![Remedy::KeepBrokerRunning]
+        } else {
+            damage.repairs()
         };
+        let foreseen = outage
+            .into_iter()
+            .chain(damaged.iter().filter_map(|one| damage.foreseen(one)))
+            .chain(self.risks(plan, facts));
         let assessment = Assessment {
             plan,
             facts,
-            harm: self.harm(plan, facts),
-            harms: self.harms(plan, facts),
-            conditions: Vec::from_iter(self.condition(plan, facts)),
-            doubt: self.doubt(facts),
-            caveats: facts.warnings.iter().filter(can_change_go).collect(),
-            is_sound: self.start.health.restart_veto().is_none(),
+            foreseen: foreseen.collect(),
+            existing,
+            has_file_times: self.start.has_file_times,
             has_all_groups: self.start.gaps.is_empty(),
-            has_all_times: plan.unserved() == 0 && self.start.health.frozen.is_none(),
-            outage_remedies: vec![Remedy::KeepBrokerRunning],
+            has_all_times: plan.unserved() == 0 && self.start.suspects().is_empty(),
+            remedies,
             procedure: self.procedure(plan, facts),
         };
         let mut judged = assessment.judge();
         let answer = &mut judged.answer;
-        if judged.status == GateStatus::Passed && !self.start.accepted.is_empty() {
+        if assessment.is_go() && !assessment.has_open_risk() && !self.start.accepted.is_empty() {
             let conclusion = vec![answer.conclusion.clone()];
             answer.conclusion = Message::new(keys::PLAN_ANSWER_ACCEPTED).with("rest", conclusion);
         }
-        if let Some(first) = answer.harms.first_mut() {
-            first.is_described = assessment.harm.is_some()
-                || assessment
-                    .stated_condition()
-                    .is_some_and(Condition::is_unmet);
+        // The steps of a plan that can proceed guard the offsets.
+        if (plan.unserved() > 0 || plan.moves > 0 && !facts.exposed.is_empty())
+            && !assessment.can_proceed()
+            && damage.offsets.is_empty()
+        {
+            answer.notes.push(keys::PLAN_OFFSETS_CAN_BE_LOST.into());
         }
         if plan.bill.recovery_seconds > 0 {
             let list = if assessment.can_proceed() {
@@ -100,102 +110,82 @@ impl<'a> PlanInputs<'a> {
         judged
     }
 
-    /// The harms that are certain come before those that depend on timing.
-    fn harms(&self, plan: &Plan, facts: &Facts) -> Vec<Harm> {
-        let damaged = Vec::from_iter(
-            self.exposed_groups(plan, facts)
-                .into_iter()
-                .map(|(id, _)| id),
-        );
-        let brokers = first_few(self.exposed_brokers(plan, facts), NAMES_MAX);
-        let reused = Message::new(keys::PLAN_HARM_PRODUCER_IDS).naming("items", brokers);
-        let unstored = listing(keys::PLAN_UNSTORED, &self.repairs.unstored);
-        let exposed_key = match u32_of(facts.exposed.len()) > plan.touched {
-            true => keys::PLAN_HARM_EXPOSED_FURTHER,
-            false => keys::PLAN_HARM_EXPOSED,
-        };
-        let others = [
-            (
-                registry::OFFSETS_FILE_REFUSED,
-                Tone::Error,
-                listing(keys::PLAN_HARM_DAMAGED, &damaged),
-            ),
-            (registry::PRODUCER_ID_BEYOND_BLOCK, Tone::Error, reused),
-            (
-                registry::GROUP_ID_IS_A_PATH,
-                Tone::Warning,
-                unstored.filter(|_| plan.moves > 0),
-            ),
-            (
-                registry::OFFSETS_AT_RISK,
-                Tone::Warning,
-                listing(exposed_key, &facts.exposed),
-            ),
-        ];
-        let others = (others.into_iter())
-            .filter_map(|(kind, tone, fact)| Some(Harm::of(kind, tone, [fact?])));
-        let outage = Outage::of(plan).map(|outage| outage.harm(plan));
-        let all = outage.into_iter().chain(others);
-        all.map(Harm::foreseen)
-            .chain(self.existing_error())
-            .chain(self.frozen_broker())
-            .collect()
-    }
-
-    /// The worst error that the cluster has before the first step. `analyze` has its names and its steps.
-    fn existing_error(&self) -> Option<Harm> {
-        let kind = self.start.health.other_error?;
-        Some(Harm {
-            kinds: vec![kind.name, EXISTING_ERRORS],
-            ..Harm::of(kind, Tone::Error, [keys::PLAN_HARM_EXISTING.into()])
-        })
-    }
-
-    fn frozen_broker(&self) -> Option<Harm> {
-        let kind = self.start.health.frozen?;
-        let fact = listing(
-            keys::PLAN_HARM_BROKERS,
-            self.start.frozen_brokers.as_deref()?,
-        )?;
-        let harm = Harm {
-            kinds: vec![kind.name],
-            ..Harm::of(kind, Tone::Warning, [fact])
-        };
-        let steps = kind.holds_restart().then(|| Remedy::ResolveHold.step());
-        Some(harm.repaired_by(Vec::from_iter(steps)))
-    }
-
-    fn condition(&self, plan: &Plan, facts: &Facts) -> Option<Condition> {
-        let count = u32_of(facts.exposed.len());
-        let exposed = match count == plan.groups && facts.exposed.len() > NAMES_MAX {
-            true => Message::new(keys::PLAN_ANSWER_ALL_EXPOSED).with("count", count),
-            false => listing(keys::PLAN_ANSWER_EXPOSED, &facts.exposed)?,
-        };
-        let unstored = listing(keys::PLAN_ANSWER_UNSTORED, &self.repairs.unstored);
-        let killed = facts
-            .effects
-            .iter()
-            .filter(|effect| **effect == Effect::ControllerKilled);
-        let reason = killed
-            .map(|effect| effect.message(plan))
-            .fold(keys::PLAN_REASON_LOSS.into(), then);
+    /// The groups that can lose offsets in a move. It passes if all of them are stopped.
+    fn risks(&self, plan: &Plan, facts: &Facts) -> Vec<Problem> {
         // No file shows the commits that kaas fails to store.
-        let unseen =
-            (self.repairs.unstored.iter()).filter(|id| !self.start.accepted.contains(id.as_str()));
-        let awaited = self.awaited(plan, facts).chain(unseen.map(String::as_str));
-        let unmet = Vec::from_iter(
-            BTreeSet::from_iter(awaited)
-                .into_iter()
-                .map(Subject::at_risk),
+        let unstored = self
+            .start
+            .problems
+            .iter()
+            .filter(|one| one.kind.is_like(registry::GROUP_ID_IS_A_PATH));
+        let ids = Vec::from_iter(BTreeSet::from_iter(
+            unstored.clone().filter_map(Problem::group),
+        ));
+        let fact = listing(keys::PLAN_UNSTORED, &ids).filter(|_| plan.moves > 0);
+        let mut all = Vec::from_iter(
+            unstored
+                .filter_map(|one| Some(Problem::of(one.kind, Standing::Changed, fact.clone()?))),
         );
-        let described = match unmet.is_empty() {
-            true => (
-                Message::new(keys::PLAN_ANSWER_STOPPED).with("count", count),
-                then(keys::PLAN_REASON_STOPPED.into(), reason),
-            ),
-            false => (unstored.unwrap_or(exposed), reason),
+
+        let unseen = ids
+            .iter()
+            .copied()
+            .filter(|id| !self.start.accepted.contains(*id) && !facts.exposed.is_empty());
+        let running = BTreeSet::from_iter(self.awaited(plan, facts).chain(unseen));
+        // With the user's own command, any running group may move.
+        let exposed =
+            match facts.exposed.is_empty() {
+                true => Vec::from_iter(running.iter().copied().filter(|_| {
+                    facts.proposal.is_none() && !self.procedure(plan, facts).is_empty()
+                })),
+                false => facts.exposed.iter().map(String::as_str).collect(),
+            };
+        let count = u32_of(exposed.len());
+        let key = if count > plan.touched {
+            keys::PLAN_HARM_EXPOSED_FURTHER
+        } else {
+            keys::PLAN_HARM_EXPOSED
         };
-        Some(Condition { described, unmet })
+        let (Some(fact), Some(named)) = (
+            listing(key, &exposed),
+            listing(keys::PLAN_ANSWER_EXPOSED, &exposed),
+        ) else {
+            return all;
+        };
+        let reason = plan
+            .bill
+            .killed_controller()
+            .into_iter()
+            .fold(keys::PLAN_REASON_LOSS.into(), then);
+        let (standing, described) = if running.is_empty() {
+            (
+                Standing::Changed,
+                (
+                    Message::new(keys::PLAN_ANSWER_STOPPED).with("count", count),
+                    then(keys::PLAN_REASON_STOPPED.into(), reason),
+                ),
+            )
+        } else {
+            let is_all = count == plan.groups && exposed.len() > NAMES_MAX;
+            let headline = if is_all {
+                Message::new(keys::PLAN_ANSWER_ALL_EXPOSED).with("count", count)
+            } else {
+                named
+            };
+            (
+                Standing::Risked,
+                (
+                    listing(keys::PLAN_ANSWER_UNSTORED, &ids).unwrap_or(headline),
+                    reason,
+                ),
+            )
+        };
+        all.push(
+            Problem::of(registry::OFFSETS_AT_RISK, standing, fact)
+                .concluding(described)
+                .about_each(Field::Group, running),
+        );
+        all
     }
 
     /// The committing groups that `guard` will wait for.
@@ -223,68 +213,28 @@ impl<'a> PlanInputs<'a> {
         !self.changes.iter().all(sends_sigterm) && scaled_to(plan, facts).is_none()
     }
 
-    fn harm(&self, plan: &Plan, facts: &Facts) -> Option<WorstHarm<'a>> {
-        if let Some(outage) = Outage::of(plan) {
-            return Some(WorstHarm::Outage(outage, Vec::new()));
+    /// Tells whether the changes make a broker read the damaged file of a problem. A restart can move any group.
+    fn reads_damaged_file(&self, plan: &'a Plan, facts: &'a Facts) -> impl Fn(&&Problem) -> bool {
+        let moved = LazyCell::new(|| {
+            BTreeSet::from_iter(
+                plan.steps
+                    .iter()
+                    .flat_map(|step| &step.moved)
+                    .map(|moved| &*moved.group_id),
+            )
+        });
+        let started = BTreeSet::from_iter(
+            facts
+                .starts(plan)
+                .flat_map(|step| &step.brokers)
+                .map(String::as_str),
+        );
+        move |one| {
+            one.kind.has_unloadable_offsets()
+                && (facts.has_restart || one.group().is_some_and(|id| moved.contains(id)))
+                || one.kind.reuses_producer_ids()
+                    && one.broker().is_some_and(|id| started.contains(id))
         }
-        let damage = Damage {
-            offsets: self.exposed_groups(plan, facts),
-            producer_ids: self.exposed_brokers(plan, facts),
-        };
-        let is_harmful = !damage.offsets.is_empty() || !damage.producer_ids.is_empty();
-        is_harmful.then_some(WorstHarm::Damage(damage))
-    }
-
-    /// The groups with a damaged offsets file that a coordinator may have to load.
-    fn exposed_groups(&self, plan: &Plan, facts: &Facts) -> Vec<&'a OffsetsRepair> {
-        let all = self.repairs.offsets.iter();
-        if facts.has_restart || self.repairs.offsets.is_empty() {
-            return all.collect();
-        }
-        let mut unmoved = BTreeSet::from_iter(all.clone().map(|(id, _)| id.as_str()));
-        for moved in plan.steps.iter().flat_map(|step| &step.moved) {
-            unmoved.remove(&*moved.group_id);
-        }
-        all.filter(|(id, _)| !unmoved.contains(id.as_str()))
-            .collect()
-    }
-
-    /// The brokers with damaged producer ids that the plan starts. Any of them makes a restart a
-    /// no-go, so all are named if the decision has no other reason.
-    fn exposed_brokers(&self, plan: &Plan, facts: &Facts) -> Vec<&'a String> {
-        let started = BTreeSet::from_iter(facts.starts(plan).flat_map(|step| &step.brokers));
-        let all = self.repairs.producer_ids.iter();
-        let exposed = Vec::from_iter(all.clone().filter(|id| started.contains(id)));
-        if exposed.is_empty() && self.repairs.offsets.is_empty() && facts.has_restart {
-            return all.collect();
-        }
-        exposed
-    }
-
-    /// The first thing that keeps the plan from being a go.
-    fn doubt(&self, facts: &'a Facts) -> Option<Doubt<'a>> {
-        let (health, suspects) = (self.start.health, self.start.frozen_brokers.as_deref());
-        if let Some(gap) = facts.gaps.first() {
-            return Some(Doubt::Input(gap));
-        }
-        let broker = health
-            .frozen_or_inactive_broker()
-            .map(|warning| Doubt::Broker(warning, suspects.unwrap_or_default()));
-        match health.frozen {
-            Some(kind) if kind.holds_restart() => return Some(Doubt::Hold(Warning::FrozenBroker)),
-            Some(_) => return broker,
-            None => {}
-        }
-        if health.errors > 0 {
-            return Some(Doubt::Errors {
-                count: health.errors,
-                unrepaired: health.errors.saturating_sub(self.repairs.findings),
-            });
-        }
-        let hold = self.start.hold().filter(|_| facts.has_restart);
-        hold.map(Doubt::Hold)
-            .or(broker)
-            .or(suspects.is_none().then_some(Doubt::NoFileTimes))
     }
 
     fn procedure(&self, plan: &'a Plan, facts: &'a Facts) -> Vec<Remedy<'a>> {
@@ -302,7 +252,7 @@ impl<'a> PlanInputs<'a> {
         };
         let step = match has_only_restarts(self.changes) {
             true => Remedy::restart(plan, facts, method),
-            false => Remedy::change(plan, facts, self.start.health.has_stateful_set),
+            false => Remedy::change(plan, facts, self.start.has_stateful_set),
         };
         if facts.exposed.is_empty() && self.awaited(plan, facts).next().is_none() {
             let join = (plan.moves > 0).then_some(Remedy::LoadOffsets);

@@ -1,20 +1,18 @@
 //! What a planner concludes from its plan. The answer, the verdict and the gates are made from it.
 
-mod assumption;
-mod effect;
 mod proposal;
-mod warning;
 
 use orrery_model::base::messages::{Key, Message};
 
-pub use self::assumption::{Assumption, consumers_assumption};
-pub use self::effect::Effect;
-pub use self::proposal::Proposal;
-pub use self::warning::Warning;
 use super::action::StepKind;
-use super::decision::{Objections, Uncertainty, Veto};
 use super::gate::Check;
-use super::{GateStatus, Plan, PlanStep};
+use super::{Plan, PlanStep};
+use crate::judge::GateStatus;
+use crate::keys;
+use crate::plan::Consumers;
+use crate::wording::counted;
+
+pub use self::proposal::Proposal;
 pub use crate::answer::System;
 
 /// The facts about one [`Plan`], which has the numbers that they refer to.
@@ -35,19 +33,75 @@ pub struct Facts {
     pub committing: Vec<String>,
     /// One for each step of the plan.
     pub step_kinds: Vec<StepKind>,
-    /// The worst effect.
-    pub headline: Effect,
-    /// The other effects.
-    pub effects: Vec<Effect>,
-    pub warnings: Vec<Warning>,
-    pub assumptions: Vec<Assumption>,
+    /// The conclusion if no group moves and nothing is harmed.
+    pub without_moves: Message,
+    /// Whether a broker is killed, so that records pause for longer than the figures say.
+    pub has_kill: bool,
     /// What the input lacks for a go, most important first.
-    pub gaps: Vec<Warning>,
-    pub objections: Objections,
+    pub gaps: Vec<Lack>,
+    /// What else could change a go.
+    pub caveats: Vec<Lack>,
+    /// The further effects, and what the numbers depend on.
+    pub notes: Vec<Message>,
     /// One for each limit in the options.
     pub limits: Vec<Check>,
     /// Whether the plan fails unless it may begin at once.
     pub requires_go: bool,
+}
+
+/// What a plan cannot know.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Lack {
+    /// The sentence that also suits the page.
+    pub text: Message,
+    /// The sentence that names the flag which supplies it.
+    pub with_flags: Message,
+}
+
+impl Lack {
+    pub fn new(text: impl Into<Message>) -> Self {
+        let text = text.into();
+        Self {
+            with_flags: text.clone(),
+            text,
+        }
+    }
+
+    pub fn counted([text, with_flags]: [Key; 2], count: u32) -> Option<Self> {
+        Some(Self {
+            text: counted(text, count)?,
+            with_flags: counted(with_flags, count)?,
+        })
+    }
+
+    /// The rebalances of groups whose partitions are unknown.
+    pub fn unmeasured(plan: &Plan) -> Option<Self> {
+        Self::counted(
+            [keys::PLAN_NOTE_PARTITIONS, keys::PLAN_MISSING_PARTITIONS],
+            plan.bill.unmeasured_rebalances,
+        )
+    }
+}
+
+/// A sentence with the numbers of the moves.
+pub fn about_moves(key: Key, plan: &Plan) -> Message {
+    Message::new(key)
+        .with("touched", plan.touched)
+        .with("repeats", plan.moves - plan.touched)
+        .with("groups", plan.groups)
+        .with("moves", plan.moves)
+}
+
+pub fn ends_elsewhere(plan: &Plan) -> Option<Message> {
+    counted(keys::PLAN_ENDS_ELSEWHERE, plan.moved.len())
+}
+
+pub fn consumers_assumption(consumers: &Consumers) -> Message {
+    Message::new(keys::PLAN_CONSUMERS)
+        .with("count", consumers.count)
+        .with("heartbeat", consumers.heartbeat_interval_ms.to_string())
+        .with("session", consumers.session_timeout_ms.to_string())
+        .with("poll", consumers.max_poll_interval_ms.to_string())
 }
 
 /// Some of the partitions of Kafka's offsets topic.
@@ -58,19 +112,6 @@ pub struct Partitions {
 }
 
 impl Facts {
-    /// Adds the objection to a restart that exceeds a limit, or whose limit cannot be checked.
-    pub fn with_limits_applied(mut self) -> Self {
-        if !self.has_restart || self.objections.veto.is_some() {
-            return self;
-        }
-        if self.checks(GateStatus::Exceeded).next().is_some() {
-            self.objections.veto = Some(Veto::Limit);
-        } else if !self.is_within_limits() && self.objections.uncertainties.is_empty() {
-            self.objections.uncertainties.push(Uncertainty::Limit);
-        }
-        self
-    }
-
     /// The limits with this result.
     pub fn checks(&self, status: GateStatus) -> impl Iterator<Item = &Check> {
         self.limits

@@ -12,12 +12,9 @@ use crate::ignore::{Field, Ignore, Subject, by_partition};
 use crate::registry::{self, QUORUM_LOST};
 use crate::volume::Problem;
 
-/// These two codes accept only an outage that no restart avoids. The codes of the outages would hide others from `guard`.
-pub(super) const TOO_FEW_CONTROLLERS: &str = "too-few-controllers";
-const TOO_FEW_REPLICAS: &str = "too-few-replicas";
-
+/// It accepts only an outage that no restart avoids. The code of the outage would hide others from `guard`.
 pub(super) fn too_few_replicas(topic: &str) -> Subject {
-    Subject::of(Field::Topic, topic).with(Field::Code, TOO_FEW_REPLICAS)
+    Subject::of(Field::Topic, topic).of_kind(registry::TOO_FEW_REPLICAS)
 }
 
 pub(super) fn accepted_conditions(replicas: &Replicas, ignore: &mut Ignore) -> BTreeSet<Subject> {
@@ -27,7 +24,7 @@ pub(super) fn accepted_conditions(replicas: &Replicas, ignore: &mut Ignore) -> B
         .filter(|one| one.in_any_restart().is_some());
     let mut all = BTreeSet::from_iter(weak.map(|one| too_few_replicas(&one.topic)));
     let codes = [
-        TOO_FEW_CONTROLLERS,
+        registry::TOO_FEW_CONTROLLERS.name,
         registry::REPLICAS_LEFT.name,
         registry::VOTERS_LEFT.name,
     ];
@@ -37,16 +34,19 @@ pub(super) fn accepted_conditions(replicas: &Replicas, ignore: &mut Ignore) -> B
 }
 
 impl KafkaPlanner<'_> {
-    /// What keeps a restart from beginning. Empty if the plan would be no go with all of it ignored.
-    pub(super) fn acceptable_holds(&self) -> Vec<Subject> {
-        if self.hold().is_none()
-            || self.needs_missing_controllers()
-            || self.needs_missing_replicas()
-        {
+    /// Names the partitions among the culprits. There are none if the plan would be no go with all of them ignored.
+    pub(super) fn acceptable(&self, culprits: Vec<Subject>) -> Vec<Subject> {
+        if culprits.is_empty() || !self.problems.iter().any(Problem::holds_restart) {
+            return culprits;
+        }
+        if self.needs_missing_controllers() || self.needs_missing_replicas() {
             return Vec::new();
         }
-        let findings = self.controller_findings.iter().chain(&self.reassignment);
-        let others = Vec::from_iter(findings.flat_map(Problem::subjects));
+        let others = self
+            .problems
+            .iter()
+            .filter(|one| one.holds_restart() && !one.kind.lacks_replicas());
+        let others = Vec::from_iter(others.flat_map(Problem::subjects));
         let partitions = replication::failing(&self.holds, &self.replicas);
         by_partition([partitions, others.clone()].concat())
             .unwrap_or_else(|| [self.holds.clone(), others].concat())
@@ -55,10 +55,7 @@ impl KafkaPlanner<'_> {
     fn needs_missing_controllers(&self) -> bool {
         let loss = (self.controllers.as_ref())
             .and_then(|all| QuorumLoss::find(all, &self.steps, |_| true));
-        let is_lost = self
-            .controller_findings
-            .iter()
-            .any(|one| one.kind == QUORUM_LOST);
+        let is_lost = self.problems.iter().any(|one| one.kind == QUORUM_LOST);
         is_lost || loss.is_some_and(|loss| loss.is_veto())
     }
 

@@ -1,25 +1,25 @@
 //! Assesses a plan for Apache Kafka.
 
+use std::collections::BTreeSet;
+
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
 
-use super::acceptance::{TOO_FEW_CONTROLLERS, too_few_replicas};
 use super::availability::{Cause, FailureSeverity, Unavailable};
 use super::quorum::{QuorumLoss, VotersLeft};
 use super::{Action, KafkaPlanner, Prediction};
-use crate::answer::{Election, Harm, Remedy, System, Tone, sentence, then};
+use crate::answer::{Election, Harm, Remedy, System, sentence, then};
 use crate::evidence::replicas::{Partition, State};
-use crate::ignore::{Field, Subject};
-use crate::keys;
-use crate::plan::answer::{
-    Assessment, Condition, Doubt, EXISTING_ERRORS, Judged, Method, WorstHarm,
-};
+use crate::ignore::Field;
+use crate::plan::answer::{Assessment, Judged, Method};
 use crate::plan::decision::Outage;
 use crate::plan::facts::Facts;
-use crate::registry::{self, Kind, OFFSETS_TOO_FEW_REPLICAS, QUORUM_LOST};
-use crate::verdict::{Sample, found, listing};
+use crate::problem::{Detail, Problem, Standing};
+use crate::verdict::listing;
 use crate::wording::{counted, listed, listed_partitions};
+use crate::{keys, registry};
 
 /// The conclusion names this many topics.
 const SHOWN: usize = 3;
@@ -27,72 +27,29 @@ const SHOWN: usize = 3;
 const STATES: [State; 3] = [State::Lost, State::Offline, State::BelowMinIsr];
 
 impl KafkaPlanner<'_> {
-    pub(super) fn judge(&self, prediction: &Prediction, facts: &Facts) -> Judged {
-        let (plan, (severity, topics)) = (&prediction.plan, prediction.worst());
-        let causes =
-            Vec::from_iter(prediction.causes.iter().map(|cause| {
-                Message::new(keys::TABLES_PLAN_CAUSE).with("cause", <&str>::from(cause))
-            }));
-        let about = |key| {
-            let conclusion = Message::new(key)
-                .with("count", u32_of(topics.len()))
-                .with("items", first_few(&topics, SHOWN));
-            let readers = listing(keys::TABLES_PLAN_READERS, &prediction.readers);
-            let readers = readers.unwrap_or(keys::TABLES_PLAN_NO_READERS.into());
-            (
-                conclusion,
-                causes
-                    .iter()
-                    .cloned()
-                    .rfold(readers, |rest, cause| then(cause, rest)),
-            )
-        };
-        let unwritable = self.partitions(prediction.unwritable);
-        let of_offsets = match Outage::of(plan) {
-            Some(outage) => Some(WorstHarm::Outage(outage, causes.clone())),
-            None => unwritable.map(|count| WorstHarm::Unwritable(count, causes.clone())),
-        };
-        let harm = match severity {
-            FailureSeverity::Loss => Some(WorstHarm::Topics(about(keys::TABLES_PLAN_LOSS))),
-            FailureSeverity::Veto => {
-                of_offsets.or(Some(WorstHarm::Topics(about(keys::TABLES_PLAN_VETO))))
+    pub(super) fn judge(
+        &self,
+        prediction: &Prediction,
+        facts: &Facts,
+        existing: &[Problem],
+    ) -> Judged {
+        let (plan, voters_left) = (&prediction.plan, self.voters_left());
+        let mut foreseen = self.foreseen(prediction);
+        for risk in foreseen
+            .iter_mut()
+            .filter(|one| one.standing == Standing::Risked)
+        {
+            risk.subjects_mut()
+                .retain(|subject| !self.accepted.contains(subject));
+            if risk.subjects().is_empty() {
+                risk.standing = Standing::Changed;
             }
-            FailureSeverity::Condition | FailureSeverity::None => of_offsets,
-        };
-        let harm = harm.or(self
-            .quorum_veto()
-            .map(|loss| WorstHarm::Quorum(loss.fact())));
-        let interruption =
-            (severity == FailureSeverity::Condition).then(|| about(keys::TABLES_PLAN_CONDITION));
-        let (stranded, move_replicas) = self.stranded().unzip();
-        let remedy = interruption
-            .as_ref()
-            .map(|_| Remedy::AddReplicasOrAccept)
-            .or(move_replicas);
-        let voters_left = self.voters_left();
-        let coded = |code: &str| vec![Subject::of(Field::Code, code)];
-        let conditions = [
-            (
-                interruption,
-                topics.iter().copied().map(too_few_replicas).collect(),
-            ),
-            (stranded, coded(registry::REPLICAS_LEFT.name)),
-            (
-                self.quorum_loss.as_ref().and_then(QuorumLoss::condition),
-                coded(TOO_FEW_CONTROLLERS),
-            ),
-            (
-                voters_left.as_ref().map(VotersLeft::condition),
-                coded(registry::VOTERS_LEFT.name),
-            ),
-        ];
-        let conditions = conditions.into_iter().filter_map(|(described, mut unmet)| {
-            unmet.retain(|subject| !self.accepted.contains(subject));
-            Some(Condition {
-                described: described?,
-                unmet,
-            })
-        });
+        }
+        let has = |kind| foreseen.iter().any(|one| one.kind == kind);
+        let is_interrupted = prediction.worst().0 == FailureSeverity::Condition;
+        let remedy = is_interrupted
+            .then_some(Remedy::AddReplicasOrAccept)
+            .or(has(registry::REPLICAS_LEFT).then_some(Remedy::MoveReplicas));
         let mut procedure =
             Vec::from_iter(remedy.filter(|_| self.can_reassign() && plan.load.len() > 1));
         procedure.extend(voters_left.as_ref().map(VotersLeft::remedy));
@@ -100,36 +57,29 @@ impl KafkaPlanner<'_> {
             true => Remedy::restart(plan, facts, self.method()),
             false => Remedy::change(plan, facts, false),
         }));
-        let has_quorum = (self.controller_findings.iter()).all(|one| one.kind != QUORUM_LOST);
-        let hold = self.hold();
-        let doubt = hold
-            .clone()
-            .map(Doubt::Hold)
-            .or(facts.gaps.first().map(Doubt::Input));
+        let lacks = |kind| existing.iter().any(|one| one.kind == kind);
         let assessment = Assessment {
             plan,
             facts,
-            harms: self.harms(prediction),
-            harm,
-            conditions: conditions.collect(),
-            doubt,
-            caveats: facts.gaps.iter().chain(&hold).collect(),
-            is_sound: true,
+            foreseen,
+            existing: existing.iter().collect(),
+            has_file_times: true,
             has_all_groups: self.tables.has_all_groups,
-            has_all_times: !prediction.has_outage() && has_quorum,
-            outage_remedies: self.remedies(prediction),
+            has_all_times: !prediction.has_outage() && !lacks(registry::QUORUM_LOST),
+            remedies: self.remedies(prediction),
             procedure,
         };
         let mut judged = assessment.judge();
         let answer = &mut judged.answer;
-        answer.notes.splice(..0, prediction.describe_steps());
+        answer
+            .notes
+            .splice(..0, further_steps(&assessment.foreseen));
         if !self.replicas.is_complete {
             answer.limits.push(keys::TABLES_PLAN_OTHER_TOPICS.into());
         }
-        let is_go = assessment.harm.is_none() && assessment.doubt.is_none();
+        let is_go = assessment.is_go();
         if is_go
             && self.controllers.is_some()
-            && self.controller_findings.is_empty()
             && self.quorum_loss.is_none()
             && voters_left.is_none()
         {
@@ -206,61 +156,50 @@ impl KafkaPlanner<'_> {
             .any(Partition::is_being_reassigned)
     }
 
-    /// Lists the plan's harms. Lost partitions come first, because their loss is permanent.
-    fn harms(&self, prediction: &Prediction) -> Vec<Harm> {
+    /// Lost partitions come first, because their loss is permanent.
+    fn foreseen(&self, prediction: &Prediction) -> Vec<Problem> {
         let plan = &prediction.plan;
+        let causes =
+            Vec::from_iter(prediction.causes.iter().map(|cause| {
+                Message::new(keys::TABLES_PLAN_CAUSE).with("cause", <&str>::from(cause))
+            }));
+        let outage = Outage::of(plan)
+            .map(|outage| outage.problem(plan, keys::TABLES_PLAN_REASON_OUTAGE, &causes));
         let unwritable = self.partitions(prediction.unwritable).map(|partitions| {
-            let fact = sentence(partitions.message(keys::TABLES_PLAN_UNWRITABLE));
-            Harm::of(registry::COMMITS_FAIL, Tone::Error, [fact])
-        });
-        let of_offsets = Outage::of(plan)
-            .map(|outage| outage.harm(plan))
-            .or(unwritable);
-        let stranded = self.stranded().map(|((risk, _), _)| {
-            Harm::of(registry::REPLICAS_LEFT, Tone::Warning, [sentence(risk)])
-        });
-        let [lost, offline, below] = STATES.map(|state| prediction.harm(state));
-        // The conclusion describes the harm to `__consumer_offsets`, unless partitions are lost.
-        let of_offsets = of_offsets.map(|harm| harm.described_if(lost.is_none()));
-        let is_alone = [&lost, &of_offsets, &offline, &below]
-            .iter()
-            .all(|one| one.is_none());
-        let stranded = stranded.map(|harm| harm.described_if(is_alone));
-        let quorum = self.quorum_loss.as_ref().map(QuorumLoss::harm);
-        let voters = self
-            .voters_left()
-            .map(|left| left.harm().described_if(is_alone && stranded.is_none()));
-        let all = [lost, of_offsets, offline, below, quorum, stranded, voters];
-        let foreseen = all.into_iter().flatten().map(Harm::foreseen);
-        foreseen.chain(self.existing(prediction)).collect()
-    }
-
-    /// The harms that hold a restart before the first step, as `analyze` gives them.
-    fn existing(&self, prediction: &Prediction) -> Vec<Harm> {
-        let mut findings = self.replica_findings.clone();
-        findings.extend(
-            self.controller_findings
+            let effect = partitions.message(keys::TABLES_PLAN_UNWRITABLE);
+            let reason = causes
                 .iter()
-                .chain(&self.reassignment)
-                .cloned(),
-        );
-        let samples = Sample::of(&findings);
-        let harms = found(&samples).into_iter().map(|found| {
-            let mut harm = found.harm();
-            harm.kinds.push(EXISTING_ERRORS);
-            let kind = found.findings.first().map(|first| first.kind);
-            if prediction.is_redacted {
-                // The findings have the real names.
-                harm.facts = vec![keys::PLAN_HARM_EXISTING.into()];
-                harm = harm.repaired_by(kind.map(Kind::step_templates).unwrap_or_default());
-            }
-            // The remedy for the plan's outage adds these replicas.
-            if kind == Some(OFFSETS_TOO_FEW_REPLICAS) {
-                harm.steps.clear();
-            }
-            harm
+                .cloned()
+                .fold(keys::TABLES_PLAN_REASON_UNWRITABLE.into(), then);
+            Problem::of(
+                registry::COMMITS_FAIL,
+                Standing::Foreseen,
+                sentence(effect.clone()),
+            )
+            .concluding((effect, reason))
+            .about([])
         });
-        harms.collect()
+        let described = prediction.conclusion(&causes);
+        let [lost, offline, below] = STATES.map(|state| prediction.problems(state, &described));
+        let others = [
+            self.stranded(),
+            self.quorum_loss.as_ref().map(QuorumLoss::problem),
+            self.voters_left().as_ref().map(VotersLeft::problem),
+        ];
+        // A harm has room for a few facts, which must show both states.
+        let mut in_turns = Vec::from_iter(
+            [offline, below]
+                .into_iter()
+                .flat_map(|own| own.into_iter().enumerate()),
+        );
+        in_turns.sort_by_key(|(turn, _)| *turn);
+        [
+            lost,
+            Vec::from_iter(outage.or(unwritable)),
+            in_turns.into_iter().map(|(_, problem)| problem).collect(),
+            others.into_iter().flatten().collect(),
+        ]
+        .concat()
     }
 
     /// The loss of the quorum is graver, and stands in for this.
@@ -269,8 +208,8 @@ impl KafkaPlanner<'_> {
             .filter(|_| self.quorum_loss.is_none())
     }
 
-    /// The warning and the advice for a plan that removes brokers which still hold replicas.
-    fn stranded(&self) -> Option<((Message, Message), Remedy<'static>)> {
+    /// The replicas on the brokers that the plan removes.
+    fn stranded(&self) -> Option<Problem> {
         let removals = self
             .steps
             .iter()
@@ -285,10 +224,14 @@ impl KafkaPlanner<'_> {
             keys::TABLES_PLAN_STRANDED,
             replicas.filter(|id| removed.contains(id)).count(),
         )?;
-        Some((
-            (risk, keys::TABLES_PLAN_REASON_STRANDED.into()),
-            Remedy::MoveReplicas,
-        ))
+        Some(
+            Problem::of(
+                registry::REPLICAS_LEFT,
+                Standing::Risked,
+                sentence(risk.clone()),
+            )
+            .concluding((risk, keys::TABLES_PLAN_REASON_STRANDED.into())),
+        )
     }
 }
 
@@ -315,31 +258,61 @@ impl Prediction {
         })
     }
 
-    fn harm(&self, state: State) -> Option<Harm> {
-        let mut partitions = self.failures(state).flat_map(|(_, own)| own).peekable();
-        partitions.peek()?;
-        let tone = match partitions.any(|one| one.severity >= FailureSeverity::Veto) {
-            true => Tone::Error,
-            false => Tone::Warning,
+    /// The conclusion about the topics that fare worst, and its reason.
+    fn conclusion(&self, causes: &[Message]) -> (Message, Message) {
+        let (severity, topics) = self.worst();
+        let key = match severity {
+            FailureSeverity::Loss => keys::TABLES_PLAN_LOSS,
+            FailureSeverity::Veto => keys::TABLES_PLAN_VETO,
+            FailureSeverity::Condition | FailureSeverity::None => keys::TABLES_PLAN_CONDITION,
         };
-        let facts = self.failures(state).map(|failure| fact(state, failure));
-        Some(match state {
-            State::Lost => Harm {
-                kinds: vec!["partition-lost"],
-                ..Harm::of(registry::LOG_TRUNCATED, tone, facts)
-            },
-            State::Offline => Harm::of(registry::PARTITION_OFFLINE, tone, facts),
-            State::BelowMinIsr => Harm::of(registry::BELOW_MIN_ISR, tone, facts),
-        })
+        let readers = listing(keys::TABLES_PLAN_READERS, &self.readers)
+            .unwrap_or(keys::TABLES_PLAN_NO_READERS.into());
+        (
+            Message::new(key)
+                .with("count", u32_of(topics.len()))
+                .with("items", first_few(&topics, SHOWN)),
+            causes
+                .iter()
+                .cloned()
+                .rfold(readers, |rest, cause| then(cause, rest)),
+        )
     }
 
-    /// Describes the partition failures that the list of harms counts but has no room to name.
-    fn describe_steps(&self) -> impl Iterator<Item = Message> {
-        STATES.into_iter().flat_map(|state| {
-            let later = self.failures(state).skip(Harm::FACTS_MAX);
-            later.map(move |failure| fact(state, failure))
-        })
+    /// One problem for each step that leaves partitions in this state.
+    fn problems(&self, state: State, described: &(Message, Message)) -> Vec<Problem> {
+        let kind = match state {
+            State::Lost => registry::PARTITION_LOST,
+            State::Offline => registry::PARTITION_OFFLINE,
+            State::BelowMinIsr => registry::BELOW_MIN_ISR,
+        };
+        let problem = |(action, own): (_, Vec<&Unavailable>)| {
+            let is_veto = own.iter().any(|one| one.severity >= FailureSeverity::Veto);
+            let topics = BTreeSet::from_iter(own.iter().map(|one| one.topic.clone()));
+            let problem = match is_veto {
+                true => Problem::of(kind, Standing::Foreseen, fact(state, (action, own))).about([]),
+                false => Problem::of(
+                    registry::TOO_FEW_REPLICAS,
+                    Standing::Risked,
+                    fact(state, (action, own)),
+                )
+                .about_each(Field::Topic, topics),
+            };
+            problem
+                .concluding(described.clone())
+                .detailed(Detail::OfStep)
+        };
+        self.failures(state).map(problem).collect()
     }
+}
+
+/// Describes the partition failures that the list of harms counts but has no room to name.
+fn further_steps(foreseen: &[Problem]) -> impl Iterator<Item = Message> {
+    let of_steps = foreseen.iter().filter(|one| one.detail == Detail::OfStep);
+    let by_kind = grouped(of_steps.map(|one| (one.kind.name, one.message.clone())));
+    by_kind
+        .into_iter()
+        .flat_map(|(_, facts)| facts.into_iter().skip(Harm::FACTS_MAX))
 }
 
 /// Says which partitions a step makes unavailable.

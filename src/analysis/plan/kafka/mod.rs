@@ -9,6 +9,7 @@ mod leadership;
 mod quorum;
 mod steps;
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -31,19 +32,17 @@ use self::steps::Step;
 use super::changes::changes_for_brokers;
 use super::decision::{has_only_restarts, has_restart};
 use super::impact::Impact;
-use super::{
-    Active, AnsweredRollout, Forecast, Judged, Load, Plan, PlanOptions, PlanStep, Rollout,
-};
+use super::{Active, AnsweredRollout, Forecast, Load, Plan, PlanOptions, PlanStep, Rollout};
 use crate::answer::Answer;
 use crate::arguments::ArgumentError;
-use crate::detectors::kafka::{controllers, replication};
+use crate::detectors::kafka::{Input, controllers, replication};
 use crate::evidence::controllers::Controllers;
 use crate::evidence::replicas::{Replicas, readers};
-use crate::evidence::tally;
+use crate::evidence::{Snapshot, tally};
 use crate::ignore::{Ignore, Subject};
-use crate::keys;
 use crate::tables::unseen;
 use crate::volume::Problem;
+use crate::{detectors, keys, registry};
 
 pub use self::availability::Unavailable;
 pub(super) use self::leadership::Action;
@@ -57,14 +56,11 @@ pub struct KafkaPlanner<'t> {
     replicas: Replicas,
     /// See [`replication::exempt_replicas`].
     stuck: Vec<Vec<u32>>,
+    extras: Extras,
+    /// The problems before the first step.
+    problems: Vec<Problem>,
     /// The replicas that keep a restart from beginning now.
     holds: Vec<Subject>,
-    /// The findings about those replicas.
-    replica_findings: Vec<Problem>,
-    /// The findings about controllers that block a restart.
-    controller_findings: Vec<Problem>,
-    /// The finding about a running partition reassignment, which also blocks a restart.
-    reassignment: Option<Problem>,
     /// The controller quorum, or `None` if the copy does not show it.
     controllers: Option<Controllers>,
     quorum_loss: Option<QuorumLoss>,
@@ -97,8 +93,6 @@ struct Prediction {
     causes: BTreeSet<Cause>,
     /// The groups that read the [`Self::worst`] topics.
     readers: Vec<String>,
-    /// Whether the names in it are pseudonyms.
-    is_redacted: bool,
 }
 
 impl<'t> KafkaPlanner<'t> {
@@ -128,24 +122,39 @@ impl<'t> KafkaPlanner<'t> {
         let changes = changes_for_brokers(changes, &mut brokers)?;
         let leader = Controllers::of(extras).map(|all| all.leader);
         let steps = steps::expand(Leadership::of(tables, &replicas, &[], 0), &changes, leader)?;
+        let input = Input {
+            whole: tables,
+            judged: tables,
+            extras,
+            replicas: &replicas,
+        };
+        let mut problems = detectors::kafka::all(input, ignore);
+        // No leader moves without a quorum, so a plan cannot ignore its loss.
+        problems.retain(|one| one.kind != registry::QUORUM_LOST);
+        problems.splice(
+            ..0,
+            controllers::findings(input, &mut Ignore::default())
+                .into_iter()
+                .filter(|one| one.kind == registry::QUORUM_LOST),
+        );
         Ok(Self {
             accepted: acceptance::accepted_conditions(&replicas, ignore),
             tables,
-            controller_findings: controllers::holds(extras, ignore),
+            extras: extras.clone(),
             controllers: Controllers::of(extras),
             quorum_loss: Controllers::of(extras).and_then(|before| {
                 QuorumLoss::find(&before, &steps, |id| {
                     ignore.covers(&controllers::subject(id))
                 })
             }),
-            reassignment: replication::reassignment(&replicas, ignore),
+
             unseen: unseen::all(tables, extras),
             steps,
             has_restart: has_restart(&changes),
             has_only_restarts: has_only_restarts(&changes),
             stuck: replication::exempt_replicas(&replicas, ignore),
-            holds: replication::holds(tables, &replicas, ignore),
-            replica_findings: replication::lacking(tables, &replicas, ignore),
+            holds: replication::holds(&problems, ignore),
+            problems,
             replicas,
         })
     }
@@ -166,9 +175,14 @@ impl<'t> KafkaPlanner<'t> {
         redact: bool,
     ) -> Result<AnsweredRollout, ModelError> {
         let mut prediction = complete(self.simulate(options, &Uninterrupted))?;
-        let mut facts = self.facts(&prediction, options);
+        let facts = self.facts(&prediction, options, redact);
+        let mut problems = Cow::Borrowed(&self.problems);
         if redact {
-            facts.hide_table_names();
+            let [(tables, extras)] = Tables::redacted_copies([(self.tables, &self.extras)]);
+            problems = Cow::Owned(detectors::of_snapshot(
+                Snapshot::of_tables(&tables, &extras),
+                &mut Ignore::default(),
+            ));
             let plan = &mut prediction.plan;
             let mut pseudonym = self.tables.group_pseudonyms();
             let steps = plan.steps.iter_mut().flat_map(|step| &mut step.moved);
@@ -183,24 +197,17 @@ impl<'t> KafkaPlanner<'t> {
             for one in prediction.unavailable.iter_mut().flatten() {
                 one.topic = pseudonym(&one.topic).into();
             }
-            prediction.is_redacted = true;
         }
-        let judged = self.judge(&prediction, &facts);
-        let gate = facts.overall_gate(&prediction.plan, &judged);
-        let Judged {
-            mut answer, unmet, ..
-        } = judged;
-        if facts.requires_go && facts.objections.veto.is_none() && facts.gaps.is_empty() && !redact
-        {
-            answer = answer.accepting(&[self.acceptable_holds(), unmet].concat());
-        }
-        let rollout = facts.rollout(prediction.plan, &options.consumers);
+        let mut judged = self.judge(&prediction, &facts, &problems);
+        judged.culprits = if redact {
+            Vec::new()
+        } else {
+            self.acceptable(judged.culprits)
+        };
+        let rollout = Rollout::of(prediction.plan, &options.consumers);
         Ok(AnsweredRollout {
-            draining: Vec::new(),
             unavailable: prediction.unavailable,
-            gate,
-            rollout,
-            answer,
+            ..AnsweredRollout::new(rollout, &facts, judged)
         })
     }
 
@@ -224,9 +231,9 @@ impl<'t> KafkaPlanner<'t> {
         progress: &P,
     ) -> Result<(Forecast, Answer), P::Error> {
         let prediction = self.simulate(options, progress).await?;
-        let facts = self.facts(&prediction, options);
-        let answer = self.judge(&prediction, &facts).answer;
-        Ok((facts.forecast(prediction.plan), answer))
+        let facts = self.facts(&prediction, options, false);
+        let judged = self.judge(&prediction, &facts, &self.problems);
+        Ok((judged.forecast(prediction.plan, &facts), judged.answer))
     }
 
     async fn simulate<P: Progress>(
@@ -314,7 +321,6 @@ impl Prediction {
             unavailable: Vec::new(),
             causes: BTreeSet::new(),
             readers: Vec::new(),
-            is_redacted: false,
         }
     }
 

@@ -7,8 +7,9 @@ use orrery_model::base::messages::Message;
 
 use super::leadership::Action;
 use super::steps::Step;
-use crate::answer::{Harm, Remedy, System, Tone, sentence};
+use crate::answer::{Remedy, System, sentence};
 use crate::evidence::controllers::Controllers;
+use crate::problem::{Detail, Problem, Standing};
 use crate::wording::listed;
 use crate::{keys, registry};
 
@@ -70,31 +71,23 @@ impl QuorumLoss {
         self.cause != Cause::AnyRestart
     }
 
-    /// The conclusion and its reason, if no plan avoids the loss.
-    pub fn condition(&self) -> Option<(Message, Message)> {
-        (!self.is_veto()).then(|| {
-            (
-                keys::TABLES_PLAN_QUORUM_CONDITION.into(),
-                keys::TABLES_PLAN_QUORUM_CONDITION_REASON.into(),
-            )
-        })
-    }
-
-    pub fn fact(&self) -> Message {
-        Message::new(keys::TABLES_PLAN_QUORUM)
+    pub fn problem(&self) -> Problem {
+        let fact = Message::new(keys::TABLES_PLAN_QUORUM)
             .with("action", vec![self.action.clone()])
             .with("working", u32_of(self.after.caught_up().count()))
             .with("total", u32_of(self.after.voters.len()))
-            .with("needed", u32_of(self.after.majority()))
-    }
-
-    pub fn harm(&self) -> Harm {
-        let tone = if self.is_veto() {
-            Tone::Error
-        } else {
-            Tone::Warning
-        };
-        Harm::of(registry::QUORUM_LOST, tone, [self.fact()])
+            .with("needed", u32_of(self.after.majority()));
+        match self.is_veto() {
+            true => Problem::of(registry::QUORUM_LOST, Standing::Foreseen, fact.clone())
+                .concluding((keys::TABLES_PLAN_QUORUM_LOST.into(), fact))
+                .about([]),
+            false => Problem::of(registry::TOO_FEW_CONTROLLERS, Standing::Risked, fact)
+                .concluding((
+                    keys::TABLES_PLAN_QUORUM_CONDITION.into(),
+                    keys::TABLES_PLAN_QUORUM_CONDITION_REASON.into(),
+                ))
+                .detailed(Detail::OfStep),
+        }
     }
 
     pub const fn remedy(&self) -> Option<Remedy<'static>> {
@@ -123,8 +116,7 @@ impl VotersLeft {
         })
     }
 
-    /// The conclusion and its reason.
-    pub fn condition(&self) -> (Message, Message) {
+    pub fn problem(&self) -> Problem {
         let conclusion = Message::new(keys::TABLES_PLAN_VOTERS_LEFT)
             .with("count", u32_of(self.ids.len()))
             .with("items", listed(&self.ids));
@@ -137,15 +129,12 @@ impl VotersLeft {
                 "spare",
                 u32_of((total - self.ids.len()).saturating_sub(self.before.majority())),
             );
-        (conclusion, reason)
-    }
-
-    pub fn harm(&self) -> Harm {
-        Harm::of(
+        Problem::of(
             registry::VOTERS_LEFT,
-            Tone::Warning,
-            [sentence(self.condition().0)],
+            Standing::Risked,
+            sentence(conclusion.clone()),
         )
+        .concluding((conclusion, reason))
     }
 
     pub fn remedy(&self) -> Remedy<'static> {

@@ -1,6 +1,6 @@
-use orrery_analysis::plan::GateStatus::{Exceeded, Passed, Unknown};
+use orrery_analysis::judge::GateStatus::{Failed, Passed, Unknown};
 use orrery_analysis::plan::{KafkaPlanner, PlanOptions, Rollout};
-use orrery_analysis::tables::{analyze, explain, findings};
+use orrery_analysis::tables::{analyze, explain};
 use orrery_analysis::volume::Severity;
 use orrery_analysis::volume::report::Status;
 use orrery_input::tables::Tables;
@@ -29,7 +29,7 @@ fn each_fault_has_its_finding() {
                 "Replicas: 1,2,3,4\tIsr: 1,2,3\tAdding Replicas: 4",
                 1,
             ),
-            "",
+            "reassignment-running:2",
         ),
         (
             topic.clone()
@@ -42,7 +42,7 @@ fn each_fault_has_its_finding() {
         ),
         (
             offsets.to_owned() + &state("g k:1 (2) - Empty 0"),
-            "empty-group-lag:2",
+            "empty-group-lag-small:2",
         ),
         (
             format!("Warning: Consumer group 'g' is rebalancing.\n{offsets}")
@@ -55,7 +55,7 @@ fn each_fault_has_its_finding() {
             "offsets-partition-offline:4 offsets-no-redundancy:2",
         ),
         (strict.replace('\n', "\tElr: \n"), "offsets-no-redundancy:2"),
-        (strict, "offsets-below-min-isr:2"),
+        (strict, "offsets-below-min-isr-too-few-replicas:2"),
         (
             topic.replacen("Isr: 2,3,1", "Isr: 2,3", 1),
             "offsets-under-replicated:3",
@@ -83,10 +83,13 @@ fn each_fault_has_its_finding() {
             "partitions-unassigned:3",
         ),
         (format!("{offsets}g former 0 1 2 1 - - -"), ""),
-        (offsets.replace("c-1 /h c", "- - -"), "empty-group-lag:2"),
+        (
+            offsets.replace("c-1 /h c", "- - -"),
+            "empty-group-lag-small:2",
+        ),
     ];
     for (text, expected) in cases {
-        let found = findings(&read(&text)).into_iter();
+        let found = analyze(&read(&text)).findings.into_iter();
         let found: Vec<_> = found
             .map(|one| format!("{}:{}", one.kind.name, one.location().line))
             .collect();
@@ -133,7 +136,7 @@ fn explains_served_offline_and_unknown_coordinators() {
         (Tables::default(), "fraud-score", (9, None, None)),
     ];
     for (tables, group, expected) in cases {
-        let found = explain(&tables, group, None);
+        let found = explain(&tables, &Default::default(), group, None);
         assert_eq!(
             (found.partition, found.coordinator.as_deref(), found.served),
             expected
@@ -161,18 +164,18 @@ fn limits_pass_only_if_missing_groups_cannot_exceed_them() {
     let cases = [
         (&all, r#"{"restart":"all"}"#, 24, [Passed; 3]),
         (&all, r#"{"drain":"kafka-2"}"#, 2, [Passed; 3]),
-        (&all, r#"{"down":"1"}"#, 6, [Passed, Passed, Exceeded]),
+        (&all, r#"{"down":"1"}"#, 6, [Passed, Passed, Failed]),
         (
             &all,
             r#"{"restart":["2","3"],"batch":2}"#,
             12,
-            [Exceeded, Passed, Unknown],
+            [Failed, Passed, Unknown],
         ),
         (
             &lagging,
             r#"{"restart":["3","2"]}"#,
             12,
-            [Exceeded, Passed, Unknown],
+            [Failed, Passed, Unknown],
         ),
         (&lagging, r#"{"restart":["2","3"]}"#, 12, [Passed; 3]),
         (

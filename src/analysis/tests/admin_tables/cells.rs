@@ -1,7 +1,7 @@
 //! A table as people save it gives the clean result or names the row, and never passes in silence.
 
-use orrery_analysis::gate::Conditions;
 use orrery_analysis::tables::analyze;
+use orrery_analysis::verdict::Conditions;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 
@@ -50,7 +50,11 @@ fn exit_code(text: &str) -> u8 {
     let tables = read(text);
     let conditions = Conditions::parse(&["lag>1000".to_owned()], false).unwrap();
     conditions
-        .check_tables(&tables, &analyze(&tables))
+        .judge_tables(&orrery_analysis::tables::Analysis::new(
+            &tables,
+            &mut Default::default(),
+        ))
+        .gate
         .exit_code
 }
 

@@ -4,8 +4,8 @@
 
 use std::collections::BTreeMap;
 
-use orrery_analysis::gate::Conditions;
 use orrery_analysis::tables::analyze;
+use orrery_analysis::verdict::Conditions;
 use orrery_input::tables::{Tables, is_table};
 use orrery_input::volume::File;
 use orrery_testing::Tally;
@@ -208,7 +208,12 @@ fn checked(text: &str, limit: u64) -> Option<(u8, BTreeMap<String, u64>)> {
     let tables = Tables::read([("input", text)]).ok()?;
     let conditions = Conditions::parse(&[format!("lag>{limit}")], false).unwrap();
     let report = analyze(&tables);
-    let gate = conditions.check_tables(&tables, &report);
+    let gate = conditions
+        .judge_tables(&orrery_analysis::tables::Analysis::new(
+            &tables,
+            &mut Default::default(),
+        ))
+        .gate;
     assert!(gate.exit_code == 0 || !gate.reasons.is_empty(), "{text}");
     let lags = report
         .groups

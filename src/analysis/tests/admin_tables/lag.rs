@@ -1,7 +1,9 @@
 //! Lag in one table and in two, and the conditions of `analyze`.
 
-use orrery_analysis::gate::Conditions;
-use orrery_analysis::tables::{GroupTrend, Trend, TrendConditions, analyze, diff};
+use orrery_analysis::difference::{Compared, Request};
+use orrery_analysis::evidence::{Evidence, Snapshot};
+use orrery_analysis::tables::{GroupTrend, Trend, analyze, diff};
+use orrery_analysis::verdict::Conditions;
 use orrery_analysis::volume::Severity;
 use orrery_analysis::volume::report::Status;
 
@@ -22,15 +24,26 @@ fn table(rows: &[(i64, i64, &str)]) -> String {
 }
 
 #[test]
-fn a_gate_judges_the_trends_of_the_given_diff() {
-    let [before, after] = [500, 900].map(|end| read(&table(&[(10, end, "a")])));
-    let mut diff = diff(&before, &after, Some(60_000)).unwrap();
-    let conditions = TrendConditions::parse(&["stalled".to_owned()])
-        .unwrap()
+fn a_gate_judges_the_trends() {
+    let extras = Default::default();
+    let exit_code = |committed| {
+        let [before, after] =
+            [(10, 500, "a"), (committed, 900, "a")].map(|row| read(&table(&[row])));
+        let evidence = Evidence {
+            interval_ms: Some(60_000),
+            ..Evidence::of(
+                Snapshot::of_tables(&before, &extras),
+                Snapshot::of_tables(&after, &extras),
+            )
+        };
+        let mut compared = Compared::of(
+            evidence,
+            Request::new(&["stalled".to_owned()], None).unwrap(),
+        )
         .unwrap();
-    assert_eq!(conditions.check([&before, &after], &diff).exit_code, 1);
-    diff.groups[0].trend = Trend::CaughtUp;
-    assert_eq!(conditions.check([&before, &after], &diff).exit_code, 0);
+        compared.judgement().as_ref().unwrap().gate.exit_code
+    };
+    assert_eq!([10, 900].map(exit_code), [1, 0]);
 }
 
 #[test]
@@ -101,7 +114,13 @@ fn a_lagging_cluster_is_healthy_only_within_a_limit() {
     for (fail_on, exit_code) in [("error", 2), ("lag>3000", 0), ("lag>2999", 1)] {
         let conditions = Conditions::parse(&[fail_on.to_owned()], true).unwrap();
         assert_eq!(
-            conditions.check_tables(&tables, &report).exit_code,
+            conditions
+                .judge_tables(&orrery_analysis::tables::Analysis::new(
+                    &tables,
+                    &mut Default::default()
+                ))
+                .gate
+                .exit_code,
             exit_code,
             "{fail_on}"
         );
@@ -135,7 +154,11 @@ fn a_lag_limit_never_passes_for_lack_of_data() {
         let tables = read(&text);
         assert_eq!(
             conditions
-                .check_tables(&tables, &analyze(&tables))
+                .judge_tables(&orrery_analysis::tables::Analysis::new(
+                    &tables,
+                    &mut Default::default()
+                ))
+                .gate
                 .exit_code,
             exit_code,
             "{text}"

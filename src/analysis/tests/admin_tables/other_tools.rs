@@ -69,7 +69,7 @@ BROKER  GROUP   STATE
         )
     };
     let tables = read(&text(500));
-    let found = explain(&tables, "ledger", None);
+    let found = explain(&tables, &Default::default(), "ledger", None);
     assert_eq!(
         (found.partition, found.coordinator.as_deref()),
         (3, Some("2"))

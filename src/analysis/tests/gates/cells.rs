@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use orrery_analysis::difference::Inputs;
 use orrery_analysis::problem::Standing;
 use orrery_input::copy::Extras;
 use orrery_input::open;
@@ -14,7 +13,7 @@ use orrery_testing::random::Random;
 use orrery_testing::tests;
 use serde_json::Value;
 
-use super::guide::{self, Read};
+use super::guide::{self, Inputs, Read};
 
 /// What a restart and the traffic during it may change in any way. This list shares nothing with the product's.
 const FREE: &[&str] = &[
@@ -181,7 +180,6 @@ fn said((before, old): &(Read, Extras), after: &[File]) -> String {
         earlier: None,
         pair: [before, &after],
         extras: [old, &new],
-        history: None,
     };
     let (judgement, _, answer) = match guide::judge(&inputs, None, "worse", &[]) {
         Ok(result) => result,

@@ -3,9 +3,8 @@
 use std::rc::Rc;
 
 use orrery_analysis::answer::Answer;
-use orrery_analysis::difference::{
-    ComparedTables, ComparedVolumes, Inputs, Judgement, OffsetDiff, Request,
-};
+use orrery_analysis::difference::{Compared, Judgement, OffsetDiff, Request};
+use orrery_analysis::evidence::{Evidence, Snapshot};
 use orrery_analysis::ignore::{Ignore, entries};
 use orrery_analysis::tables::TrendConditions;
 use orrery_analysis::volume::{File, Volume};
@@ -69,7 +68,6 @@ fn compare(
         earlier: earlier.zip(Some(&none)),
         pair: [&read(before)?, &read(after)?],
         extras: [&none; 2],
-        history: None,
     };
     let judge = |condition, ignored| judge(&inputs, time(now_ms), condition, ignored);
     let exit_code = |condition, ignored| judge(condition, ignored).unwrap().0.gate.exit_code;
@@ -91,8 +89,23 @@ fn compare(
     })
 }
 
+pub struct Inputs<'a> {
+    pub earlier: Option<(&'a Read, &'a Extras)>,
+    pub pair: [&'a Read; 2],
+    pub extras: [&'a Extras; 2],
+}
+
+impl Read {
+    fn snapshot<'a>(&'a self, extras: &'a Extras) -> Snapshot<'a> {
+        match self {
+            Self::Volume(volume) => Snapshot::of_volume(volume, extras),
+            Self::Tables(tables) => Snapshot::of_tables(tables, extras),
+        }
+    }
+}
+
 pub fn judge(
-    inputs: &Inputs<'_, Read>,
+    inputs: &Inputs<'_>,
     now: Option<WallTime>,
     condition: &str,
     ignored: &[String],
@@ -102,46 +115,20 @@ pub fn judge(
         ignore: Ignore::parse(ignored)?,
         ..Request::default()
     };
-    let (volume, tables) = match inputs.earlier {
-        Some((Read::Volume(volume), extras)) => (Some((&**volume, extras)), None),
-        Some((Read::Tables(tables), extras)) => (None, Some((&**tables, extras))),
-        None => (None, None),
+    let ([before, after], [old, new]) = (inputs.pair, inputs.extras);
+    let evidence = Evidence {
+        earlier: inputs.earlier.map(|(read, extras)| read.snapshot(extras)),
+        ..Evidence::of(before.snapshot(old), after.snapshot(new).at(now))
     };
-    let extras = inputs.extras;
-    Ok(match inputs.pair {
-        [Read::Volume(before), Read::Volume(after)] => {
-            let compared = ComparedVolumes::of(
-                Inputs {
-                    earlier: volume,
-                    pair: [before, after],
-                    extras,
-                    history: None,
-                },
-                now,
-                request,
-            );
-            let answer = compared.answer();
-            (
-                compared.judgement.unwrap(),
-                compared.offsets.unwrap_or_default(),
-                answer,
-            )
-        }
-        [Read::Tables(before), Read::Tables(after)] => {
-            let compared = ComparedTables::of(
-                Inputs {
-                    earlier: tables,
-                    pair: [before, after],
-                    extras,
-                    history: None,
-                },
-                None,
-                request,
-            )?;
-            let answer = compared.answer();
-            (compared.judgement.unwrap(), compared.offsets, answer)
-        }
-        _ => unreachable!(),
+    let compared = Compared::of(evidence, request)?;
+    let answer = compared.answer();
+    Ok(match compared {
+        Compared::Volumes(compared) => (
+            compared.judgement.unwrap(),
+            compared.offsets.unwrap_or_default(),
+            answer,
+        ),
+        Compared::Tables(compared) => (compared.judgement.unwrap(), compared.offsets, answer),
     })
 }
 

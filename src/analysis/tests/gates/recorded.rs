@@ -5,8 +5,8 @@ use std::io::Read as _;
 use std::num::NonZeroUsize;
 
 use flate2::read::GzDecoder;
-use orrery_analysis::difference::ProblemReport;
-use orrery_analysis::guard::{Action, Compared, Contents, Guard, GuardResult};
+use orrery_analysis::difference::{Compared, ProblemReport};
+use orrery_analysis::guard::{Action, Contents, Guard, GuardResult};
 use orrery_analysis::ignore::Ignore;
 use orrery_analysis::problem::Standing;
 use orrery_input::copy::Extras;

@@ -2,14 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use orrery_analysis::difference::Inputs;
 use orrery_testing::Tally;
 use strum::VariantArray;
 
 use super::cluster::Offsets;
 use super::copy::Damage;
 use super::guard::{Run, TIMEOUT_MS};
-use super::guide::{self, Outcome, Read};
+use super::guide::{self, Inputs, Outcome, Read};
 use super::judge::Expected;
 
 pub const NO_HARM_PASSES: &str = "no harm passes";
@@ -184,7 +183,6 @@ impl Rules {
             earlier: Some((&earlier.read, &earlier.extras)),
             pair: [&before.read, &after.read],
             extras: [&before.extras, &after.extras],
-            history: None,
         };
         let (judgement, offsets, answer) =
             guide::judge(&inputs, None, "worse", &run.ignored).unwrap();
@@ -246,7 +244,6 @@ impl Rules {
                 earlier: has_earlier.then_some((&earlier.read, &earlier.extras)),
                 pair: [&before.read, copy],
                 extras: [&before.extras, &after.extras],
-                history: None,
             };
             guide::judge(&inputs, None, "worse", &run.ignored)
                 .unwrap()

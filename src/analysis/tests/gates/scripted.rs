@@ -1,6 +1,7 @@
 //! `guard` on tables that the simulation does not produce. Times are in seconds, and a copy takes none.
 
-use orrery_analysis::guard::{Action, Compared, Contents, Guard};
+use orrery_analysis::difference::Compared;
+use orrery_analysis::guard::{Action, Contents, Guard};
 use orrery_analysis::ignore::Ignore;
 use orrery_input::copy::{Call, Extras, Source, Tool};
 use orrery_input::tables::{Group, Tables};

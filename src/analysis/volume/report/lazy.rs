@@ -14,7 +14,7 @@ use crate::answer::name_moved_groups;
 use crate::detectors::kaas::list::{FindingList, Source};
 use crate::evidence::groups::GroupRef;
 use crate::ignore::Ignore;
-use crate::registry::{self, Kind};
+use crate::registry::Kind;
 use crate::verdict::{Assessment, Draft, Redact, SAMPLE_MAX, Sample};
 use crate::volume::{KindSummary, Problem, RecomputeForecast};
 
@@ -49,7 +49,9 @@ impl LazyReport {
         options: Options,
         ignore: &mut Ignore,
     ) -> Self {
-        Analysis::of_copy(volume, extras, options).finish_ignoring(volume, ignore)
+        let mut analysis = Analysis::of_copy(volume, extras, options);
+        analysis.complete(volume, ignore);
+        analysis.finish(volume)
     }
 
     /// Builds all groups and findings.
@@ -69,11 +71,10 @@ impl LazyReport {
     pub fn draft(&self, volume: &Volume, redaction: Option<&dyn Redact>) -> Draft<'_> {
         let finding = |index| self.findings.get(self.source(volume), index);
         let mut kinds = self.findings_by_kind(SAMPLE_MAX);
-        // One note can be the conclusion.
-        kinds.retain(|summary| {
-            summary.kind.heading.is_some()
-                || summary.kind == registry::BROKER_WITHOUT_RECENT_COMMITS
-        });
+        // Of the notes that cannot be the conclusion, a gate needs only one.
+        for summary in kinds.iter_mut().filter(|one| !one.kind.matters()) {
+            summary.indexes.truncate(1);
+        }
         let samples = Vec::from_iter(kinds.into_iter().map(|summary| Sample {
             kind: summary.kind,
             count: summary.count,
@@ -85,18 +86,10 @@ impl LazyReport {
         })
     }
 
-    /// Builds the findings of some kinds, worst first.
+    /// Builds all problems: the findings, worst first, and then the states of brokers.
     #[doc(hidden)]
-    pub fn findings_of<'a>(
-        &'a self,
-        volume: &'a Volume,
-        is_wanted: impl Fn(&Kind) -> bool + 'a,
-    ) -> impl Iterator<Item = Problem> + 'a {
-        let kinds = self.findings_by_kind(usize::MAX).into_iter();
-        let indexes = kinds
-            .filter(move |summary| is_wanted(summary.kind))
-            .flat_map(|summary| summary.indexes);
-        indexes.filter_map(|index| self.findings.get(self.source(volume), index))
+    pub fn problems<'a>(&'a self, volume: &'a Volume) -> impl Iterator<Item = Problem> + 'a {
+        self.findings.problems(self.source(volume), |_| true)
     }
 
     /// Number of groups.

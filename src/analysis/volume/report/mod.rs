@@ -1,6 +1,6 @@
 //! The report on a volume: brokers, groups, transactions and findings.
 
-mod incremental;
+mod build;
 mod lazy;
 mod sections;
 mod verdict;
@@ -17,9 +17,9 @@ use serde::Serialize;
 
 use crate::problem::Problem;
 
-pub use self::incremental::Analysis;
 pub use self::lazy::LazyReport;
 pub(crate) use self::sections::file_report;
+pub use crate::detectors::kaas::scan::Analysis;
 pub use crate::evidence::{group_ids, view_of};
 pub use crate::released::verdict::Verdict;
 #[doc(hidden)]

@@ -5,18 +5,18 @@ use orrery_input::volume::{Gap, Volume};
 use orrery_model::base::cast::u32_of;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
-use orrery_model::protocol::api::node_id;
 
 use super::Totals;
+use crate::detectors::kaas::brokers::unlisted;
 use crate::detectors::kaas::counts::distinct_brokers;
 use crate::detectors::kaas::list::FindingList;
+use crate::detectors::kaas::rollback::WaitingUpgrade;
 use crate::evidence::clock::Clock;
-use crate::evidence::coverage::Conclusion;
-use crate::keys;
-use crate::verdict::{
-    Assessment, Headline, Line, Outage, Status, Unchecked, WaitingUpgrade, coverage,
-};
+use crate::judge::GateStatus;
+use crate::problem::{Detail, Problem};
+use crate::verdict::{Assessment, Headline, Line, Outage, Status, Unchecked, coverage};
 use crate::wording::counted;
+use crate::{keys, registry};
 
 pub(super) fn assess(
     volume: &Volume,
@@ -35,17 +35,18 @@ pub(super) fn assess(
         unchecked.push(Unchecked::OffsetsFiles);
     }
 
-    let (mut missing, mut removed) = view.map(|view| unlisted(volume, view)).unwrap_or_default();
-    removed.retain(|id| !extras.is_scaled_away(id));
-    let upgrade = WaitingUpgrade::of(extras);
-    missing.extend(removed.extract_if(.., |id| {
-        upgrade
-            .as_ref()
-            .is_some_and(|upgrade| upgrade.waits_for(id))
-    }));
-    let outages = view.map(|view| outages(view, &missing)).unwrap_or_default();
-    let rollout = extras.rollout.as_ref();
-    let is_rolling_out = rollout.is_some_and(|one| !one.is_finished());
+    let (missing, removed) = view
+        .map(|view| unlisted(volume, view, extras))
+        .unwrap_or_default();
+    let states = [&*findings.states, &findings.exempt_states].concat();
+    let (upgrade, outages, rollout) = (
+        WaitingUpgrade::of(extras),
+        outages(&states),
+        extras.rollout.as_ref(),
+    );
+    let is_rolling_out = states
+        .iter()
+        .any(|one| one.kind == registry::ROLLOUT_UNFINISHED);
     let (status, headline) = if gaps.iter().any(Gap::is_damage) {
         (Status::Incomplete, Headline::VolumeDamaged)
     } else if let Some(problem) = findings.headline(totals.unserved) {
@@ -61,7 +62,7 @@ pub(super) fn assess(
         (Status::Inconclusive, Headline::RollingOut)
     } else if !removed.is_empty() && is_assignment_recent(clock) {
         (Status::Inconclusive, Headline::UnlistedBroker)
-    } else if let Conclusion::Passed(_) = coverage(totals.groups, &unchecked).conclude(false) {
+    } else if let GateStatus::Passed = coverage(totals.groups, &unchecked).conclude(false) {
         (Status::Healthy, Headline::VolumeHealthy)
     } else {
         (Status::Incomplete, Headline::VolumeIncomplete)
@@ -93,6 +94,8 @@ pub(super) fn assess(
         headline,
         errors: totals.errors,
         warnings: totals.warnings,
+        notes: totals.infos,
+        states,
         summary,
         unchecked,
         unseen: Vec::from_iter(held_pods),
@@ -138,22 +141,29 @@ fn overview(view: &View, totals: &Totals, missing_brokers: usize) -> [Line; 2] {
 }
 
 /// The brokers that are dead, draining or missing from the list, and what to do.
-fn outages(view: &View, missing: &[String]) -> Vec<Line> {
-    let dead = brokers_with(view, Health::Dead);
-    let is_any_down = !dead.is_empty() || !missing.is_empty();
+fn outages(states: &[Problem]) -> Vec<Line> {
     let mut lines = Vec::new();
-    for (state, brokers) in [
-        (Outage::Dead, dead),
-        (Outage::Draining, brokers_with(view, Health::Draining)),
-        (Outage::Missing, missing.to_vec()),
+    for (state, health) in [
+        (Outage::Dead, Some(Health::Dead)),
+        (Outage::Draining, Some(Health::Draining)),
+        (Outage::Missing, None),
     ] {
-        if !brokers.is_empty() {
-            lines.push(Line::Outage { state, brokers });
-        }
+        let own = states.iter().filter(
+            |one| matches!(one.detail, Detail::KaasBroker { health: own, .. } if own == health),
+        );
+        let brokers = Vec::from_iter(own.filter_map(Problem::broker).map(str::to_owned));
+        lines.extend((!brokers.is_empty()).then_some(Line::Outage { state, brokers }));
     }
-    if is_any_down {
-        lines.push(Line::CheckPods);
-    }
+    let is_any_down = lines.iter().any(|line| {
+        !matches!(
+            line,
+            Line::Outage {
+                state: Outage::Draining,
+                ..
+            }
+        )
+    });
+    lines.extend(is_any_down.then_some(Line::CheckPods));
     lines
 }
 
@@ -161,21 +171,4 @@ fn brokers_with(view: &View, health: Health) -> Vec<String> {
     let mut ids = distinct_brokers(view);
     ids.retain(|id| view.health(id) == Some(health));
     ids.into_iter().map(str::to_owned).collect()
-}
-
-/// The brokers that have run but are not listed: those that are missing, and those that a
-/// scale-down may have removed, as they have the highest ordinals.
-fn unlisted(volume: &Volume, view: &View) -> (Vec<String>, Vec<String>) {
-    let ordinal = |id: &str| node_id(id).parse::<u32>().ok();
-    let highest = view
-        .brokers()
-        .ids()
-        .iter()
-        .filter_map(|id| ordinal(id))
-        .max();
-    // Every broker writes its producer id block at startup.
-    let started = volume.producer_ids.iter().map(|file| file.broker.clone());
-    started
-        .filter(|id| view.health(id).is_none() && ordinal(id).is_some())
-        .partition(|id| ordinal(id) < highest)
 }

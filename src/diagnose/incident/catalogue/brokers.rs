@@ -1,16 +1,25 @@
 //! Coordinators and brokers that fail or move.
 
+use orrery_analysis::answer::{System, Urgency};
+use orrery_analysis::registry::{Kind, Stage};
+
 use super::*;
 
 const SILENT: Condition = Variant(Detail::Unreachable);
 
 pub(super) const COORDINATOR_MOVED: Entry = Entry {
-    title: keys::COORDINATOR_MOVED_TITLE,
-    repair: keys::COORDINATOR_MOVED_REPAIR,
-    explanation: keys::COORDINATOR_MOVED_EXPLANATION,
+    kind: Kind::of_log(
+        "coordinator-moved",
+        None,
+        Urgency::Check,
+        Stage::Rest,
+        [
+            keys::COORDINATOR_MOVED_TITLE,
+            keys::COORDINATOR_MOVED_REPAIR,
+            keys::COORDINATOR_MOVED_EXPLANATION,
+        ],
+    ),
     confirmation: keys::COORDINATOR_MOVED_CONFIRMATION,
-    only_in: None,
-    severity: Severity::Passing,
     error_texts: &[
         "NOT_COORDINATOR",
         "This is not the correct coordinator",
@@ -64,12 +73,18 @@ pub(super) const COORDINATOR_MOVED: Entry = Entry {
 };
 
 pub(super) const COORDINATOR_UNAVAILABLE: Entry = Entry {
-    title: keys::COORDINATOR_UNAVAILABLE_TITLE,
-    repair: keys::COORDINATOR_UNAVAILABLE_REPAIR,
-    explanation: keys::COORDINATOR_UNAVAILABLE_EXPLANATION,
+    kind: Kind::of_log(
+        "coordinator-unavailable",
+        None,
+        Urgency::ActNow,
+        Stage::Brokers,
+        [
+            keys::COORDINATOR_UNAVAILABLE_TITLE,
+            keys::COORDINATOR_UNAVAILABLE_REPAIR,
+            keys::COORDINATOR_UNAVAILABLE_EXPLANATION,
+        ],
+    ),
     confirmation: keys::COORDINATOR_UNAVAILABLE_CONFIRMATION,
-    only_in: None,
-    severity: Severity::NoCoordinator,
     error_texts: &[
         "COORDINATOR_NOT_AVAILABLE",
         "The coordinator is not available",
@@ -161,12 +176,18 @@ pub(super) const COORDINATOR_UNAVAILABLE: Entry = Entry {
 };
 
 pub(super) const COORDINATOR_LOADING: Entry = Entry {
-    title: keys::COORDINATOR_LOADING_TITLE,
-    repair: keys::COORDINATOR_LOADING_REPAIR,
-    explanation: keys::COORDINATOR_LOADING_EXPLANATION,
+    kind: Kind::of_log(
+        "coordinator-loading",
+        Some(System::Kafka),
+        Urgency::ActNow,
+        Stage::Brokers,
+        [
+            keys::COORDINATOR_LOADING_TITLE,
+            keys::COORDINATOR_LOADING_REPAIR,
+            keys::COORDINATOR_LOADING_EXPLANATION,
+        ],
+    ),
     confirmation: keys::COORDINATOR_LOADING_CONFIRMATION,
-    only_in: Some(Flavor::Kafka),
-    severity: Severity::NoCoordinator,
     error_texts: &[
         "COORDINATOR_LOAD_IN_PROGRESS",
         "The coordinator is loading",
@@ -183,12 +204,18 @@ pub(super) const COORDINATOR_LOADING: Entry = Entry {
 };
 
 pub(super) const BROKER_UNREACHABLE: Entry = Entry {
-    title: keys::BROKER_UNREACHABLE_TITLE,
-    repair: keys::BROKER_UNREACHABLE_REPAIR,
-    explanation: keys::BROKER_UNREACHABLE_EXPLANATION,
+    kind: Kind::of_log(
+        "broker-unreachable",
+        None,
+        Urgency::ActNow,
+        Stage::Brokers,
+        [
+            keys::BROKER_UNREACHABLE_TITLE,
+            keys::BROKER_UNREACHABLE_REPAIR,
+            keys::BROKER_UNREACHABLE_EXPLANATION,
+        ],
+    ),
     confirmation: keys::BROKER_UNREACHABLE_CONFIRMATION,
-    only_in: None,
-    severity: Severity::NoCoordinator,
     error_texts: &[
         "could not be established",
         "Connection refused",

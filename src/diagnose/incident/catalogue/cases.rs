@@ -2,7 +2,8 @@
 //!
 //! They would be variants of [`Detail`], which is released and cannot grow. The simulation replays none of them.
 
-use orrery_analysis::answer::ResetTo;
+use orrery_analysis::answer::{ResetTo, Urgency};
+use orrery_analysis::registry::Stage;
 use orrery_model::base::messages::Message;
 
 use super::stated::Statement;
@@ -12,7 +13,9 @@ pub(crate) struct Case {
     pub cause: Cause,
     pub summary: Key,
     pub effect: Key,
-    pub severity: Severity,
+    /// With `stage`, it replaces that of the cause's kind.
+    pub urgency: Urgency,
+    pub stage: Stage,
     /// Whether the answer says if its consumer has rejoined.
     pub has_outcome: bool,
     /// A title, and what its remedies achieve, if those of the cause do not fit.
@@ -44,6 +47,13 @@ impl Case {
         let mut stated = Vec::from_iter(STATEMENTS.iter().flat_map(cases).flatten());
         stated.dedup_by_key(|case| case.summary);
         Self::INFERRED.iter().chain(stated)
+    }
+
+    /// How urgent a diagnosis usually is, and where its repair stands among others.
+    pub fn rank(case: Option<&Self>, cause: Cause) -> (Urgency, Stage) {
+        case.map_or((cause.kind().urgency, cause.kind().stage), |case| {
+            (case.urgency, case.stage)
+        })
     }
 
     /// The title of a diagnosis, and what its remedies achieve.
@@ -81,7 +91,8 @@ impl Case {
         cause: Cause::CoordinatorUnavailable,
         summary: keys::STILL_REFUSED,
         effect: keys::EFFECT_COMMIT_FAILED,
-        severity: Severity::NoCoordinator,
+        urgency: Urgency::ActNow,
+        stage: Stage::Brokers,
         has_outcome: true,
         heading: None,
         entry: None,
@@ -107,7 +118,8 @@ impl Case {
         cause: Cause::CoordinatorUnavailable,
         summary: keys::VOLUME_UNSERVED,
         effect: keys::EFFECT_UNSERVED,
-        severity: Severity::NoCoordinator,
+        urgency: Urgency::ActNow,
+        stage: Stage::Brokers,
         has_outcome: true,
         heading: None,
         entry: None,
@@ -121,7 +133,8 @@ impl Case {
         cause: Cause::OffsetOutOfRange,
         summary: keys::TOPIC_RECREATED,
         effect: keys::EFFECT_RECREATED,
-        severity: Severity::LostPosition,
+        urgency: Urgency::ActNow,
+        stage: Stage::Offsets,
         has_outcome: true,
         heading: None,
         entry: None,
@@ -141,7 +154,8 @@ impl Case {
         cause: Cause::GroupIdShared,
         summary: keys::COMMIT_FROM_OUTSIDE,
         effect: keys::EFFECT_OUTSIDE,
-        severity: Severity::Removal,
+        urgency: Urgency::ActNow,
+        stage: Stage::Consumers,
         has_outcome: true,
         heading: None,
         entry: None,
@@ -153,7 +167,8 @@ impl Case {
         cause: Cause::MetadataChanged,
         summary: keys::ADDED_PARTITION_SKIPPED,
         effect: keys::EFFECT_SKIPPED,
-        severity: Severity::LostPosition,
+        urgency: Urgency::ActNow,
+        stage: Stage::Offsets,
         has_outcome: true,
         heading: None,
         entry: Some("added-partitions"),
@@ -174,7 +189,8 @@ impl Case {
         cause: Cause::TopicMissing,
         summary: keys::TOPIC_UNASSIGNED,
         effect: keys::EFFECT_UNASSIGNED,
-        severity: Severity::Stopped,
+        urgency: Urgency::ActNow,
+        stage: Stage::Clients,
         has_outcome: true,
         heading: None,
         entry: None,
@@ -186,7 +202,8 @@ impl Case {
         cause: Cause::RebalanceTimeout,
         summary: keys::PENDING_MEMBER,
         effect: keys::EFFECT_SLOW_REBALANCE,
-        severity: Severity::Rebalances,
+        urgency: Urgency::ActSoon,
+        stage: Stage::Rest,
         has_outcome: true,
         heading: None,
         entry: None,
@@ -198,7 +215,8 @@ impl Case {
         cause: Cause::RebalanceTimeout,
         summary: keys::UNSERVED_REBALANCE,
         effect: keys::EFFECT_STALLED_REBALANCE,
-        severity: Severity::Removal,
+        urgency: Urgency::ActNow,
+        stage: Stage::Consumers,
         has_outcome: true,
         heading: None,
         entry: None,
@@ -210,7 +228,8 @@ impl Case {
         cause: Cause::DuplicateInstanceId,
         summary: keys::FENCED_AFTER_FAILOVER,
         effect: keys::EFFECT_CANNOT_CONSUME,
-        severity: Severity::Stopped,
+        urgency: Urgency::ActNow,
+        stage: Stage::Clients,
         has_outcome: true,
         heading: None,
         entry: None,
@@ -225,7 +244,8 @@ impl Case {
         cause: Cause::GroupIdShared,
         summary: keys::FOREIGN_TOPICS,
         effect: keys::EFFECT_SHARED,
-        severity: Severity::Stopped,
+        urgency: Urgency::ActNow,
+        stage: Stage::Clients,
         has_outcome: true,
         heading: None,
         entry: None,
@@ -240,7 +260,8 @@ impl Case {
         cause: Cause::BrokerUnreachable,
         summary: keys::CREDENTIALS_EXPIRED,
         effect: keys::EFFECT_NO_BROKER,
-        severity: Severity::NoCoordinator,
+        urgency: Urgency::ActNow,
+        stage: Stage::Brokers,
         has_outcome: true,
         heading: None,
         entry: None,
@@ -255,7 +276,8 @@ impl Case {
         cause: Cause::ProcessingStalled,
         summary: keys::FAILING_SINK,
         effect: keys::EFFECT_FAILING_SINK,
-        severity: Severity::Stopped,
+        urgency: Urgency::ActNow,
+        stage: Stage::Clients,
         has_outcome: false,
         heading: Some([keys::OUTAGE_TITLE, keys::PROCESSING_STALLED_REPAIR]),
         entry: None,
@@ -312,7 +334,8 @@ impl Case {
         cause: Cause::ConflictingSettings,
         summary: keys::REFUSED_VALUE,
         effect: keys::EFFECT_REFUSED_VALUE,
-        severity: Severity::Stopped,
+        urgency: Urgency::ActNow,
+        stage: Stage::Clients,
         has_outcome: false,
         heading: Some([keys::REFUSED_VALUE_TITLE, keys::CONFLICTING_SETTINGS_REPAIR]),
         entry: None,

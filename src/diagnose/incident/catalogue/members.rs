@@ -1,14 +1,23 @@
 //! Members that lose their place, or share one.
 
+use orrery_analysis::answer::{System, Urgency};
+use orrery_analysis::registry::{Kind, Stage};
+
 use super::*;
 
 pub(super) const POLL_TIMEOUT: Entry = Entry {
-    title: keys::POLL_TIMEOUT_TITLE,
-    repair: keys::POLL_TIMEOUT_REPAIR,
-    explanation: keys::POLL_TIMEOUT_EXPLANATION,
+    kind: Kind::of_log(
+        "poll-timeout",
+        None,
+        Urgency::ActNow,
+        Stage::Consumers,
+        [
+            keys::POLL_TIMEOUT_TITLE,
+            keys::POLL_TIMEOUT_REPAIR,
+            keys::POLL_TIMEOUT_EXPLANATION,
+        ],
+    ),
     confirmation: keys::POLL_TIMEOUT_CONFIRMATION,
-    only_in: None,
-    severity: Severity::Removal,
     error_texts: &[
         "consumer poll timeout has expired",
         "Application maximum poll interval",
@@ -57,12 +66,18 @@ pub(super) const POLL_TIMEOUT: Entry = Entry {
 };
 
 pub(super) const SESSION_TIMEOUT: Entry = Entry {
-    title: keys::SESSION_TIMEOUT_TITLE,
-    repair: keys::SESSION_TIMEOUT_REPAIR,
-    explanation: keys::SESSION_TIMEOUT_EXPLANATION,
+    kind: Kind::of_log(
+        "session-timeout",
+        None,
+        Urgency::ActNow,
+        Stage::Consumers,
+        [
+            keys::SESSION_TIMEOUT_TITLE,
+            keys::SESSION_TIMEOUT_REPAIR,
+            keys::SESSION_TIMEOUT_EXPLANATION,
+        ],
+    ),
     confirmation: keys::SESSION_TIMEOUT_CONFIRMATION,
-    only_in: None,
-    severity: Severity::Removal,
     error_texts: &[
         "on heartbeat expiration",
         "has failed, removing it from the group",
@@ -116,12 +131,18 @@ const STATIC_MEMBERSHIP: Instruction = Alternative.of(
 );
 
 pub(super) const MEMBER_CHURN: Entry = Entry {
-    title: keys::MEMBER_CHURN_TITLE,
-    repair: keys::MEMBER_CHURN_REPAIR,
-    explanation: keys::MEMBER_CHURN_EXPLANATION,
+    kind: Kind::of_log(
+        "member-churn",
+        None,
+        Urgency::ActSoon,
+        Stage::Rest,
+        [
+            keys::MEMBER_CHURN_TITLE,
+            keys::MEMBER_CHURN_REPAIR,
+            keys::MEMBER_CHURN_EXPLANATION,
+        ],
+    ),
     confirmation: keys::MEMBER_CHURN_CONFIRMATION,
-    only_in: None,
-    severity: Severity::Rebalances,
     error_texts: &[
         "Adding new member",
         "on LeaveGroup",
@@ -142,12 +163,18 @@ pub(super) const MEMBER_CHURN: Entry = Entry {
 };
 
 pub(super) const REBALANCE_TIMEOUT: Entry = Entry {
-    title: keys::REBALANCE_TIMEOUT_TITLE,
-    repair: keys::REBALANCE_TIMEOUT_REPAIR,
-    explanation: keys::REBALANCE_TIMEOUT_EXPLANATION,
+    kind: Kind::of_log(
+        "rebalance-timeout",
+        None,
+        Urgency::ActNow,
+        Stage::Consumers,
+        [
+            keys::REBALANCE_TIMEOUT_TITLE,
+            keys::REBALANCE_TIMEOUT_REPAIR,
+            keys::REBALANCE_TIMEOUT_EXPLANATION,
+        ],
+    ),
     confirmation: keys::REBALANCE_TIMEOUT_CONFIRMATION,
-    only_in: None,
-    severity: Severity::Removal,
     error_texts: &[
         "removed dynamic members who haven't joined",
         "failed to transition from epoch",
@@ -179,12 +206,18 @@ pub(super) const REBALANCE_TIMEOUT: Entry = Entry {
 };
 
 pub(super) const SYNC_TIMEOUT: Entry = Entry {
-    title: keys::SYNC_TIMEOUT_TITLE,
-    repair: keys::SYNC_TIMEOUT_REPAIR,
-    explanation: keys::SYNC_TIMEOUT_EXPLANATION,
+    kind: Kind::of_log(
+        "sync-timeout",
+        Some(System::Kafka),
+        Urgency::ActNow,
+        Stage::Consumers,
+        [
+            keys::SYNC_TIMEOUT_TITLE,
+            keys::SYNC_TIMEOUT_REPAIR,
+            keys::SYNC_TIMEOUT_EXPLANATION,
+        ],
+    ),
     confirmation: keys::SYNC_TIMEOUT_CONFIRMATION,
-    only_in: Some(Flavor::Kafka),
-    severity: Severity::Removal,
     error_texts: &[
         "pending sync request expiration",
         "haven't sent their sync request",
@@ -197,12 +230,18 @@ pub(super) const SYNC_TIMEOUT: Entry = Entry {
 };
 
 pub(super) const DUPLICATE_INSTANCE_ID: Entry = Entry {
-    title: keys::DUPLICATE_INSTANCE_ID_TITLE,
-    repair: keys::DUPLICATE_INSTANCE_ID_REPAIR,
-    explanation: keys::DUPLICATE_INSTANCE_ID_EXPLANATION,
+    kind: Kind::of_log(
+        "duplicate-instance-id",
+        Some(System::Kafka),
+        Urgency::ActNow,
+        Stage::Clients,
+        [
+            keys::DUPLICATE_INSTANCE_ID_TITLE,
+            keys::DUPLICATE_INSTANCE_ID_REPAIR,
+            keys::DUPLICATE_INSTANCE_ID_EXPLANATION,
+        ],
+    ),
     confirmation: keys::DUPLICATE_INSTANCE_ID_CONFIRMATION,
-    only_in: Some(Flavor::Kafka),
-    severity: Severity::Stopped,
     error_texts: &[
         "FENCED_INSTANCE_ID",
         "FencedInstanceIdException",
@@ -222,23 +261,35 @@ pub(super) const DUPLICATE_INSTANCE_ID: Entry = Entry {
 };
 
 pub(super) const DUPLICATE_MEMBER_ID: Entry = Entry {
-    title: keys::DUPLICATE_MEMBER_ID_TITLE,
-    repair: keys::DUPLICATE_MEMBER_ID_REPAIR,
-    explanation: keys::DUPLICATE_MEMBER_ID_EXPLANATION,
+    kind: Kind::of_log(
+        "duplicate-member-id",
+        Some(System::Kaas),
+        Urgency::ActNow,
+        Stage::Clients,
+        [
+            keys::DUPLICATE_MEMBER_ID_TITLE,
+            keys::DUPLICATE_MEMBER_ID_REPAIR,
+            keys::DUPLICATE_MEMBER_ID_EXPLANATION,
+        ],
+    ),
     confirmation: keys::DUPLICATE_MEMBER_ID_CONFIRMATION,
-    only_in: Some(Flavor::Kaas),
-    severity: Severity::Duplicates,
     error_texts: &["ILLEGAL_GENERATION"],
     remedies: &[Action.of(keys::DUPLICATE_MEMBER_ID_ADVICE_RESTART, &[])],
 };
 
 pub(super) const UNCLEAN_SHUTDOWN: Entry = Entry {
-    title: keys::UNCLEAN_SHUTDOWN_TITLE,
-    repair: keys::UNCLEAN_SHUTDOWN_REPAIR,
-    explanation: keys::UNCLEAN_SHUTDOWN_EXPLANATION,
+    kind: Kind::of_log(
+        "unclean-shutdown",
+        None,
+        Urgency::ActNow,
+        Stage::Consumers,
+        [
+            keys::UNCLEAN_SHUTDOWN_TITLE,
+            keys::UNCLEAN_SHUTDOWN_REPAIR,
+            keys::UNCLEAN_SHUTDOWN_EXPLANATION,
+        ],
+    ),
     confirmation: keys::UNCLEAN_SHUTDOWN_CONFIRMATION,
-    only_in: None,
-    severity: Severity::Removal,
     error_texts: &["on heartbeat expiration"],
     remedies: &[
         Action.of(keys::UNCLEAN_SHUTDOWN_ADVICE_CLOSE, &[]),
@@ -252,12 +303,18 @@ pub(super) const UNCLEAN_SHUTDOWN: Entry = Entry {
 };
 
 pub(super) const COMMIT_DURING_REBALANCE: Entry = Entry {
-    title: keys::COMMIT_DURING_REBALANCE_TITLE,
-    repair: keys::COMMIT_DURING_REBALANCE_REPAIR,
-    explanation: keys::COMMIT_DURING_REBALANCE_EXPLANATION,
+    kind: Kind::of_log(
+        "commit-during-rebalance",
+        None,
+        Urgency::ActSoon,
+        Stage::Rest,
+        [
+            keys::COMMIT_DURING_REBALANCE_TITLE,
+            keys::COMMIT_DURING_REBALANCE_REPAIR,
+            keys::COMMIT_DURING_REBALANCE_EXPLANATION,
+        ],
+    ),
     confirmation: keys::COMMIT_DURING_REBALANCE_CONFIRMATION,
-    only_in: None,
-    severity: Severity::Rebalances,
     error_texts: &[
         "RebalanceInProgressException",
         "undergoing a rebalance",
@@ -289,12 +346,18 @@ pub(super) const COMMIT_DURING_REBALANCE: Entry = Entry {
 };
 
 pub(super) const REBALANCE_LOOP: Entry = Entry {
-    title: keys::REBALANCE_LOOP_TITLE,
-    repair: keys::REBALANCE_LOOP_REPAIR,
-    explanation: keys::REBALANCE_LOOP_EXPLANATION,
+    kind: Kind::of_log(
+        "rebalance-loop",
+        None,
+        Urgency::ActNow,
+        Stage::Rest,
+        [
+            keys::REBALANCE_LOOP_TITLE,
+            keys::REBALANCE_LOOP_REPAIR,
+            keys::REBALANCE_LOOP_EXPLANATION,
+        ],
+    ),
     confirmation: keys::REBALANCE_LOOP_CONFIRMATION,
-    only_in: None,
-    severity: Severity::Rebalances,
     error_texts: &[
         "Preparing to rebalance group",
         "Request joining group due to",

@@ -9,11 +9,10 @@ mod stated;
 
 use Condition::{NoVariant, Not, Variant};
 use orrery_analysis::answer::shared;
+use orrery_analysis::registry::Kind;
 use orrery_model::base::messages::Key;
 use orrery_scenario::Flavor;
 
-pub(crate) use self::cases::Case;
-pub(crate) use self::stated::{Ending, STATEMENTS};
 use super::instruction::Purpose::{
     Action, Alternative, AlternativeReset, Precaution, Remark, Reset, ResetMethod,
 };
@@ -21,15 +20,13 @@ use super::instruction::{Condition, Instruction, Tool};
 use super::{Cause, ClientLibrary, Detail, Protocol};
 use crate::keys;
 
+pub(crate) use self::cases::Case;
+pub(crate) use self::stated::{Ending, STATEMENTS};
+
 pub(super) struct Entry {
-    pub title: Key,
-    /// What its remedies achieve.
-    pub repair: Key,
-    pub explanation: Key,
+    pub kind: Kind,
     pub confirmation: Key,
-    /// The system in which it occurs, unless it occurs in both.
-    pub only_in: Option<Flavor>,
-    pub severity: Severity,
+
     /// What the runbook finds it by.
     pub error_texts: &'static [&'static str],
     pub remedies: Remedies,
@@ -37,19 +34,6 @@ pub(super) struct Entry {
 
 /// Each remedy with the conditions under which it applies, most useful first.
 pub(super) type Remedies = &'static [Instruction];
-
-/// The effect of a cause. Lasting and damaging ones come first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Severity {
-    Duplicates,
-    /// A consumer cannot join or cannot go on.
-    Stopped,
-    NoCoordinator,
-    LostPosition,
-    Removal,
-    Rebalances,
-    Passing,
-}
 
 pub(super) const fn entry(cause: Cause) -> &'static Entry {
     match cause {

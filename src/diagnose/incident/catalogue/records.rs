@@ -1,16 +1,23 @@
 //! Topics, offsets and records.
 
-use orrery_analysis::answer::ResetTo;
+use orrery_analysis::answer::{ResetTo, System, Urgency};
+use orrery_analysis::registry::{Kind, Stage};
 
 use super::*;
 
 pub(super) const METADATA_CHANGED: Entry = Entry {
-    title: keys::METADATA_CHANGED_TITLE,
-    repair: keys::METADATA_CHANGED_REPAIR,
-    explanation: keys::METADATA_CHANGED_EXPLANATION,
+    kind: Kind::of_log(
+        "metadata-changed",
+        None,
+        Urgency::Check,
+        Stage::Rest,
+        [
+            keys::METADATA_CHANGED_TITLE,
+            keys::METADATA_CHANGED_REPAIR,
+            keys::METADATA_CHANGED_EXPLANATION,
+        ],
+    ),
     confirmation: keys::METADATA_CHANGED_CONFIRMATION,
-    only_in: None,
-    severity: Severity::Passing,
     error_texts: &[
         "cached metadata has changed",
         "Updating metadata for member",
@@ -38,12 +45,18 @@ pub(super) const METADATA_CHANGED: Entry = Entry {
 };
 
 pub(super) const OFFSETS_EXPIRED: Entry = Entry {
-    title: keys::OFFSETS_EXPIRED_TITLE,
-    repair: keys::OFFSETS_EXPIRED_REPAIR,
-    explanation: keys::OFFSETS_EXPIRED_EXPLANATION,
+    kind: Kind::of_log(
+        "offsets-expired",
+        Some(System::Kafka),
+        Urgency::ActNow,
+        Stage::Offsets,
+        [
+            keys::OFFSETS_EXPIRED_TITLE,
+            keys::OFFSETS_EXPIRED_REPAIR,
+            keys::OFFSETS_EXPIRED_EXPLANATION,
+        ],
+    ),
     confirmation: keys::OFFSETS_EXPIRED_CONFIRMATION,
-    only_in: Some(Flavor::Kafka),
-    severity: Severity::LostPosition,
     error_texts: &[
         "expired offsets",
         "transitioned to Dead",
@@ -62,12 +75,18 @@ pub(super) const OFFSETS_EXPIRED: Entry = Entry {
 };
 
 pub(super) const OFFSET_OUT_OF_RANGE: Entry = Entry {
-    title: keys::OFFSET_OUT_OF_RANGE_TITLE,
-    repair: keys::OFFSET_OUT_OF_RANGE_REPAIR,
-    explanation: keys::OFFSET_OUT_OF_RANGE_EXPLANATION,
+    kind: Kind::of_log(
+        "offset-out-of-range",
+        None,
+        Urgency::ActNow,
+        Stage::Offsets,
+        [
+            keys::OFFSET_OUT_OF_RANGE_TITLE,
+            keys::OFFSET_OUT_OF_RANGE_REPAIR,
+            keys::OFFSET_OUT_OF_RANGE_EXPLANATION,
+        ],
+    ),
     confirmation: keys::OFFSET_OUT_OF_RANGE_CONFIRMATION,
-    only_in: None,
-    severity: Severity::LostPosition,
     error_texts: &[
         "OffsetOutOfRangeException",
         "OFFSET_OUT_OF_RANGE",
@@ -133,12 +152,18 @@ pub(super) const OFFSET_OUT_OF_RANGE: Entry = Entry {
 };
 
 pub(super) const OFFSETS_DELETED: Entry = Entry {
-    title: keys::OFFSETS_DELETED_TITLE,
-    repair: keys::OFFSETS_DELETED_REPAIR,
-    explanation: keys::OFFSETS_DELETED_EXPLANATION,
+    kind: Kind::of_log(
+        "offsets-deleted",
+        None,
+        Urgency::ActNow,
+        Stage::Offsets,
+        [
+            keys::OFFSETS_DELETED_TITLE,
+            keys::OFFSETS_DELETED_REPAIR,
+            keys::OFFSETS_DELETED_EXPLANATION,
+        ],
+    ),
     confirmation: keys::OFFSETS_DELETED_CONFIRMATION,
-    only_in: None,
-    severity: Severity::LostPosition,
     error_texts: &[
         "The following groups were deleted",
         "Found no committed offset",
@@ -169,12 +194,18 @@ pub(super) const OFFSETS_DELETED: Entry = Entry {
 };
 
 pub(super) const UNSTABLE_OFFSETS: Entry = Entry {
-    title: keys::UNSTABLE_OFFSETS_TITLE,
-    repair: keys::UNSTABLE_OFFSETS_REPAIR,
-    explanation: keys::UNSTABLE_OFFSETS_EXPLANATION,
+    kind: Kind::of_log(
+        "unstable-offsets",
+        Some(System::Kafka),
+        Urgency::ActNow,
+        Stage::Clients,
+        [
+            keys::UNSTABLE_OFFSETS_TITLE,
+            keys::UNSTABLE_OFFSETS_REPAIR,
+            keys::UNSTABLE_OFFSETS_EXPLANATION,
+        ],
+    ),
     confirmation: keys::UNSTABLE_OFFSETS_CONFIRMATION,
-    only_in: Some(Flavor::Kafka),
-    severity: Severity::Stopped,
     error_texts: &[
         "UNSTABLE_OFFSET_COMMIT",
         "UnstableOffsetCommitException",
@@ -189,12 +220,18 @@ pub(super) const UNSTABLE_OFFSETS: Entry = Entry {
 };
 
 pub(super) const POISON_RECORD: Entry = Entry {
-    title: keys::POISON_RECORD_TITLE,
-    repair: keys::POISON_RECORD_REPAIR,
-    explanation: keys::POISON_RECORD_EXPLANATION,
+    kind: Kind::of_log(
+        "poison-record",
+        None,
+        Urgency::ActNow,
+        Stage::Clients,
+        [
+            keys::POISON_RECORD_TITLE,
+            keys::POISON_RECORD_REPAIR,
+            keys::POISON_RECORD_EXPLANATION,
+        ],
+    ),
     confirmation: keys::POISON_RECORD_CONFIRMATION,
-    only_in: None,
-    severity: Severity::Stopped,
     error_texts: &[
         "RecordDeserializationException",
         "Error deserializing",
@@ -267,12 +304,18 @@ pub(super) const POISON_RECORD: Entry = Entry {
 };
 
 pub(super) const PROCESSING_STALLED: Entry = Entry {
-    title: keys::PROCESSING_STALLED_TITLE,
-    repair: keys::PROCESSING_STALLED_REPAIR,
-    explanation: keys::PROCESSING_STALLED_EXPLANATION,
+    kind: Kind::of_log(
+        "processing-stalled",
+        None,
+        Urgency::ActNow,
+        Stage::Consumers,
+        [
+            keys::PROCESSING_STALLED_TITLE,
+            keys::PROCESSING_STALLED_REPAIR,
+            keys::PROCESSING_STALLED_EXPLANATION,
+        ],
+    ),
     confirmation: keys::PROCESSING_STALLED_CONFIRMATION,
-    only_in: None,
-    severity: Severity::Removal,
     error_texts: &[
         "consuming was taking too long",
         "SRMSG18231",
@@ -288,12 +331,18 @@ pub(super) const PROCESSING_STALLED: Entry = Entry {
 };
 
 pub(super) const TOPIC_MISSING: Entry = Entry {
-    title: keys::TOPIC_MISSING_TITLE,
-    repair: keys::TOPIC_MISSING_REPAIR,
-    explanation: keys::TOPIC_MISSING_EXPLANATION,
+    kind: Kind::of_log(
+        "topic-missing",
+        None,
+        Urgency::ActNow,
+        Stage::Clients,
+        [
+            keys::TOPIC_MISSING_TITLE,
+            keys::TOPIC_MISSING_REPAIR,
+            keys::TOPIC_MISSING_EXPLANATION,
+        ],
+    ),
     confirmation: keys::TOPIC_MISSING_CONFIRMATION,
-    only_in: None,
-    severity: Severity::Stopped,
     error_texts: &[
         "UNKNOWN_TOPIC_OR_PARTITION",
         "UnknownTopicOrPartitionException",
@@ -313,12 +362,18 @@ pub(super) const TOPIC_MISSING: Entry = Entry {
 };
 
 pub(super) const PRODUCER_FENCED: Entry = Entry {
-    title: keys::PRODUCER_FENCED_TITLE,
-    repair: keys::PRODUCER_FENCED_REPAIR,
-    explanation: keys::PRODUCER_FENCED_EXPLANATION,
+    kind: Kind::of_log(
+        "producer-fenced",
+        None,
+        Urgency::ActNow,
+        Stage::Consumers,
+        [
+            keys::PRODUCER_FENCED_TITLE,
+            keys::PRODUCER_FENCED_REPAIR,
+            keys::PRODUCER_FENCED_EXPLANATION,
+        ],
+    ),
     confirmation: keys::PRODUCER_FENCED_CONFIRMATION,
-    only_in: None,
-    severity: Severity::Removal,
     error_texts: &[
         "ProducerFencedException",
         "PRODUCER_FENCED",

@@ -1,16 +1,23 @@
 //! Settings and permissions that keep a consumer out.
 
-use orrery_analysis::answer::ResetTo;
+use orrery_analysis::answer::{ResetTo, System, Urgency};
+use orrery_analysis::registry::{Kind, Stage};
 
 use super::*;
 
 pub(super) const PROTOCOL_MISMATCH: Entry = Entry {
-    title: keys::PROTOCOL_MISMATCH_TITLE,
-    repair: keys::PROTOCOL_MISMATCH_REPAIR,
-    explanation: keys::PROTOCOL_MISMATCH_EXPLANATION,
+    kind: Kind::of_log(
+        "protocol-mismatch",
+        None,
+        Urgency::ActNow,
+        Stage::Clients,
+        [
+            keys::PROTOCOL_MISMATCH_TITLE,
+            keys::PROTOCOL_MISMATCH_REPAIR,
+            keys::PROTOCOL_MISMATCH_EXPLANATION,
+        ],
+    ),
     confirmation: keys::PROTOCOL_MISMATCH_CONFIRMATION,
-    only_in: None,
-    severity: Severity::Stopped,
     error_texts: &[
         "INCONSISTENT_GROUP_PROTOCOL",
         "InconsistentGroupProtocolException",
@@ -136,12 +143,18 @@ pub(super) const PROTOCOL_MISMATCH: Entry = Entry {
 };
 
 pub(super) const NOT_AUTHORIZED: Entry = Entry {
-    title: keys::NOT_AUTHORIZED_TITLE,
-    repair: keys::NOT_AUTHORIZED_REPAIR,
-    explanation: keys::NOT_AUTHORIZED_EXPLANATION,
+    kind: Kind::of_log(
+        "not-authorized",
+        Some(System::Kafka),
+        Urgency::ActNow,
+        Stage::Clients,
+        [
+            keys::NOT_AUTHORIZED_TITLE,
+            keys::NOT_AUTHORIZED_REPAIR,
+            keys::NOT_AUTHORIZED_EXPLANATION,
+        ],
+    ),
     confirmation: keys::NOT_AUTHORIZED_CONFIRMATION,
-    only_in: Some(Flavor::Kafka),
-    severity: Severity::Stopped,
     error_texts: &[
         "GROUP_AUTHORIZATION_FAILED",
         "GroupAuthorizationException",
@@ -175,12 +188,18 @@ pub(super) const NOT_AUTHORIZED: Entry = Entry {
 };
 
 pub(super) const INVALID_SESSION_TIMEOUT: Entry = Entry {
-    title: keys::INVALID_SESSION_TIMEOUT_TITLE,
-    repair: keys::INVALID_SESSION_TIMEOUT_REPAIR,
-    explanation: keys::INVALID_SESSION_TIMEOUT_EXPLANATION,
+    kind: Kind::of_log(
+        "invalid-session-timeout",
+        Some(System::Kafka),
+        Urgency::ActNow,
+        Stage::Clients,
+        [
+            keys::INVALID_SESSION_TIMEOUT_TITLE,
+            keys::INVALID_SESSION_TIMEOUT_REPAIR,
+            keys::INVALID_SESSION_TIMEOUT_EXPLANATION,
+        ],
+    ),
     confirmation: keys::INVALID_SESSION_TIMEOUT_CONFIRMATION,
-    only_in: Some(Flavor::Kafka),
-    severity: Severity::Stopped,
     error_texts: &[
         "INVALID_SESSION_TIMEOUT",
         "InvalidSessionTimeoutException",
@@ -194,12 +213,18 @@ pub(super) const INVALID_SESSION_TIMEOUT: Entry = Entry {
 };
 
 pub(super) const CONFLICTING_SETTINGS: Entry = Entry {
-    title: keys::CONFLICTING_SETTINGS_TITLE,
-    repair: keys::CONFLICTING_SETTINGS_REPAIR,
-    explanation: keys::CONFLICTING_SETTINGS_EXPLANATION,
+    kind: Kind::of_log(
+        "conflicting-settings",
+        None,
+        Urgency::ActNow,
+        Stage::Clients,
+        [
+            keys::CONFLICTING_SETTINGS_TITLE,
+            keys::CONFLICTING_SETTINGS_REPAIR,
+            keys::CONFLICTING_SETTINGS_EXPLANATION,
+        ],
+    ),
     confirmation: keys::CONFLICTING_SETTINGS_CONFIRMATION,
-    only_in: None,
-    severity: Severity::Stopped,
     error_texts: &[
         "Heartbeat must be set lower than the session timeout",
         "must be lower than sessionTimeout",
@@ -233,12 +258,18 @@ pub(super) const CONFLICTING_SETTINGS: Entry = Entry {
 };
 
 pub(super) const GROUP_FULL: Entry = Entry {
-    title: keys::GROUP_FULL_TITLE,
-    repair: keys::GROUP_FULL_REPAIR,
-    explanation: keys::GROUP_FULL_EXPLANATION,
+    kind: Kind::of_log(
+        "group-full",
+        Some(System::Kafka),
+        Urgency::ActNow,
+        Stage::Clients,
+        [
+            keys::GROUP_FULL_TITLE,
+            keys::GROUP_FULL_REPAIR,
+            keys::GROUP_FULL_EXPLANATION,
+        ],
+    ),
     confirmation: keys::GROUP_FULL_CONFIRMATION,
-    only_in: Some(Flavor::Kafka),
-    severity: Severity::Stopped,
     error_texts: &[
         "GROUP_MAX_SIZE_REACHED",
         "GroupMaxSizeReachedException",
@@ -257,12 +288,18 @@ pub(super) const GROUP_FULL: Entry = Entry {
 };
 
 pub(super) const ASSIGNOR_FAILED: Entry = Entry {
-    title: keys::ASSIGNOR_FAILED_TITLE,
-    repair: keys::ASSIGNOR_FAILED_REPAIR,
-    explanation: keys::ASSIGNOR_FAILED_EXPLANATION,
+    kind: Kind::of_log(
+        "assignor-failed",
+        None,
+        Urgency::ActNow,
+        Stage::Clients,
+        [
+            keys::ASSIGNOR_FAILED_TITLE,
+            keys::ASSIGNOR_FAILED_REPAIR,
+            keys::ASSIGNOR_FAILED_EXPLANATION,
+        ],
+    ),
     confirmation: keys::ASSIGNOR_FAILED_CONFIRMATION,
-    only_in: None,
-    severity: Severity::Stopped,
     error_texts: &[
         "Failed to compute a new target assignment",
         "PartitionAssignorException",
@@ -283,12 +320,18 @@ pub(super) const ASSIGNOR_FAILED: Entry = Entry {
 };
 
 pub(super) const GROUP_ID_SHARED: Entry = Entry {
-    title: keys::GROUP_ID_SHARED_TITLE,
-    repair: keys::GROUP_ID_SHARED_REPAIR,
-    explanation: keys::GROUP_ID_SHARED_EXPLANATION,
+    kind: Kind::of_log(
+        "group-id-shared",
+        None,
+        Urgency::ActNow,
+        Stage::Clients,
+        [
+            keys::GROUP_ID_SHARED_TITLE,
+            keys::GROUP_ID_SHARED_REPAIR,
+            keys::GROUP_ID_SHARED_EXPLANATION,
+        ],
+    ),
     confirmation: keys::GROUP_ID_SHARED_CONFIRMATION,
-    only_in: None,
-    severity: Severity::Stopped,
     error_texts: &["INCONSISTENT_GROUP_PROTOCOL", "UNKNOWN_MEMBER_ID"],
     remedies: &[
         Action

@@ -2,6 +2,8 @@
 //!
 //! To add one, give its rows a new kind, and add a row here with its messages. No rule has to change.
 
+use orrery_analysis::answer::Urgency;
+use orrery_analysis::registry::Stage;
 use orrery_input::log::{Kind, Signal};
 
 use super::*;
@@ -92,7 +94,8 @@ const fn case(cause: Cause, summary: Key, effect: Key, remedies: &'static [Remed
         summary,
         effect,
         // Unlike `Stopped`, this is less urgent once the consumer has joined again.
-        severity: Severity::NoCoordinator,
+        urgency: Urgency::ActNow,
+        stage: Stage::Brokers,
         has_outcome: false,
         heading: None,
         entry: None,
@@ -180,7 +183,8 @@ const UNDECODABLE_BATCH: Case = case(
 );
 
 const REVOKED_PARTITION: Case = Case {
-    severity: Severity::Rebalances,
+    urgency: Urgency::ActSoon,
+    stage: Stage::Rest,
     confirmation: Some(keys::COMMIT_DURING_REBALANCE_CONFIRMATION_STORE),
     ..case(
         Cause::CommitDuringRebalance,
@@ -232,14 +236,16 @@ const WRITTEN_AGAIN: Case = Case {
     summary: keys::STATED_WRITTEN_AGAIN,
     effect: keys::EFFECT_WRITTEN_AGAIN,
     remedies: &[&[Action.of(keys::COORDINATOR_UNAVAILABLE_ADVICE_VOLUME, &[KAAS])]],
-    severity: Severity::Passing,
+    urgency: Urgency::Check,
+    stage: Stage::Rest,
     ..UNWRITTEN_ASSIGNMENT
 };
 
 const LOST_LEASE_ONCE: Case = Case {
     summary: keys::STATED_LOST_LEASE_ONCE,
     effect: keys::EFFECT_LOST_LEASE_ONCE,
-    severity: Severity::Passing,
+    urgency: Urgency::Check,
+    stage: Stage::Rest,
     ..LOST_LEASE
 };
 
@@ -267,7 +273,8 @@ const HEARTBEAT_SERVER_REPLACED: Case = Case {
     ]),
     summary: keys::STATED_HEARTBEAT_SERVER_REPLACED,
     effect: keys::EFFECT_HEARTBEAT_SERVER_REPLACED,
-    severity: Severity::Passing,
+    urgency: Urgency::Check,
+    stage: Stage::Rest,
     remedies: &[&[Action.of(keys::COORDINATOR_UNAVAILABLE_ADVICE_LISTED, &[KAAS])]],
     ..NO_HEARTBEAT_SERVER
 };
@@ -283,7 +290,8 @@ const UNPOLLED_REBALANCE: Case = Case {
 };
 
 const NO_RESET_POLICY: Case = Case {
-    severity: Severity::Stopped,
+    urgency: Urgency::ActNow,
+    stage: Stage::Clients,
     heading: Some([
         keys::STATED_NO_RESET_POLICY_TITLE,
         keys::STATED_NO_RESET_POLICY_REPAIR,

@@ -336,7 +336,7 @@ stated-written-again = A controller has published an assignment since the last f
 stated-unwritten-assignment-title = The controller cannot write assignment.json
 stated-unwritten-assignment-repair = Repair the volume
 stated-lost-lease = The Lease was lost { $count } times.
-stated-lost-lease-once = The logs show no second loss within 30 minutes.
+stated-lost-lease-once = The logs show no further loss within 30 minutes of that election.
 stated-lost-lease-title = The controller lost its Lease
 stated-lost-lease-repair = Check the Kubernetes API, which renews the Lease
 stated-no-heartbeat-server = The controller's server for heartbeats has exited, and kaas does not start it again.
@@ -469,13 +469,9 @@ note-unresolved = { $file }:{ $line }: { $key } { $doubt ->
    *[syntax] was not read: the line is not in a known format.
 }
 note-volume = { $file }: { $verdict }. Analyze the volume alone for its findings.
-note-table = { $file }:{ $line }: { $code }: { $finding }
 note-table-error = { $file }:{ $line }: not read: { $reason }
 note-table-lag = A group in the tables lags. Analyze the tables alone to see where, and compare two snapshots to see whether it catches up.
-step-analyze-tables =
-    .action = Run `kaas-orrery analyze` on the same tables.
-    .note = It says how urgent their findings are, and has the steps for each.
-hidden = kaas-orrery analyze --redact describes this without names.
+hidden = kaas-orrery analyze or diff describes this without names, if you give --redact.
 replay-limit = Only the first { $limit } diagnoses are replayed.
 
 ## Coverage

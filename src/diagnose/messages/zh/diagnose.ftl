@@ -330,7 +330,7 @@ stated-written-again = 最后一次写入失败之后，已有控制器发布了
 stated-unwritten-assignment-title = 控制器无法写入 assignment.json
 stated-unwritten-assignment-repair = 修复卷
 stated-lost-lease = Lease 已失去 { $count } 次。
-stated-lost-lease-once = 日志中没有在 30 分钟内出现第二次。
+stated-lost-lease-once = 日志显示，在那次选举之后的 30 分钟内没有再次失去 Lease。
 stated-lost-lease-title = 控制器失去了 Lease
 stated-lost-lease-repair = 检查用于续约 Lease 的 Kubernetes API
 stated-no-heartbeat-server = 控制器接收心跳的服务已退出，kaas 不会重新启动它。
@@ -463,24 +463,6 @@ note-unresolved = { $file }:{ $line }：{ $key } { $doubt ->
    *[syntax] 未读取：该行不是已知的格式。
 }
 note-volume = { $file }：{ $verdict }。单独分析该卷可查看详情。
-note-table = { $file }:{ $line }：{ $code }：{ $finding }
 note-table-error = { $file }:{ $line }：未读取：{ $reason }
 note-table-lag = 表格中有组存在积压。单独分析这些表格可查看位置，比较两份快照可判断它是否在追赶。
-step-analyze-tables =
-    .action = 对同样的表格运行 `kaas-orrery analyze`。
-    .note = 它会说明各项发现的紧急程度和处理步骤。
-hidden = kaas-orrery analyze --redact 可给出不含名称的说明。
-replay-limit = 只重放前 { $limit } 项诊断。
-
-## Coverage
-
-coverage-files = 文件：{ $files }。行数：{ $lines }。已识别的消息：{ $recognized }。
-missing-input = 没有任何输入含有已知的消息或配置。
-missing-cause = 有症状但未显示原因的行：{ $count }。
-missing-snapshot-cause = 卷或表格显示有积压或问题，或未能完整读取。
-missing-file = { $file }：{ $reason }
-missing-lines = Kafka 客户端或协调器中无法确认为正常的行：{ $count }。
-missing-end = 日志在加入或重平衡的过程中结束。
-missing-operation = 没有任何一行显示消费者或 broker 在正常工作。
-assumed-other-errors = 与 Kafka 客户端无关、未作判断的错误：{ $count }。
-assumed-other-files = 没有已知内容、未作判断的文件：{ $count }。
+hidden = 带 --redact 运行 kaas-orrery analyze 或 diff，可得到不含名称的说明。

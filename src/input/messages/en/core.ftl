@@ -62,6 +62,7 @@ manifest-invalid = kaas-orrery.json is cut off or invalid at line { $line }, col
 manifest-format = kaas-orrery.json has format { $format }, which this version does not read; upgrade kaas-orrery
 manifest-other-cluster = The snapshots are from two clusters: their manifests differ in release or namespace.
 manifest-no-volume = the files are not those that kaas-orrery.json lists; take the snapshot again
+manifest-second = This is a second snapshot. Give one at a time, or compare two with kaas-orrery diff.
 manifest-no-part = It lists { $name }, which the snapshot lacks. Take the snapshot again with kaas-orrery copy.
 manifest-no-error = It says that a tool has failed, but no table has the error. Take the snapshot again with kaas-orrery copy.
 list-header = The list has a header; group ids were read from the column { $column }.

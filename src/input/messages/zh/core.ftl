@@ -59,6 +59,7 @@ manifest-invalid = kaas-orrery.json 在第 { $line } 行第 { $column } 列被�
 manifest-format = kaas-orrery.json 的格式为 { $format }，此版本无法读取；请升级 kaas-orrery
 manifest-other-cluster = 这些快照来自两个集群：其清单中的 release 或命名空间不同。
 manifest-no-volume = 这些文件与 kaas-orrery.json 所列的不符；请重新获取快照
+manifest-second = 这是第二份快照。请一次只给出一份，或用 kaas-orrery diff 比较两份。
 manifest-no-part = 其中列出了 { $name }，但快照中没有。请用 kaas-orrery copy 重新获取快照。
 manifest-no-error = 它记录了某个工具执行失败，但没有任何表格包含该错误。请用 kaas-orrery copy 重新获取快照。
 list-header = 列表带有表头；已从 { $column } 列读取消费者组 ID。

@@ -101,7 +101,7 @@ pub fn Groups(
                 <Rows label={t(keys::DIAGNOSE_GROUPS)} {columns} count={rows.len()} {cells} {onselect} sort={*sort}
                     onsort={move |sort| set_sort.set(sort)} selected={rows.iter().position(|index| Some(*index) == *selected)} />
             } else if let Source::Tables(opened) = source {
-                <p class="card" role="status">{ if search.is_empty() { t(keys::TABLES_NO_GROUPS) } else { sentence(&explain(&opened.tables, &search, None).headline) } }</p>
+                <p class="card" role="status">{ if search.is_empty() { t(keys::TABLES_NO_GROUPS) } else { sentence(&explain(&opened.tables, &Default::default(), &search, None).headline) } }</p>
             }
             if labels.is_none() && !rows.is_empty() { <p class="hint">{ t(keys::TABLES_LEGEND) }</p> }
             <p class="hint" role="status">{ say(keys::DIAGNOSE_GROUP_COUNT).count("shown", rows.len()).count("total", source.group_count()).text() }</p>

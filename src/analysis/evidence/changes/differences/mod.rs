@@ -1,4 +1,4 @@
-//! The differences between two copies that a restart does not explain, whether or not a rule knows what they mean.
+//! The differences between two snapshots that a restart does not explain, whether or not a rule knows what they mean.
 //!
 //! This is all that a restart, and the traffic during it, may change:
 //!
@@ -36,7 +36,7 @@ use crate::wording::listed;
 pub struct Difference {
     owner: Owner,
     change: Change,
-    /// Whether only an earlier copy of the step shows it.
+    /// Whether only an earlier snapshot of the step shows it.
     is_undone: bool,
 }
 
@@ -60,7 +60,7 @@ enum Change {
     Gone,
     /// A group has another number of members, or has started or stopped.
     Members(Box<Self>),
-    /// The other copy lacks the topic, and may only not have described it.
+    /// The other snapshot lacks the topic, and may only not have described it.
     DescribedOnce {
         is_in_first: bool,
     },
@@ -134,7 +134,7 @@ impl Comparison<'_> {
         }
     }
 
-    /// Like [`Self::keeps`], for a value that a copy need not show.
+    /// Like [`Self::keeps`], for a value that a snapshot need not show.
     fn keeps_if_shown<T: PartialEq + Display>(&mut self, field: &str, values: [Option<T>; 2]) {
         if values.iter().all(Option::is_some) {
             self.keeps(field, values);
@@ -170,7 +170,7 @@ impl Comparison<'_> {
     }
 }
 
-/// Adds those of the `earlier` differences that the last copy no longer has.
+/// Adds those of the `earlier` differences that the last snapshot no longer has.
 pub fn with_undone(mut last: Vec<Difference>, earlier: &BTreeSet<Difference>) -> Vec<Difference> {
     let lasting = BTreeSet::from_iter(last.iter().filter(|one| one.is_setting()).cloned());
     last.extend(

@@ -9,7 +9,7 @@ use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 use super::{Change, Difference, Owner, joined};
 
-/// `brokers` are those with a replica in the first copy.
+/// `brokers` are those with a replica in the first snapshot.
 pub fn between(
     tables @ [before, after]: [&Tables; 2],
     [old, new]: [&Extras; 2],
@@ -66,7 +66,7 @@ pub fn between(
     found
 }
 
-/// Whether the copy would have this group if it existed. Only `kafka-groups` lists those that are no consumer groups.
+/// Whether the snapshot would have this group if it existed. Only `kafka-groups` lists those that are no consumer groups.
 fn lists_all(tables: &Tables, extras: &Extras, group: &Group) -> bool {
     tables.has_all_groups
         && (extras.are_streams_listed || !group.is_streams() && !group.offsets.is_empty())
@@ -161,7 +161,7 @@ fn of_quorum(
     }
 }
 
-/// `has_types` says whether the second copy lists the type of each consumer group.
+/// `has_types` says whether the second snapshot lists the type of each consumer group.
 fn of_group(
     id: &str,
     groups @ [old, new]: [&Group; 2],

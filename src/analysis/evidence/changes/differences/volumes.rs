@@ -1,4 +1,4 @@
-//! The unexplained differences between two copies of a kaas volume.
+//! The unexplained differences between two snapshots of a kaas volume.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,7 +15,7 @@ pub fn between(
     extras @ [old, _]: [&Extras; 2],
 ) -> Vec<Difference> {
     let mut found = Vec::new();
-    // A file that one copy lacks may only not have been copied.
+    // A file that one snapshot lacks may only not have been copied.
     let are_whole = volumes.iter().all(|volume| volume.gaps().is_empty());
     if let [Some(former), Some(assignment)] = volumes.map(Volume::accepted) {
         of_assignment([former, assignment], old, &mut found);

@@ -10,7 +10,8 @@ mod steps;
 mod systems;
 
 use orrery::analysis::answer::{Command, Costs, Target};
-use orrery::plan::{Forecast, PlanStart, Repairs, VolumeHealth};
+use orrery::analysis::evidence::Snapshot;
+use orrery::plan::{Forecast, PlanStart};
 use orrery::scenario::Flavor;
 use yew::prelude::*;
 
@@ -24,17 +25,16 @@ use crate::app::messages::{Say, keys, say, t};
 use crate::app::progress::{Task, TaskResult};
 use crate::app::route::{Navigation, Options, View};
 use crate::app::tables::PASTED_FILE;
-use crate::app::volume::OpenedVolume;
 use crate::views::background::{StepCounter, use_background};
 use crate::views::cluster::design::quoted_labels;
 use crate::views::diagnose::{Verdict, how_to_copy, pair};
-use crate::widgets::answer::Additions;
+use crate::widgets::answer::{self, Additions};
 use crate::widgets::loss::erasure_link;
 use crate::widgets::report::report;
 use crate::widgets::same::Same;
 use crate::widgets::summary::Line;
 use crate::widgets::ticket::CopyMarkdown;
-use crate::widgets::{answer, ui};
+use crate::widgets::ui;
 
 #[component]
 pub fn RolloutView(props: &PlanProps) -> Html {
@@ -105,39 +105,19 @@ fn target(document: &Document) -> Option<Target> {
 
 /// The commands of a snapshot's plan act on a real cluster, so nothing that was simulated may change it.
 async fn start_of(document: &Document, task: &Task) -> TaskResult<Option<Start>> {
-    let (start, repairs) = match document.copy() {
+    let start = match document.copy() {
         Some(OpenedCopy::Tables(opened)) => return Ok(Some(Start::Kafka(opened))),
-        Some(OpenedCopy::Volume(opened)) => (
-            start_of_volume(&opened),
-            Repairs::of(&opened.diagnosis.findings),
+        Some(OpenedCopy::Volume(opened)) => PlanStart::of(
+            Snapshot::of_volume(&opened.volume, &opened.extras),
+            &mut Default::default(),
         ),
         None => {
             let document = baseline(document, task).await?;
             let run = document.run(Flavor::Kaas);
-            let start = run.and_then(|run| PlanStart::of_simulation(run.simulation()));
-            (start, Repairs::default())
+            run.and_then(|run| PlanStart::of_simulation(run.simulation()))
         }
     };
-    Ok(start.map(|start| Start::Kaas(Same::new(start), Same::new(repairs))))
-}
-
-fn start_of_volume(
-    OpenedVolume {
-        volume,
-        extras,
-        diagnosis,
-        ..
-    }: &OpenedVolume,
-) -> Option<PlanStart> {
-    let firsts = diagnosis.kinds.iter().filter_map(|indexes| indexes.first());
-    let kinds: Vec<_> = firsts
-        .map(|index| diagnosis.findings[*index].kind)
-        .collect();
-    PlanStart::of_copy(
-        volume,
-        extras,
-        VolumeHealth::of_kinds(volume, &diagnosis.report.totals, &kinds),
-    )
+    Ok(start.map(|start| Start::Kaas(Same::new(start))))
 }
 
 #[derive(PartialEq, Properties)]
@@ -162,7 +142,7 @@ fn Planner(props: &PlannerProps) -> Html {
     let (result, is_pending) =
         use_background(request.clone(), async |request: &Request, task: &Task| {
             let (mut forecast, answer) = request.forecast(&StepCounter::new(task)).await?;
-            if let Start::Kaas(start, _) = &request.start {
+            if let Start::Kaas(start) = &request.start {
                 let changes = request.changes(start)?;
                 forecast.plan.label_rules(&changes, quoted_labels);
             }
@@ -227,7 +207,7 @@ fn Planner(props: &PlannerProps) -> Html {
 
 fn figure(props: &PlannerProps, forecast: &Same<Forecast>) -> Html {
     let draining = match &props.request.start {
-        Start::Kaas(start, _) => start.draining(),
+        Start::Kaas(start) => start.draining(),
         Start::Kafka(_) => Vec::new(),
     };
     html! {
@@ -253,7 +233,7 @@ fn details(props: &PlannerProps, forecast: &Same<Forecast>, costs: &Costs) -> Ht
         keys::PLAN_COMMAND_OWN
     };
     let kaas = match &props.request.start {
-        Start::Kaas(start, _) => Some(start),
+        Start::Kaas(start) => Some(start),
         Start::Kafka(_) => None,
     };
     html! {
@@ -273,7 +253,7 @@ fn details(props: &PlannerProps, forecast: &Same<Forecast>, costs: &Costs) -> Ht
 
 /// Says what is planned, and for which cluster.
 fn lead(request: &Request, title: &str) -> Say {
-    let Start::Kaas(start, _) = &request.start else {
+    let Start::Kaas(start) = &request.start else {
         return say(keys::TABLES_PLAN_LEAD);
     };
     let sentence = match request::steps(&request.options).as_slice() {

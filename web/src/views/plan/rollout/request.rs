@@ -6,7 +6,7 @@ use orrery::analysis::answer::{Answer, Target, path_word, word};
 use orrery::analysis::arguments::ArgumentError;
 use orrery::base::json::Json;
 use orrery::plan::{
-    self, Change, Forecast, KafkaPlanner, PlanInputs, PlanOptions, PlanStart, Repairs, WrittenStep,
+    self, Change, Forecast, KafkaPlanner, PlanInputs, PlanOptions, PlanStart, WrittenStep,
     number_or_text, step_flags,
 };
 use orrery::protocol::design::Proposals;
@@ -90,7 +90,7 @@ fn settings(options: &Options, fields: &[(&str, &str)]) -> Value {
 /// The cluster before the first step.
 #[derive(Clone, PartialEq)]
 pub enum Start {
-    Kaas(Same<PlanStart>, Same<Repairs>),
+    Kaas(Same<PlanStart>),
     Kafka(Same<OpenedTables>),
 }
 
@@ -107,7 +107,7 @@ impl Start {
 
     pub fn brokers(&self) -> Vec<String> {
         match self {
-            Self::Kaas(start, _) => start
+            Self::Kaas(start) => start
                 .assignment
                 .brokers
                 .iter()
@@ -141,11 +141,10 @@ impl Request {
 
     pub async fn forecast(&self, progress: &StepCounter<'_>) -> TaskResult<(Forecast, Answer)> {
         let (forecast, answer) = match &self.start {
-            Start::Kaas(start, repairs) => {
+            Start::Kaas(start) => {
                 let (changes, options) = (&self.changes(start)?, &self.plan_options()?);
                 let inputs = PlanInputs {
                     start,
-                    repairs,
                     changes,
                     options,
                     proposals: Proposals::default(),

@@ -1,4 +1,4 @@
-//! What all copies of a run have shown. A recorded loss or restart is never removed.
+//! What all snapshots of a run have shown. A recorded loss or restart is never removed.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -8,12 +8,13 @@ use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 
 use super::Start;
-use super::copy::{ClusterCopy, Compared, Contents};
+use super::copy::{ClusterCopy, Contents};
 use super::exposure::Exposure;
 use crate::answer::{System, then};
 use crate::detectors::changes::Regressions;
 use crate::difference::conditions::TrendConditions;
-use crate::difference::{OffsetHistory, Request};
+use crate::difference::{Compared, OffsetHistory, Request};
+use crate::evidence::Evidence;
 use crate::evidence::changes::topics::require_same_cluster;
 use crate::evidence::controllers::Controllers;
 use crate::ignore::{Field, Ignore, Subject};
@@ -22,24 +23,24 @@ use crate::problem::{Detail, Standing};
 use crate::wording::listed;
 
 #[derive(Default)]
-pub(super) struct Evidence {
+pub(super) struct Record {
     /// The entries, with what they have exempted in any comparison of the run.
     pub ignore: Ignore,
     pub history: OffsetHistory,
     pub last: Option<Rc<ClusterCopy>>,
-    /// The index of the first copy with a loss, and the copy with which it was compared.
+    /// The index of the first snapshot with a loss, and the snapshot with which it was compared.
     pub first_loss: Option<(usize, Rc<ClusterCopy>)>,
     /// What the user has yet to be told.
     pub notices: Vec<Message>,
     /// The subjects of all losses.
     pub losses: BTreeSet<Subject>,
     pub exposure: Exposure,
-    /// The longest time between two whole copies since the last one before the step, and when the last of them ended.
+    /// The longest time between two whole snapshots since the last one before the step, and when the last of them ended.
     gap_ms: u64,
     whole_ms: u64,
 }
 
-impl Evidence {
+impl Record {
     pub fn new(ignore: Ignore) -> Self {
         Self {
             ignore,
@@ -83,7 +84,7 @@ impl Evidence {
         self.gap_ms = 0;
     }
 
-    /// No copy could be taken between these times, during the step.
+    /// No snapshot could be taken between these times, during the step.
     pub fn add_failure(&mut self, times_ms: [u64; 2]) {
         if let Some(last) = &self.last
             && let Some(time) = last.extras.time
@@ -117,7 +118,7 @@ impl Evidence {
         earlier: Option<&ClusterCopy>,
         [before, copy]: [&Rc<ClusterCopy>; 2],
     ) -> Result<Regressions, Message> {
-        let compared = Compared::of(earlier, [before, copy], &self.history, self.request(None))?;
+        let compared = self.compare(earlier, [before, copy], None)?;
         self.ignore.merge(&compared.request().ignore);
         let mut regressions = compared.into_regressions();
         for loss in regressions.problems.extract_if(.., |problem| {
@@ -192,7 +193,7 @@ impl Evidence {
         Ok(regressions)
     }
 
-    /// Compares the last copy, with the losses of all copies. `None` if there is no copy since `start`.
+    /// Compares the last snapshot, with the losses of all snapshots. `None` if there is no snapshot since `start`.
     pub fn judge(
         &self,
         Start { earlier, before }: &Start,
@@ -203,25 +204,33 @@ impl Evidence {
             .as_ref()
             .filter(|last| last.index > before.index)?;
         let earlier = (earlier.index < before.index).then_some(&**earlier);
+        self.compare(earlier, [before, last], restore_directory)
+            .ok()
+    }
+
+    fn compare(
+        &self,
+        earlier: Option<&ClusterCopy>,
+        [before, after]: [&ClusterCopy; 2],
+        restore_directory: Option<String>,
+    ) -> Result<Compared, Message> {
+        let evidence = Evidence {
+            earlier: earlier.map(ClusterCopy::snapshot),
+            history: Some(&self.history),
+            ..Evidence::of(before.snapshot(), after.snapshot())
+        };
         Compared::of(
-            earlier,
-            [before, last],
-            &self.history,
-            self.request(restore_directory),
+            evidence,
+            Request {
+                conditions: Some(TrendConditions::ONLY_WORSE),
+                ignore: self.ignore.clone(),
+                restore_directory,
+                ..Request::default()
+            },
         )
-        .ok()
     }
 
-    fn request(&self, restore_directory: Option<String>) -> Request {
-        Request {
-            conditions: Some(TrendConditions::ONLY_WORSE),
-            ignore: self.ignore.clone(),
-            restore_directory,
-            ..Request::default()
-        }
-    }
-
-    /// A copy from before the first loss, if there is a loss.
+    /// A snapshot from before the first loss, if there is a loss.
     pub fn harmed_since(&self) -> Option<Start> {
         let (_, before) = self.first_loss.clone()?;
         Some(Start {

@@ -1,4 +1,4 @@
-//! Computes a report in batches.
+//! Runs the detectors of a volume in batches.
 
 use std::sync::Arc;
 
@@ -6,33 +6,35 @@ use orrery_input::copy::Extras;
 use orrery_input::volume::Volume;
 use orrery_model::kaas::ownership::View;
 
-use super::sections::{broker_reports, totals, transaction_reports};
-use super::verdict::assess;
-use super::{LazyReport, Options, Report, Verdict, view_of};
+use super::brokers;
 use crate::detectors::kaas::counts::GroupCounts;
 use crate::detectors::kaas::list::{FindingList, Source};
 use crate::detectors::kaas::scanner::Scanner;
 use crate::evidence::clock::Clock;
 use crate::evidence::groups::GroupRef;
 use crate::evidence::slots::SlotCount;
+use crate::evidence::view_of;
 use crate::ignore::Ignore;
+use crate::problem::Problem;
+use crate::registry::Kind;
+use crate::volume::report::Options;
 
-/// An incremental [`analyze`](super::analyze). Between steps the caller can render progress or cancel.
+/// An incremental [`analyze`](crate::volume::report::analyze). Between steps the caller can render progress or cancel.
 ///
 /// Pass the same volume to every call.
 pub struct Analysis {
     phase: Phase,
-    view: Option<Arc<View>>,
-    clock: Clock,
-    slots: SlotCount,
-    extras: Extras,
-    has_all_groups: bool,
-    groups: Vec<GroupRef>,
+    pub(crate) view: Option<Arc<View>>,
+    pub(crate) clock: Clock,
+    pub(crate) slots: SlotCount,
+    pub(crate) extras: Extras,
+    pub(crate) has_all_groups: bool,
+    pub(crate) groups: Vec<GroupRef>,
     /// Number of groups scanned.
     scanned: usize,
-    counts: GroupCounts,
+    pub(crate) counts: GroupCounts,
     scanner: Scanner,
-    findings: FindingList,
+    pub(crate) findings: FindingList,
 }
 
 enum Phase {
@@ -55,7 +57,7 @@ impl Analysis {
         Self::of_copy(volume, &Extras::default(), options)
     }
 
-    /// Like [`Self::with_options`], with the pods that the copy shows.
+    /// Like [`Self::with_options`], with the pods that the snapshot shows.
     #[must_use]
     #[doc(hidden)]
     pub fn of_copy(volume: &Volume, extras: &Extras, options: Options) -> Self {
@@ -107,6 +109,7 @@ impl Analysis {
             Phase::Sort => {
                 if let Some(findings) = self.scanner.merge_step() {
                     (self.findings, self.phase) = (findings, Phase::Index);
+                    self.findings.states = brokers::states(volume, source.view, &self.extras);
                 }
             }
             Phase::Index => return self.findings.index_step(source, BATCH_SIZE),
@@ -120,8 +123,8 @@ impl Analysis {
         (self.scanned, self.groups.len())
     }
 
-    /// Like [`Self::finish`], without the exempt findings.
-    pub(super) fn finish_ignoring(mut self, volume: &Volume, ignore: &mut Ignore) -> LazyReport {
+    /// Does the remaining steps, and leaves out what is exempt.
+    pub(crate) fn complete(&mut self, volume: &Volume, ignore: &mut Ignore) {
         if !ignore.is_empty() {
             while !matches!(self.phase, Phase::Index) {
                 self.step(volume);
@@ -135,48 +138,22 @@ impl Analysis {
             ignore.exempt_groups_of(volume);
             self.findings.exempt(source, ignore);
         }
-        self.finish(volume)
+        while self.step(volume) {}
     }
 
-    /// Does the remaining steps and builds the report.
-    #[must_use]
-    pub fn finish(mut self, volume: &Volume) -> LazyReport {
-        while self.step(volume) {}
-        let view = self.view.as_deref();
-        let transactions = transaction_reports(volume, view, self.slots);
-        let assignment = volume.accepted();
-        let brokers = view.map(|view| broker_reports(view, &self.counts, &transactions));
-        let totals = totals(self.counts.totals, &transactions, &self.findings);
-        let assessment = assess(
+    /// The problems of some kinds, once it is complete.
+    pub(crate) fn problems(
+        &self,
+        volume: &Volume,
+        is_wanted: impl Fn(&Kind) -> bool,
+    ) -> Vec<Problem> {
+        let source = Source {
             volume,
-            &self.extras,
-            view,
-            &self.clock,
-            &totals,
-            &self.findings,
-        );
-        LazyReport {
-            report: Report {
-                verdict: Verdict::of(&assessment),
-                snapshot_time: self.clock.snapshot_time(),
-                transaction_slots: self.slots.is_known.then_some(self.slots.count.get()),
-                assignment_accepted: assignment.is_some(),
-                assignment_version: assignment.map(|assignment| assignment.assignment_version),
-                controller_epoch: assignment.map(|assignment| assignment.controller_epoch),
-                controller: assignment.map(|assignment| assignment.controller.clone()),
-                generated_at: assignment.map(|assignment| assignment.generated_at.clone()),
-                brokers: brokers.unwrap_or_default(),
-                groups: Vec::new(),
-                transactions,
-                findings: Vec::new(),
-                totals,
-            },
-            assessment,
-            view: self.view,
-            groups: self.groups,
-            findings: self.findings,
+            view: self.view.as_deref(),
+            groups: &self.groups,
             has_all_groups: self.has_all_groups,
-        }
+        };
+        self.findings.problems(source, is_wanted).collect()
     }
 }
 

@@ -1,0 +1,93 @@
+//! The damaged files of kaas that a plan would make a broker read.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::json::quoted;
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::first_few;
+
+use crate::answer::{OffsetsRepair, Remedy};
+use crate::keys;
+use crate::problem::{Problem, Standing};
+use crate::verdict::NAMES_MAX;
+
+const NAMES_SHOWN: usize = 2;
+
+pub(super) struct Damage {
+    /// The groups whose offsets a new coordinator would not load.
+    pub offsets: Vec<OffsetsRepair>,
+    /// The brokers that would assign producer ids again.
+    brokers: Vec<String>,
+}
+
+impl Damage {
+    pub fn of(problems: &[&Problem]) -> Self {
+        let (offsets, blocks): (Vec<&Problem>, Vec<_>) = problems
+            .iter()
+            .partition(|one| one.kind.has_unloadable_offsets());
+        let fixes = offsets.iter().filter_map(|one| {
+            Some((
+                one.group()?.to_owned(),
+                one.facts().fix.filter(|_| !one.is_redacted),
+            ))
+        });
+        Self {
+            offsets: Vec::from_iter(BTreeMap::from_iter(fixes)),
+            brokers: Vec::from_iter(BTreeSet::from_iter(
+                blocks
+                    .iter()
+                    .filter_map(|one| Some(one.broker()?.to_owned())),
+            )),
+        }
+    }
+
+    /// What the plan would make of one of the problems. Its sentences name all groups or brokers.
+    pub fn foreseen(&self, problem: &Problem) -> Option<Problem> {
+        let ids = Vec::from_iter(
+            self.offsets
+                .iter()
+                .take(NAMES_MAX + 1)
+                .map(|(id, _)| quoted(id)),
+        );
+        let (fact, described) = if problem.kind.has_unloadable_offsets() {
+            let counted = |key, shown| {
+                Message::new(key)
+                    .with("count", u32_of(self.offsets.len()))
+                    .with("items", first_few(&ids, shown))
+            };
+            (
+                counted(keys::PLAN_HARM_DAMAGED, NAMES_MAX),
+                (
+                    counted(keys::PLAN_ANSWER_OFFSETS, NAMES_SHOWN),
+                    keys::PLAN_REASON_OFFSETS.into(),
+                ),
+            )
+        } else {
+            let named =
+                |key, shown| Message::new(key).naming("items", first_few(&self.brokers, shown));
+            (
+                named(keys::PLAN_HARM_PRODUCER_IDS, NAMES_MAX)?,
+                (
+                    named(keys::PLAN_ANSWER_PRODUCER_IDS, NAMES_SHOWN)?,
+                    keys::PLAN_REASON_PRODUCER_IDS.into(),
+                ),
+            )
+        };
+        Some(
+            Problem::of(problem.kind, Standing::Foreseen, fact)
+                .concluding(described)
+                .about(problem.subjects()),
+        )
+    }
+
+    pub fn repairs(&self) -> Vec<Remedy<'_>> {
+        // A repair changes the files, so the offsets are saved before it.
+        let all = [
+            Some(Remedy::SaveOffsets),
+            (!self.offsets.is_empty()).then_some(Remedy::RepairOffsets(&self.offsets)),
+            (!self.brokers.is_empty()).then_some(Remedy::RepairProducerIds(&self.brokers)),
+        ];
+        all.into_iter().flatten().collect()
+    }
+}

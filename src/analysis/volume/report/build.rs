@@ -1,0 +1,52 @@
+//! Builds the report from a finished scan.
+
+use orrery_input::volume::Volume;
+
+use super::sections::{broker_reports, totals, transaction_reports};
+use super::verdict::assess;
+use super::{LazyReport, Report, Verdict};
+use crate::detectors::kaas::scan::Analysis;
+use crate::ignore::Ignore;
+
+impl Analysis {
+    /// Does the remaining steps and builds the report.
+    #[must_use]
+    pub fn finish(mut self, volume: &Volume) -> LazyReport {
+        self.complete(volume, &mut Ignore::default());
+        let view = self.view.as_deref();
+        let transactions = transaction_reports(volume, view, self.slots);
+        let assignment = volume.accepted();
+        let brokers = view.map(|view| broker_reports(view, &self.counts, &transactions));
+        let totals = totals(self.counts.totals, &transactions, &self.findings);
+        let assessment = assess(
+            volume,
+            &self.extras,
+            view,
+            &self.clock,
+            &totals,
+            &self.findings,
+        );
+        LazyReport {
+            report: Report {
+                verdict: Verdict::of(&assessment),
+                snapshot_time: self.clock.snapshot_time(),
+                transaction_slots: self.slots.is_known.then_some(self.slots.count.get()),
+                assignment_accepted: assignment.is_some(),
+                assignment_version: assignment.map(|assignment| assignment.assignment_version),
+                controller_epoch: assignment.map(|assignment| assignment.controller_epoch),
+                controller: assignment.map(|assignment| assignment.controller.clone()),
+                generated_at: assignment.map(|assignment| assignment.generated_at.clone()),
+                brokers: brokers.unwrap_or_default(),
+                groups: Vec::new(),
+                transactions,
+                findings: Vec::new(),
+                totals,
+            },
+            assessment,
+            view: self.view,
+            groups: self.groups,
+            findings: self.findings,
+            has_all_groups: self.has_all_groups,
+        }
+    }
+}
