@@ -25,6 +25,9 @@ open-unknown-fields = This page ignored fields from a newer version: { $fields }
 ## Storage
 
 open-restored = Your last cluster was restored. Select its title to open an example.
+open-not-read = Nothing about Kafka or kaas was recognized in { $files }.
+open-tables-added = The pasted table was added to { $name }.
+open-tables-replaced = The pasted table has replaced { $name }, which describes the same groups or partitions. That is still under Recent in the title menu.
 open-secrets-omitted = Credentials and ACL files were left out, and are neither stored nor shared: { $files }.
 open-second-stored = A second cluster, “{ $title }”, is under Recent in the title menu.
 open-second-not-stored = This browser cannot store the second cluster, “{ $title }”. Enable or free browser storage, then open the original again.

@@ -25,6 +25,9 @@ open-unknown-fields = 本页面忽略了来自更新版本的字段：{ $fields 
 ## Storage
 
 open-restored = 已恢复上次的集群。示例位于集群标题的菜单中。
+open-not-read = 在 { $files } 中没有识别出与 Kafka 或 kaas 有关的内容。
+open-tables-added = 粘贴的表已添加到 { $name }。
+open-tables-replaced = 粘贴的表已替换 { $name }，因为两者描述相同的消费者组或分区。后者仍在标题菜单的“最近打开”中。
 open-secrets-omitted = 已略去凭据和 ACL 文件，它们不会被保存或分享：{ $files }。
 open-second-stored = 另一个集群“{ $title }”位于标题菜单的最近列表中。
 open-second-not-stored = 本浏览器无法保存另一个集群“{ $title }”。请启用或清理浏览器存储，然后重新打开原链接或记录。

@@ -4,6 +4,7 @@ use std::cell::{Cell, RefCell};
 
 use orrery::diagnose::{FileKind, Inputs, Investigation};
 
+use crate::app::notice::not_read;
 use crate::app::route::{Navigation, Options, View};
 use crate::app::storage::{Loaded, autosave};
 use crate::widgets::same::Same;
@@ -75,6 +76,13 @@ impl Logs {
 
     /// Keeps these logs, and returns the current document with the route that shows them.
     pub fn show(self) -> Loaded {
+        let known = Self::shown().map_or(usize::MAX, |logs| logs.investigation.files.len());
+        let added = self.investigation.files.iter().skip(known);
+        let notice = not_read(&Vec::from_iter(
+            added
+                .filter(|file| file.kind == FileKind::Unknown)
+                .map(|file| file.name.clone()),
+        ));
         LATEST.set(Some(Same::new(self)));
         let current = autosave::current().unwrap_or_else(Loaded::example);
         // After a reload, the route still has the number of an earlier report.
@@ -88,5 +96,6 @@ impl Logs {
             source: None,
             ..current
         }
+        .with_notice(notice)
     }
 }

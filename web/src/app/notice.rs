@@ -5,7 +5,7 @@ use std::cell::Cell;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
-use crate::app::messages::{keys, t};
+use crate::app::messages::{keys, say, t};
 use crate::app::signal::{Signal, use_signal};
 use crate::platform::dom;
 use crate::widgets::ui;
@@ -84,4 +84,13 @@ pub fn NoticeBar() -> Html {
             }
         </div>
     }
+}
+
+/// Names the files that were left out because nothing in them was recognized.
+pub fn not_read(files: &[String]) -> Option<String> {
+    (!files.is_empty()).then(|| {
+        say(keys::OPEN_NOT_READ)
+            .name("files", &files.join(", "))
+            .text()
+    })
 }

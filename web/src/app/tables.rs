@@ -42,6 +42,14 @@ impl OpenedTables {
             .map(Self::new))
     }
 
+    /// Opens these tables together with pasted ones.
+    pub fn with_text(&self, text: &str) -> Result<Open, String> {
+        let mut files = self.tables.files.clone();
+        let name = format!("{PASTED_FILE} {}", files.len() + 1);
+        files.push(File::new(name, text));
+        open(Self::read(&files)?)
+    }
+
     /// What the Cluster view assumes about these tables.
     pub fn simulation_note(&self) -> String {
         let key = match self.tables.offsets_topic {

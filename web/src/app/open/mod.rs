@@ -18,11 +18,13 @@ use crate::app::copy::OpenedCopy;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{keys, say};
 use crate::app::progress::{self, Task, TaskError, TaskResult};
+use crate::app::route::View;
 use crate::app::storage::{self, Loaded, autosave};
-use crate::app::tables;
+use crate::app::tables::{self, OpenedTables};
 use crate::app::volume::OpenedVolume;
 use crate::app::{Open, link, notice};
 use crate::platform::files::Item;
+use crate::widgets::same::Same;
 
 /// Loads documents and passes them to the reducer.
 #[derive(Clone, PartialEq)]
@@ -87,7 +89,10 @@ impl Opener {
                 Ok(Loaded::restored(link::read(fragment)?.restore(task).await?))
             }
             _ if logs::accepts(&text) => Ok(logs::read_text(&text, task).await?.show()),
-            _ => load_input(Input::of_bytes(text.as_bytes(), None, task).await?, task).await,
+            _ => match Input::of_bytes(text.as_bytes(), None, task).await? {
+                Input::Tables(pasted) => paste_tables(pasted, &text),
+                input => load_input(input, task).await,
+            },
         });
     }
 }
@@ -133,8 +138,8 @@ async fn load_items(items: Vec<Item>, task: &Task) -> TaskResult<Loaded> {
             return Ok(logs.show());
         }
     }
-    if let Some(open) = pair::open(&items, task).await? {
-        return Ok(Loaded::new(open));
+    if let Some(loaded) = pair::open(&items, task).await? {
+        return Ok(loaded);
     }
     match Input::of_items(items, task).await {
         // An archive or a UTF-16 file shows that it holds logs only when it is decoded.
@@ -146,6 +151,22 @@ async fn load_items(items: Vec<Item>, task: &Task) -> TaskResult<Loaded> {
         }
         input => load_input(input?, task).await,
     }
+}
+
+/// Pasted tables complete those on screen, unless both describe the same groups or partitions.
+fn paste_tables(pasted: Same<OpenedTables>, text: &str) -> TaskResult<Loaded> {
+    let shown = autosave::current().filter(|current| {
+        current.route.view == View::Diagnose && current.document.before().is_none()
+    });
+    let Some(shown) = shown.and_then(|current| current.document.tables().cloned()) else {
+        return Ok(Loaded::new(tables::open(pasted)?));
+    };
+    let [old, new] = [&shown, &pasted].map(|one| OpenedCopy::Tables(one.clone()));
+    let (open, notice) = match old.before(&new)?.is_one_set() {
+        true => (shown.with_text(text)?, keys::OPEN_TABLES_ADDED),
+        false => (tables::open(pasted)?, keys::OPEN_TABLES_REPLACED),
+    };
+    Ok(Loaded::new(open).with_notice(Some(say(notice).name("name", &old.label()).text())))
 }
 
 async fn load_input(input: Input, task: &Task) -> TaskResult<Loaded> {

@@ -7,29 +7,36 @@ use super::input::Input;
 use crate::app::Open;
 use crate::app::copy::OpenedCopy;
 use crate::app::messages::{keys, t};
+use crate::app::notice::not_read;
 use crate::app::progress::{Task, TaskError, TaskResult};
-use crate::app::storage::autosave;
+use crate::app::storage::{Loaded, autosave};
 use crate::app::volume::OpenedVolume;
 use crate::platform::files::Item;
 
-/// `None` unless the items are two copies.
-pub async fn open(items: &[Item], task: &Task) -> TaskResult<Option<Open>> {
+/// More items than this are not searched for a pair, because each would be read twice.
+const ITEMS_MAX: usize = 5;
+
+/// `None` unless the items are two snapshots, and at most a few stray files.
+pub async fn open(items: &[Item], task: &Task) -> TaskResult<Option<Loaded>> {
     let is_part = |item: &Item| item.path().contains('/') || is_at_top(&item.path(), false);
-    let [first, second] = items else {
-        return Ok(None);
-    };
-    if is_part(first) || is_part(second) {
+    if !(2..=ITEMS_MAX).contains(&items.len()) || items.iter().any(is_part) {
         return Ok(None);
     }
-    match (
-        read_whole(first, task).await,
-        read_whole(second, task).await,
-    ) {
-        (Ok(Some(one)), Ok(Some(other))) if !one.before(&other)?.is_one_set() => {
-            ordered(one, other).map(Some)
+    let (mut snapshots, mut strays, mut errors) = (Vec::new(), Vec::new(), Vec::new());
+    for item in items {
+        match read_whole(item, task).await {
+            Ok(Some(snapshot)) => snapshots.push(snapshot),
+            Ok(None) => strays.push(item.path()),
+            Err(error) => errors.push(error),
         }
-        (Err(error), Ok(Some(_))) | (Ok(Some(_)), Err(error)) => Err(error),
-        _ => task.check().map(|()| None),
+    }
+    task.check()?;
+    match (&*snapshots, errors.pop()) {
+        ([one, other], None) if !one.before(other)?.is_one_set() => Ok(Some(
+            Loaded::new(ordered(one.clone(), other.clone())?).with_notice(not_read(&strays)),
+        )),
+        ([_], Some(error)) if errors.is_empty() => Err(error),
+        _ => Ok(None),
     }
 }
 

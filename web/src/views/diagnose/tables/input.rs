@@ -1,12 +1,11 @@
 //! The files that were read, and a field that adds further output to them.
 
 use orrery::analysis::answer::{Command, System};
-use orrery::volume::File;
 use yew::prelude::*;
 
 use crate::app::Open;
 use crate::app::messages::{keys, t};
-use crate::app::tables::{self, OpenedTables, PASTED_FILE};
+use crate::app::tables::OpenedTables;
 use crate::platform::dom;
 use crate::widgets::fields::LoneCommand;
 use crate::widgets::same::Same;
@@ -28,7 +27,7 @@ pub fn InputTab(InputProps { opened, on_open }: &InputProps) -> Html {
             text.clone(),
             error.setter(),
         );
-        move |_| match with_text(&opened, &text) {
+        move |_| match opened.with_text(&text) {
             Ok(open) => {
                 dom::focus("main");
                 on_open.emit(open);
@@ -55,11 +54,4 @@ pub fn InputTab(InputProps { opened, on_open }: &InputProps) -> Html {
             </div>
         </div>
     }
-}
-
-fn with_text(opened: &OpenedTables, text: &str) -> Result<Open, String> {
-    let mut files = opened.tables.files.clone();
-    let name = format!("{PASTED_FILE} {}", files.len() + 1);
-    files.push(File::new(name, text));
-    tables::open(OpenedTables::read(&files)?)
 }
