@@ -202,7 +202,7 @@ test("the start names the copy command, and a finding explains only the variable
   await assertInViewport(page.getByText("kaas-orrery copy --release"));
   await page.getByText("kaas-orrery copy --bootstrap-server").waitFor();
   await button(page, "Try an example volume").click();
-  await page.getByRole("button", { name: /^Every commit fails/ }).click();
+  await page.getByRole("button", { name: /^Commits fail/ }).click();
   const hints = await page.locator(".diagnose-details .command-fields .hint:visible").allInnerTexts();
   assert.deepEqual(hints.join().match(/\$[A-Z]+/g), ["$RELEASE", "$STATE", "$EDITED"]);
 });
@@ -212,7 +212,7 @@ test("a copy from a rollout says to wait, in Diagnose, in a ticket and in Cluste
   await openFile(page, snapshot("mid-rollout"));
   await assertInViewport(button(page, "triage, pending transaction"));
   await button(page, "Copy as Markdown").click();
-  assert.match(await clipboard(page), /^## .*"triage".*Wait, and check again.*^- Transactions .*: triage$/ms);
+  assert.match(await clipboard(page), /^## .*"triage".*Wait, and check again.*^- Transaction not complete.*: triage$/ms);
   for (const view of ["Cluster", "Diagnose"]) {
     await showView(page, view);
     await assertInViewport(heading(page, /affecting group "triage"$/));

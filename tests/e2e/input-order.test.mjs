@@ -58,7 +58,7 @@ test("beside a log, `diagnose` gives a volume the harms and the steps of `analyz
 
 test("a mild volume does not soften the verdict on other input", () => {
   assert.match(cli(1, "diagnose", ...MESSY.paths, ...ROLLOUT.paths), /^Act now\. .*roaster-ctl/);
-  assert.doesNotMatch(cli(2, "diagnose", OFFLINE.paths[1], ...ROLLOUT.paths), /^Wait/);
+  assert.match(cli(1, "diagnose", OFFLINE.paths[1], ...ROLLOUT.paths), /^Act now\. Partitions are offline/);
   const redacted = cli(1, "diagnose", ...LOG.paths, ...MESSY.paths, "--redact");
   assert.match(redacted, /Commits fail/);
   assert.doesNotMatch(redacted, /shift-pay/);

@@ -36,12 +36,12 @@ test("drop a volume, see the worst finding, go to its group, plan a restart and 
   await firstStep.scrollIntoViewIfNeeded();
   await assertInViewport(firstStep);
   assert.equal(
-    await button(page, /^9 groups /)
+    await button(page, /^Offsets cannot be loaded: 9 groups/)
       .locator(".answer-error")
       .count(),
     1,
   );
-  await button(page, /^No coordinator for 2 groups/).click();
+  await button(page, /^No coordinator: 2 groups/).click();
   const worst = page.getByRole("button", { name: /"roaster-ctl" has no coordinator/, expanded: false });
   await assertInViewport(worst);
   await worst.click();
@@ -90,6 +90,6 @@ test("a document too large for a link becomes one HTML file, which can be shared
       /script-src 'sha256-.*connect-src 'none'/,
     );
   }
-  await button(page, /^No coordinator for/).click();
+  await button(page, /^No coordinator:/).click();
   await page.getByRole("button", { name: '"</script><!--" has no coordinator' }).waitFor();
 });

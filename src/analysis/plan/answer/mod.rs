@@ -187,6 +187,8 @@ impl Assessment<'_> {
         answer.costs.is_avoidable = answer.can_erase_offsets;
         answer.steps = advice.iter().map(Remedy::step_of_plan).collect();
         answer = answer.with_harms(self.harms());
+        // The plan can begin only after all of them.
+        answer.show_all_repairs();
         answer.mark_repeated_harms();
         answer.urgency =
             (answer.can_erase_offsets && self.has_open_risk()).then_some(Urgency::StopConsumers);

@@ -84,7 +84,7 @@ impl Assessment<'_> {
             .iter()
             .copied()
             .filter(|one| status_of(one, &[Condition::Restart]) == GateStatus::Failed);
-        holds.min_by_key(|one| (one.kind.severity, one.kind.id))
+        holds.min_by_key(|one| (one.kind.urgency, one.kind.stage, one.kind.id))
     }
 
     /// The problems that stop the plan, as `analyze` gives them. Only those that hold a restart have their steps.
