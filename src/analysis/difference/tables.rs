@@ -9,11 +9,11 @@ use super::{Judgement, OffsetDiff, OffsetHistory, Request, Restore, advice};
 use crate::answer::Answer;
 use crate::detectors::changes::{Consumption, Inputs, Regressions, TableFacts};
 use crate::detectors::kafka::{Input, replication};
-use crate::evidence::Evidence;
 use crate::evidence::changes::tables::TableChanges;
 use crate::evidence::changes::topics::require_same_cluster;
 use crate::evidence::changes::trend::GroupLag;
 use crate::evidence::replicas::Replicas;
+use crate::evidence::{Evidence, Snapshot};
 use crate::ignore::Ignore;
 use crate::{detectors, keys};
 
@@ -138,6 +138,7 @@ impl ComparedTables {
                 pair: whole,
                 extras,
                 history: None,
+                recent: None,
             },
             history,
             &offsets,
@@ -156,7 +157,8 @@ impl ComparedTables {
             deletions: &history.deletions,
             gaps: &history.gaps,
             former_findings: &history.former_findings,
-            earlier: earlier.map(|(tables, _)| tables),
+            earlier: earlier.map(|(tables, extras)| Snapshot::of_tables(tables, extras)),
+            recent: evidence.recent.filter(|_| !request.is_redacted),
             is_guarded,
         };
         let mut unjudged = Some(Regressions::of_tables(

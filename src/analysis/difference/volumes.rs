@@ -43,6 +43,7 @@ impl ComparedVolumes {
                 pair,
                 extras: evidence.extras(),
                 history: evidence.history,
+                recent: evidence.recent,
             },
             evidence.after.time,
         );

@@ -7,6 +7,7 @@ pub(crate) mod controllers;
 pub mod coverage;
 pub(crate) mod groups;
 pub(crate) mod lacking_tables;
+pub(crate) mod positions;
 pub(crate) mod replicas;
 pub(crate) mod settings;
 pub(crate) mod slots;
@@ -96,6 +97,8 @@ pub struct Evidence<'a> {
     pub earlier: Option<Snapshot<'a>>,
     pub before: Snapshot<'a>,
     pub after: Snapshot<'a>,
+    /// A snapshot from shortly before the last one, when the brokers were back already. It shows the present pace.
+    pub recent: Option<Snapshot<'a>>,
     /// Replaces the times in the tables.
     pub interval_ms: Option<u64>,
     /// What a guard has seen in these snapshots and all those between them.
@@ -197,6 +200,7 @@ impl<'a> Evidence<'a> {
             earlier: None,
             before,
             after,
+            recent: None,
             interval_ms: None,
             history: None,
         }

@@ -51,6 +51,8 @@ use self::step::{Step, chart_labels};
 use crate::answer::System;
 use crate::detectors::changes::findings::lasting_subjects;
 use crate::ignore::Ignore;
+use crate::problem::{Problem, Standing};
+use crate::registry;
 
 pub use self::copy::Contents;
 pub use self::outcome::GuardResult;
@@ -208,7 +210,19 @@ impl Guard {
                 let mut blocking = self.evidence.record_losses(None, [&earlier, &copy])?;
                 (self.evidence.history.former_findings)
                     .extend(lasting_subjects(&blocking.problems));
-                blocking.problems.retain(|problem| problem.holds_restart());
+                let may_have_stopped = |one: &mut Problem| {
+                    one.kind == registry::PARTITION_STOPPED && one.standing == Standing::Changed
+                };
+                preparation.suspects_stop =
+                    blocking.problems.extract_if(.., may_have_stopped).count() > 0;
+                // The restart of a leader is the repair of its partitions.
+                let is_repaired = |one: &Problem| {
+                    one.kind == registry::PARTITION_STOPPED
+                        && one.broker().is_some_and(|id| self.moves.step.restarts(id))
+                };
+                blocking
+                    .problems
+                    .retain(|problem| problem.holds_restart() && !is_repaired(problem));
                 let ignore = &self.evidence.ignore;
                 blocking
                     .problems

@@ -7,7 +7,7 @@
 //!    lasts longer than its [`patience`], the guard gives up without running the step.
 //! 3. Wait until the pace of each [group](super::groups) is known, for at most 300 s.
 //!    If the timeout comes first, start the step provided that the groups were watched for 75 s.
-//! 4. Wait until the snapshots span 5 s, unless the timeout has come.
+//! 4. Wait until the snapshots span 5 s, or 75 s while the partitions of a leader seem to stand still, unless the timeout has come.
 //! 5. Otherwise the step may start.
 
 use std::collections::BTreeMap;
@@ -28,9 +28,11 @@ use crate::evidence::changes::progress::COMMIT_MS_MAX;
 use crate::evidence::clock::Clock;
 use crate::evidence::unseen::hidden_groups;
 use crate::ignore::{Ignore, Subject};
-use crate::keys;
 use crate::problem::Detail;
+use crate::{keys, registry};
 
+/// A producer that fills one batch after another comes back to a partition within this time.
+const STOP_MS: u64 = 30_000;
 /// Four commits of any usual group fit into this time.
 const LEARNING_MS_MAX: u64 = 4 * COMMIT_MS_MAX;
 
@@ -43,6 +45,8 @@ pub(super) struct Preparation {
     /// When the guard stops waiting for each problem that blocks the step.
     deadlines_ms: BTreeMap<Subject, u64>,
     warned: Option<Message>,
+    /// Whether the partitions of a leader stand still, but too briefly to prove a stop.
+    pub suspects_stop: bool,
 }
 
 impl Preparation {
@@ -105,7 +109,12 @@ impl Preparation {
             };
             return (watched_ms < enough_ms).then_some(Awaited::Paces(unknown));
         }
-        (watched_ms < COMMIT_MS && !has_timed_out).then_some(Awaited::SecondCopy)
+        let enough_ms = if self.suspects_stop {
+            COMMIT_MS_MAX
+        } else {
+            COMMIT_MS
+        };
+        (watched_ms < enough_ms && !has_timed_out).then_some(Awaited::SecondCopy)
     }
 
     /// The risk of the step: early, so that the user can still cancel it, and again at its start if it has changed.
@@ -130,6 +139,7 @@ impl Preparation {
 /// | Problem | It waits |
 /// |---|---|
 /// | A voter with a new disk, or a group with members that has committed nothing for 75 s | Not at all |
+/// | Partitions that stand still | 30 s |
 /// | A damaged file | For one commit, which can rewrite it |
 /// | A kaas broker that is not back | Until it has been down for 75 s. A pod starts within seconds |
 /// | Any other outage, such as a replica that catches up | Until the timeout |
@@ -143,6 +153,7 @@ fn patience(copy: &ClusterCopy, blocking: &Regressions) -> Vec<(Subject, u64)> {
                 copy.volume().map_or(0, |_| COMMIT_MS)
             }
             (Detail::Halted, _) => 0,
+            _ if problem.kind == registry::PARTITION_STOPPED => STOP_MS,
             (
                 Detail::KaasBroker {
                     health,
@@ -189,7 +200,10 @@ fn has_outage(blocking: &Regressions) -> bool {
 
 /// Whether the groups have not consumed normally, or cannot be compared, so that their paces must be measured anew.
 fn distorts_paces(blocking: &Regressions) -> bool {
-    let has_only_findings = blocking.problems.iter().all(|problem| problem.is_finding);
+    let has_only_findings = blocking
+        .problems
+        .iter()
+        .all(|problem| problem.is_finding || problem.kind == registry::PARTITION_STOPPED);
     has_outage(blocking) || blocking.lacks_input() || !has_only_findings
 }
 

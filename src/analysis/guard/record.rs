@@ -22,6 +22,9 @@ use crate::keys;
 use crate::problem::{Detail, Standing};
 use crate::wording::listed;
 
+/// The shortest time over which the present pace is measured.
+const PACE_MS: u64 = 15_000;
+
 #[derive(Default)]
 pub(super) struct Record {
     /// The entries, with what they have exempted in any comparison of the run.
@@ -38,6 +41,8 @@ pub(super) struct Record {
     /// The longest time between two whole snapshots since the last one before the step, and when the last of them ended.
     gap_ms: u64,
     whole_ms: u64,
+    /// Two snapshots since the brokers came back. The second replaces the first once it is old enough to show a pace.
+    marks: [Option<Rc<ClusterCopy>>; 2],
 }
 
 impl Record {
@@ -146,7 +151,17 @@ impl Record {
         Start { earlier, before }: &Start,
         copy: &Rc<ClusterCopy>,
     ) -> Result<Regressions, Message> {
+        let has_aged =
+            |mark: &mut Rc<ClusterCopy>| copy.ended_ms.saturating_sub(mark.ended_ms) >= PACE_MS;
+        if let Some(aged) = self.marks[1].take_if(has_aged) {
+            self.marks[0] = Some(aged);
+        }
         let regressions = self.record_losses(Some(earlier), [before, copy])?;
+        if regressions.open().any(|problem| problem.kind.is_outage()) {
+            self.marks = Default::default();
+        } else if copy.is_whole() {
+            self.marks[1].get_or_insert_with(|| copy.clone());
+        }
         let interruptions = &mut self.history.interruptions;
         for problem in &regressions.problems {
             if let Detail::Settings(differences) = &problem.detail {
@@ -217,6 +232,7 @@ impl Record {
         let evidence = Evidence {
             earlier: earlier.map(ClusterCopy::snapshot),
             history: Some(&self.history),
+            recent: self.marks[0].as_deref().map(ClusterCopy::snapshot),
             ..Evidence::of(before.snapshot(), after.snapshot())
         };
         Compared::of(

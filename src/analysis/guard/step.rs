@@ -5,6 +5,7 @@
 use std::num::NonZeroU32;
 
 use orrery_input::copy::Source;
+use orrery_model::base::names::split_number;
 
 use super::copy::ClusterCopy;
 use crate::plan::{BrokerSelection, Change, ShutdownMode};
@@ -95,6 +96,12 @@ impl Step {
             chart,
             is_installed_chart: false,
         })
+    }
+
+    /// Whether it is known to restart this kaas broker.
+    pub fn restarts(&self, broker: &str) -> bool {
+        let is_its_pod = |pod: &String| split_number(pod).1 == split_number(broker).1;
+        matches!(self, Self::Restart(pods) if pods.iter().any(is_its_pod))
     }
 
     /// The same step as the changes of a plan. `None` if that is unknown.

@@ -347,7 +347,7 @@ kinds! {
         urgency: Check, restart: Allows, outage: No, stage: Rest, loss: Past, heading: "down-together",
         texts: None, steps: &[Say(WORSE_DO_ONE_AT_A_TIME)] }
     PARTITION_STOPPED { name: "partition-stopped", system: Any, seen_in: Comparison, severity: Error,
-        urgency: ActNow, restart: Allows, outage: No, stage: Brokers, loss: No, heading: "partition-stopped",
+        urgency: ActNow, restart: Holds, outage: No, stage: Brokers, loss: No, heading: "partition-stopped",
         texts: None, steps: &[Unless(WORSE_UNLESS_QUIET), Say(WORSE_DO_CHECK_WRITES)] }
     INTERRUPTED { name: "interrupted", system: Kafka, seen_in: Comparison, severity: Warning,
         urgency: ActSoon, restart: Allows, outage: No, stage: Rest, loss: Past, heading: "interrupted",
@@ -381,6 +381,9 @@ kinds! {
     ROLLOUT_UNFINISHED { name: "rollout-unfinished", system: Kaas, seen_in: Comparison, severity: Info,
         urgency: Wait, restart: Holds, outage: Other, stage: Rest, loss: No, heading: "rollout",
         texts: None, steps: &[Use(Remedy::AwaitRollout), Use(Remedy::CompareAgain(System::Kaas))] }
+    WRITES_COLLAPSED { name: "writes-collapsed", stored_as: "writes-stopped", system: Kafka, seen_in: Comparison, severity: Warning,
+        urgency: Check, restart: Allows, outage: No, stage: Brokers, loss: No, heading: "writes-collapsed",
+        texts: None, steps: &[Unless(WORSE_UNLESS_FINISHED), Say(WORSE_DO_CHECK_PRODUCERS)] }
     PROGRESS_UNKNOWN { name: "progress-unknown", system: Any, seen_in: Comparison, severity: Warning,
         urgency: Check, restart: Allows, outage: No, stage: Rest, loss: No, heading: "progress",
         texts: None, steps: &[On(System::Kafka, &[Use(Remedy::CopyLater(System::Kafka))]), On(System::Kaas, &[Use(Remedy::CheckConsumers)])] }

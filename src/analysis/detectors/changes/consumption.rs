@@ -29,6 +29,8 @@
 //!   number with a silent owner. This is tested for each partition, then for the sum of each member's
 //!   partitions, then for the sum of all.
 //!
+//! A group that has no members and commits nothing in any snapshot is a job between two runs, so it is at most `Growing`.
+//!
 //! Partitions whose offsets moved back or lie beyond the end are other problems, and are left out. Those of a
 //! member that [works off a backlog](is_busy) may be waiting for their turn, so they are at most `Growing`.
 
@@ -61,7 +63,7 @@ const GROWTH_MS: u64 = 15_000;
 const CRAWL_SHARE: u64 = 10;
 
 /// A row of the table above.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Case {
     NoOwner,
     OldLag,
@@ -271,6 +273,20 @@ impl Consumption {
     pub fn of(pair: &GroupPair<'_>, earlier: Option<&Tables>, asks_for_times: bool) -> Self {
         let baseline = Baseline::of(pair.id, earlier, pair.old);
         let without_owner = topics_without_owner(pair.old, pair.new);
+        // A job that assigns its own partitions has no members either, but it commits.
+        let former = earlier.and_then(|earlier| GroupPair::since(earlier, pair.id, pair.old));
+        let has_committed = former
+            .iter()
+            .chain([pair])
+            .flat_map(|pair| &pair.changes)
+            .any(|change| change.consumed != 0);
+        let is_between_runs = pair.old.is_stopped()
+            && pair.new.is_stopped()
+            && !has_committed
+            && !pair.changes.is_empty()
+            && earlier
+                .and_then(|tables| tables.groups.get(pair.id))
+                .is_none_or(Group::is_stopped);
         let mut lagging = Vec::new();
         for (name, topic) in topics(pair, &baseline) {
             let has_lost_owners = without_owner.contains(name);
@@ -285,6 +301,11 @@ impl Consumption {
                 interval_ms: pair.interval_ms,
             };
             if has_waiting_records && let Some((case, partitions, flow)) = facts.first_case() {
+                let case = if is_between_runs {
+                    case.max(Case::Growing)
+                } else {
+                    case
+                };
                 lagging.push(case.problem([pair.id, name], &partitions, flow, asks_for_times));
             }
         }

@@ -6,15 +6,14 @@ use std::sync::Arc;
 use orrery_input::volume::Volume;
 use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
-use orrery_model::kaas::offsets::OffsetsFile;
 
-use super::standstill::Positions;
 use crate::answer::Remedy;
 use crate::detectors::changes::groups_phrase;
 use crate::evidence::LAG_MIN;
 use crate::evidence::changes::progress::{
     COMMIT_MS_MAX, Change, GroupPair, MARKER_LAG, WAITING_MIN,
 };
+use crate::evidence::positions::{Positions, committed};
 use crate::evidence::replicas::Replicas;
 use crate::ignore::{Field, Ignore, Subject};
 use crate::problem::{Detail, Problem, Standing};
@@ -188,12 +187,4 @@ pub fn in_volumes(
         }
     }
     halted.problem()
-}
-
-/// Each topic, partition and offset of a file.
-pub(super) fn committed(file: &OffsetsFile) -> impl Iterator<Item = (&str, u32, u64)> + Clone {
-    file.offsets.iter().filter_map(|entry| {
-        let (topic, index) = entry.place()?;
-        Some((topic, index.try_into().ok()?, entry.offset.try_into().ok()?))
-    })
 }

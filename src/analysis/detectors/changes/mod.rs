@@ -8,6 +8,7 @@ mod brokers;
 mod consumption;
 mod differing;
 pub mod findings;
+mod flow;
 pub mod halted;
 mod interruptions;
 mod layout;
@@ -17,7 +18,7 @@ mod replicas;
 mod rollout;
 
 mod silence;
-mod standstill;
+
 mod tables;
 mod traffic;
 mod volumes;
@@ -32,6 +33,7 @@ use orrery_model::localize_fields;
 use serde::Serialize;
 
 use crate::answer::sentence;
+use crate::evidence::Snapshot;
 use crate::evidence::changes::counters::Counters;
 use crate::evidence::changes::deletions::Deletions;
 use crate::evidence::changes::gaps::Gaps;
@@ -211,10 +213,15 @@ pub struct TableFacts<'a> {
     pub deletions: &'a Deletions,
     pub gaps: &'a Gaps,
     pub former_findings: &'a BTreeSet<Subject>,
-    pub earlier: Option<&'a Tables>,
+    pub earlier: Option<Snapshot<'a>>,
+    pub recent: Option<Snapshot<'a>>,
     pub is_guarded: bool,
 }
-impl TableFacts<'_> {
+impl<'a> TableFacts<'a> {
+    pub fn earlier_tables(&self) -> Option<&'a Tables> {
+        self.earlier?.tables()
+    }
+
     /// Whether the second snapshot shows the under-replicated partitions of all topics.
     pub const fn shows_all_topics(&self) -> bool {
         let [_, after] = self.extras;
@@ -299,4 +306,5 @@ pub struct Inputs<'a, T> {
     pub pair: [&'a T; 2],
     pub extras: [&'a Extras; 2],
     pub history: Option<&'a OffsetHistory>,
+    pub recent: Option<Snapshot<'a>>,
 }

@@ -2,13 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use orrery_input::copy::Extras;
 use orrery_input::tables::Group;
 use orrery_model::base::duration;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 
-use super::standstill::{self, Positions};
+use super::flow::Series;
 use super::{
     Consumption, Regressions, added, brokers, differing, findings, interruptions, layout, logs,
     replicas, traffic,
@@ -21,6 +20,7 @@ use crate::evidence::changes::differences;
 use crate::evidence::changes::progress::COMMIT_MS_MAX;
 use crate::evidence::changes::reading::{cut_group, is_uncut};
 use crate::evidence::lacking_tables::unchecked;
+use crate::evidence::positions::Positions;
 use crate::evidence::replicas::{Replicas, missing};
 use crate::evidence::unchecked::{GroupData, Unchecked};
 use crate::evidence::{Snapshot, unseen};
@@ -87,10 +87,7 @@ impl Regressions {
         let mut findings = findings::of_tables(facts, &old, new, &brokers);
         findings::mark_known(&mut findings, facts.former_findings);
         if let Some(earlier) = facts.earlier.filter(|_| !facts.is_guarded) {
-            let former = detectors::of_snapshot(
-                Snapshot::of_tables(earlier, &Extras::default()),
-                &mut Ignore::default(),
-            );
+            let former = detectors::of_snapshot(earlier, &mut Ignore::default());
             findings::mark_known(
                 &mut findings,
                 &findings::lasting_subjects(&former).collect(),
@@ -137,6 +134,12 @@ impl Regressions {
         });
         let (of_topics, of_controllers): (Vec<_>, Vec<_>) =
             outages.partition(|one| one.kind.lacks_replicas());
+        let series = Series {
+            earlier: facts.earlier.map(Positions::of),
+            before: Positions::of(Snapshot::of_tables(judged_before, old_extras)),
+            recent: facts.recent.map(Positions::of),
+            after: Positions::of(Snapshot::of_tables(judged_after, new_extras)),
+        };
         let problems = of_topics
             .into_iter()
             .chain(layout::grown_offsets_topic(facts.judged))
@@ -148,14 +151,8 @@ impl Regressions {
             .chain(differing)
             .chain(added::unread_in_tables(facts.judged))
             .chain(added::in_tables(facts.judged))
-            .chain(facts.earlier.into_iter().flat_map(|earlier| {
-                let [before, after] = facts.judged;
-                standstill::problems(
-                    [earlier, before, after]
-                        .map(Positions::of_tables)
-                        .each_ref(),
-                )
-            }))
+            .chain(series.stopped_partitions())
+            .chain(series.slowed_writes())
             .chain(traffic::problems(facts))
             .chain(logs::problems(facts, last))
             .chain(logs::deleted_records(facts))

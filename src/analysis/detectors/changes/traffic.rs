@@ -1,27 +1,25 @@
-//! Compares the pace of writes and reads with that before the step. Traffic varies, so none of this proves harm.
+//! Finds the backlogs that have vanished faster than their groups read before the step.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::detectors::changes::{TableFacts, change, maybe_skipped};
 use crate::evidence::LAG_MIN;
 use crate::evidence::changes::deletions::Proof;
-use crate::evidence::changes::progress::{COMMIT_MS_MAX, Flow, GroupPair, WAITING_MIN};
+use crate::evidence::changes::progress::{COMMIT_MS_MAX, Flow, GroupPair};
 use crate::problem::Problem;
-use crate::wording::{listed, listed_groups};
+use crate::wording::listed_groups;
 use crate::{keys, registry};
 
-/// Writes have stopped if they fall by this factor. Some still arrive between the first snapshot and the step.
-const DROP: u64 = 5;
 /// A group with a backlog reads as fast as it can, so it is unlikely to get this much faster.
 const JUMP: u64 = 10;
 
 pub fn problems(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
     let [before, after] = facts.judged;
     let pairs = after.groups.iter().filter_map(|(id, group)| {
-        let former = GroupPair::since(facts.earlier?, id, before.groups.get(id)?)?;
+        let former = GroupPair::since(facts.earlier_tables()?, id, before.groups.get(id)?)?;
         Some((former, GroupPair::since(before, id, group)?))
     });
-    let (mut quiet, mut jumped) = (BTreeSet::new(), BTreeSet::new());
+    let mut jumped = BTreeSet::new();
     for (former, pair) in pairs {
         let ms = pair.interval_ms.unwrap_or_default();
         let at_former_pace =
@@ -31,11 +29,7 @@ pub fn problems(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
             let Some(new) = flows.get(topic) else {
                 continue;
             };
-            let expected = at_former_pace(old.produced, ms);
-            if old.produced >= WAITING_MIN && expected >= LAG_MIN && new.produced < expected / DROP
-            {
-                quiet.insert(topic);
-            }
+
             let readable = at_former_pace(old.consumed, ms + COMMIT_MS_MAX).max(LAG_MIN);
             let vanished = old.before.min(new.before).saturating_sub(new.after);
             if old.consumed > 0 && vanished / JUMP > readable {
@@ -56,17 +50,13 @@ pub fn problems(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
         keys::WORSE_JUMPED,
         jumped.into_iter(),
     );
-    let drops = change(
-        registry::WRITES_STOPPED,
-        keys::WORSE_WRITES,
-        Some(listed(quiet)),
-    );
+
     let idle = change(
         registry::BACKLOG_VANISHED,
         keys::WORSE_JUMPED_IDLE,
         listed_groups(jumped_without_members(facts)),
     );
-    jumps.into_iter().chain(idle).chain(drops)
+    jumps.into_iter().chain(idle)
 }
 
 /// A job that assigns its own partitions has no members either, but the earlier snapshot shows it reading.
@@ -78,7 +68,7 @@ fn jumped_without_members(facts: TableFacts<'_>) -> impl Iterator<Item = &String
             .get(id)
             .filter(|old| old.is_stopped() && new.is_stopped())?;
         let former = facts
-            .earlier
+            .earlier_tables()
             .and_then(|earlier| GroupPair::since(earlier, id, old)?.total);
         let total = GroupPair::new(id, [old, new], None).total?;
         let has_vanished = total.before >= LAG_MIN && total.after < total.before / JUMP;

@@ -10,8 +10,8 @@ use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::WallTime;
 
+use super::flow::Series;
 use super::silence::{has_advanced, silent_brokers};
-use super::standstill::{self, Positions};
 use super::{
     Regressions, added, brokers, differing, findings, halted, interruptions, layout, logs,
 };
@@ -24,6 +24,7 @@ use crate::evidence::changes::offsets::OffsetDiff;
 use crate::evidence::changes::topics::deleted_in_kaas;
 use crate::evidence::changes::volumes::{LazyDiff, has_gone_back, is_older};
 use crate::evidence::clock::Clock;
+use crate::evidence::positions::Positions;
 use crate::evidence::{Snapshot, group_ids};
 use crate::ignore::{Field, Ignore, Subject};
 use crate::problem::{Problem, Standing};
@@ -180,11 +181,13 @@ impl Regressions {
                 .with("high", high.to_string())
                 .with("low", low.to_string())
         }));
-        let [first, last] = [(before, old_extras), (after, new_extras)]
-            .map(|(volume, extras)| Positions::of_volume(volume, extras));
-        let earlier = inputs
-            .earlier
-            .map(|(volume, extras)| Positions::of_volume(volume, extras));
+        let positions = |(volume, extras)| Positions::of(Snapshot::of_volume(volume, extras));
+        let series = Series {
+            earlier: inputs.earlier.map(positions),
+            before: positions((before, old_extras)),
+            recent: inputs.recent.map(Positions::of),
+            after: positions((after, new_extras)),
+        };
         let problems = has_gone_back(before, after)
             .then(|| {
                 Problem::of(
@@ -198,12 +201,12 @@ impl Regressions {
             .chain(absent)
             .chain(producer_ids)
             .chain(findings::around(findings, silent))
-            .chain(
-                earlier
-                    .iter()
-                    .flat_map(|earlier| standstill::problems([earlier, &first, &last])),
-            )
-            .chain(halted::in_volumes(inputs.pair, [&first, &last], ignore))
+            .chain(series.stopped_partitions())
+            .chain(halted::in_volumes(
+                inputs.pair,
+                [&series.before, &series.after],
+                ignore,
+            ))
             .chain(transactions)
             .chain(not_cleared(history, ignore))
             .chain(interruptions::restarted_again(

@@ -40,6 +40,7 @@ harm-label = { $variant ->
     [shared-producer-id] Producer id shared
     [unread-folder] Folder not read
     [not-ready] Broker not Ready
+    [writes-collapsed] Writes have collapsed
     [listed-dead] Ready, but listed as dead
     [frozen] Broker may be frozen
     [unstored-commits] Commits may not be stored
@@ -126,6 +127,7 @@ harm-repair = { $variant ->
     [shared-producer-id] Give each producer its own id
     [unread-folder] Make the folder readable
     [not-ready] Stop the consumers, and then replace the broker's pod
+    [writes-collapsed] Check the producers
     [listed-dead] Replace the pod that is listed as dead
     [frozen] Check the broker that stores no commits
     [unstored-commits] Make kaas store the commits

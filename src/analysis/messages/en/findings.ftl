@@ -104,6 +104,7 @@ producer-ids-reset = The next block of producer ids of a broker is lower than in
 interrupted = During a guarded step, partitions were offline or refused writes, or the controllers had no quorum. It has ended, but producers may have failed meanwhile.
 replicas-reduced = A partition has fewer replicas than in the first snapshot, so fewer brokers can fail before it goes offline.
 voters-removed = The quorum of controllers has fewer voters than in the first snapshot, so it may tolerate fewer failures.
+writes-collapsed = Most partitions get under a fifth of the records that they got before the step. A quota or a changed listener may be refusing writes, or the producers may have finished.
 partition-stopped = A partition used to advance, and now stands still for all its readers while others of its topic advance. Its leader may refuse writes or be out of the clients' reach, or its keys may only have gone quiet.
 down-together = During a guarded step, more brokers were down at the same time than the step was expected to restart.
 restarted-again = A broker has gone down more than once between two snapshots. It may be crashing, so the cluster cannot spare the next broker, even if this one is up now.

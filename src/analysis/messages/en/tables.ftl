@@ -860,7 +860,7 @@ worse-deleted = records were deleted before they were read
 worse-do-resend =
     .action = If no broker has the records any more, have the producers send them again.
     .note = No offset brings them back.
-worse-writes = Writes to { $items } fell to under a fifth of their pace before the step. Check the producers.
+worse-writes = Writes to { $items } fell to under a fifth of their pace before the step.
 worse-jumped = { $items } may have skipped records: the backlog shrank over ten times as fast as it was read before the step.
 worse-backlog-deleted = Kafka has deleted { $count } records of { $items } from the backlog of "{ $group }", and no snapshot shows it reading fast enough to have read them.
 worse-jumped-idle = { $items } committed a whole backlog although no snapshot shows a member, as after a batch job or a reset by hand.
@@ -959,7 +959,18 @@ worse-standstill = { $count ->
     [one] a partition stands
    *[other] { $count } partitions stand
 } still ({ $items })
-worse-standstill-reason = The offsets of { $items } have all but stopped since the first snapshot, while other partitions of the same topic kept advancing.
+worse-standstill-reason = The offsets of { $items } have all but stopped, while other partitions of the same topic kept advancing.
+worse-leader-standstill = { $count ->
+    [one] the busy partition of broker { $broker } stands
+   *[other] all { $count } busy partitions of broker { $broker } stand
+} still ({ $items })
+worse-leader-standstill-reason = The offsets of { $items } have all but stopped, while those on other brokers kept advancing. Their leader is broker { $broker }.
+worse-writes-collapsed = writes have all but stopped in most partitions
+worse-fewer-writes = Writes to { $items } fell by over a third since the step.
+worse-unless-finished = Skip this if the producers have finished their work.
+worse-do-check-producers =
+    .action = Look for failed or throttled writes in the logs of the producers.
+    .note = A new quota, such as producer_byte_rate, shows in kafka-configs --describe with --entity-type clients or users.
 worse-halted = running consumers have stopped committing in some partitions
 worse-halted-reason = { $rest } committed nothing in { $items } for { $time }, although records wait there.
 worse-halted-leader = Broker { $broker } leads these partitions, and no group advances in any partition that it leads.
@@ -973,7 +984,9 @@ worse-too-many = more brokers were down than the step explains
 worse-voters-reason = The voters went from { $before } to { $after }.
 worse-unless-voters = Skip this if the voters were removed on purpose.
 worse-unless-quiet = Skip this if the producers have no records for these partitions.
-worse-do-check-writes = Look for failed writes to these partitions in the logs of their producers and their leader.
+worse-do-check-writes =
+    .action = Look for failed writes to these partitions in the logs of their producers and their leader.
+    .note = A leader may refuse writes, or be out of the clients' reach at the address that it advertises.
 worse-do-check-listener = Check that the consumers can reach broker { $broker } at the address in its advertised.listeners.
 worse-do-find-crash =
     .action = Find the cause in the log that the broker wrote before it last stopped.

@@ -40,6 +40,7 @@ harm-label = { $variant ->
     [shared-producer-id] 生产者 ID 被共用
     [unread-folder] 未能读取目录
     [not-ready] broker 未就绪
+    [writes-collapsed] 写入骤减
     [listed-dead] 已就绪，但被列为宕机
     [frozen] broker 可能已卡死
     [unstored-commits] 提交可能未保存
@@ -126,6 +127,7 @@ harm-repair = { $variant ->
     [shared-producer-id] 让每个生产者使用自己的 ID
     [unread-folder] 使该目录可读
     [not-ready] 停止消费者，然后替换该 broker 的 Pod
+    [writes-collapsed] 检查生产者
     [listed-dead] 替换被列为宕机的 Pod
     [frozen] 检查不再保存提交的 broker
     [unstored-commits] 让 kaas 保存提交

@@ -103,6 +103,7 @@ producer-ids-reset = 某个 broker 的下一个生产者 ID 区块低于第一�
 interrupted = 在 guard 执行步骤期间，有分区离线或拒绝写入，或控制器失去了仲裁。该状况已结束，但生产者在此期间可能已经失败。
 replicas-reduced = 某个分区的副本比第一份快照中少，因此它能承受的 broker 故障更少。
 voters-removed = 控制器仲裁的投票者比第一份快照中少，因此能容忍的故障可能更少。
+writes-collapsed = 大多数分区收到的消息不足该步骤之前的五分之一。可能是配额或被更改的监听器在拒绝写入，也可能是生产者已经结束。
 partition-stopped = 某个分区此前在前进，现在对所有读取者都停滞不前，而同一主题的其他分区仍在前进。它的 leader 可能拒绝写入或客户端无法连接，也可能只是它的 key 暂时没有消息。
 down-together = 在 guard 监视的步骤中，同时停止的 broker 多于该步骤预期重启的数量。
 restarted-again = 某个 broker 在两份快照之间停止了不止一次。它可能在反复崩溃，因此即使它现在在运行，集群也承受不了再停下一个 broker。
