@@ -17,6 +17,7 @@ use crate::difference::{Compared, OffsetHistory, Request};
 use crate::evidence::Evidence;
 use crate::evidence::changes::topics::require_same_cluster;
 use crate::evidence::controllers::Controllers;
+use crate::evidence::replicas::Replicas;
 use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
 use crate::problem::{Detail, Standing};
@@ -86,7 +87,19 @@ impl Record {
     pub fn start_step(&mut self, before: &ClusterCopy) {
         self.exposure = Exposure::of(before);
         self.history.start_step();
+        self.add_leaders(before);
         self.gap_ms = 0;
+    }
+
+    fn add_leaders(&mut self, copy: &ClusterCopy) {
+        if let Some(tables) = copy
+            .tables()
+            .filter(|tables| tables.whole_topic().is_some() && copy.extras.has_all_topics)
+        {
+            self.history
+                .interruptions
+                .add_leaders(&Replicas::of(tables, &copy.extras));
+        }
     }
 
     /// No snapshot could be taken between these times, during the step.
@@ -151,6 +164,7 @@ impl Record {
         Start { earlier, before }: &Start,
         copy: &Rc<ClusterCopy>,
     ) -> Result<Regressions, Message> {
+        self.add_leaders(copy);
         let has_aged =
             |mark: &mut Rc<ClusterCopy>| copy.ended_ms.saturating_sub(mark.ended_ms) >= PACE_MS;
         if let Some(aged) = self.marks[1].take_if(has_aged) {

@@ -37,6 +37,35 @@ pub fn problems(
         .iter()
         .filter_map(|one| Some([*former.get(&one.place())?, one]));
     interruptions.add_elections(&Vec::from_iter(pairs));
+    // A comparison does not know whether the step was meant to restart that broker once more.
+    if let Some(earlier) = facts
+        .earlier
+        .filter(|one| !facts.is_guarded && one.extras.has_all_topics && extras.has_all_topics)
+    {
+        let oldest = earlier
+            .tables()
+            .map(|tables| Replicas::of(tables, earlier.extras));
+        oldest
+            .iter()
+            .chain([first, last])
+            .for_each(|replicas| interruptions.add_leaders(replicas));
+    }
+    let deposed = interruptions
+        .deposed
+        .iter()
+        .map(u32::to_string)
+        .filter(|id| interruptions.stops.get(id) < Some(&2))
+        .map(|id| {
+            let standing = if facts.is_guarded {
+                Standing::Worse
+            } else {
+                Standing::Unknown
+            };
+            Problem::of(registry::RESTARTED_AGAIN, standing, keys::WORSE_DEPOSED)
+                .with_broker(&id)
+                .headed(keys::WORSE_RESTARTED)
+                .named(id)
+        });
     let mut ended = BTreeMap::<_, BTreeSet<_>>::new();
     for one in &last.partitions {
         let place = (one.topic.clone(), one.row.index);
@@ -59,6 +88,7 @@ pub fn problems(
     partitions
         .chain(quorum)
         .chain(restarted_again(interruptions.stops.clone(), System::Kafka))
+        .chain(deposed)
         .chain(down_together(&interruptions))
         .chain(unstable_controller(
             interruptions.controller_changes.into(),

@@ -5,7 +5,7 @@ use std::num::NonZeroUsize;
 use std::sync::Arc;
 
 use super::differences::Difference;
-use crate::evidence::replicas::{Partition, State};
+use crate::evidence::replicas::{Partition, Replicas, State};
 
 #[derive(Clone, Default)]
 pub struct Interruptions {
@@ -22,6 +22,12 @@ pub struct Interruptions {
     /// How often the snapshots have shown a new active controller of Kafka, and the last one.
     pub controller_changes: u32,
     controller: Option<u32>,
+    /// The Kafka brokers that have got their partitions back, and have then lost them all again.
+    pub deposed: BTreeSet<u32>,
+    /// The Kafka brokers that have got their partitions back.
+    regained: BTreeSet<u32>,
+    /// Those that led none of their partitions in the last snapshot.
+    idle: BTreeSet<u32>,
     /// The Kafka brokers that have been out of sync in or since the last whole snapshot.
     unsynced: BTreeSet<String>,
     /// The largest set of brokers that were down at the same time.
@@ -74,6 +80,24 @@ impl Interruptions {
                 self.add_outage(before, state);
             }
         }
+    }
+
+    /// Records who leads in the next snapshot. A broker that has yet to have its expected restart may still lose its partitions.
+    pub fn add_leaders(&mut self, replicas: &Replicas) {
+        let rows = replicas.partitions.iter().map(|one| &one.row);
+        let leading = BTreeSet::from_iter(rows.clone().filter_map(|row| row.leader));
+        let preferred = BTreeSet::from_iter(rows.filter_map(|row| row.replicas.first().copied()));
+        let may_restart =
+            |id: &&u32| self.expected.is_some() && !self.restarted.contains(&id.to_string());
+        let regained = Vec::from_iter(
+            self.idle
+                .intersection(&leading)
+                .filter(|id| !may_restart(id))
+                .copied(),
+        );
+        self.regained.extend(regained);
+        self.idle = &preferred - &leading;
+        self.deposed.extend(self.idle.intersection(&self.regained));
     }
 
     pub fn add_controller(&mut self, former: u32, id: u32) {

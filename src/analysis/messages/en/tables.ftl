@@ -980,6 +980,7 @@ worse-restarted-reason = { $which ->
     [kaas] The process of { $broker } has restarted { $count } times since the first snapshot.
    *[kafka] Broker { $broker } has left the in-sync replicas { $count } times since the step began.
 }
+worse-deposed = Broker { $broker } had got its partitions back, and has lost them all again.
 worse-too-many = more brokers were down than the step explains
 worse-voters-reason = The voters went from { $before } to { $after }.
 worse-unless-voters = Skip this if the voters were removed on purpose.

@@ -790,6 +790,7 @@ worse-restarted-reason = { $which ->
     [kaas] 自第一份快照以来，{ $broker } 的进程已重启 { $count } 次。
    *[kafka] 自此步骤开始以来，broker { $broker } 已 { $count } 次退出同步副本集合。
 }
+worse-deposed = broker { $broker } 曾重新成为其分区的 leader，随后又全部失去。
 worse-too-many = 停止的 broker 多于该步骤所能解释的数量
 worse-voters-reason = 投票者从 { $before } 变为 { $after }。
 worse-unless-voters = 如果是有意移除这些投票者，请跳过。
