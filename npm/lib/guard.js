@@ -7,7 +7,7 @@ import { readDiff } from "./report.js";
 
 /** @import { KafkaTables, LoadedVolume } from "./core-glue.js" */
 
-/** @typedef {{ action: "copy", afterMs: number, waitingFor: string, deadlineMs: number } | { action: "run", afterMs: number } | { action: "end" }} Action */
+/** @typedef {{ action: "copy", afterMs: number, waitingFor: string, deadlineMs: number, readsSettings: boolean } | { action: "run", afterMs: number } | { action: "end" }} Action */
 
 const whole = (/** @type {number} */ ms) => BigInt(Math.round(ms));
 /** @returns {Action} */

@@ -133,9 +133,10 @@ fn action_json(action: Action, deadline_ms: u64) -> Result<String, JsValue> {
         Action::Copy {
             after_ms,
             waiting_for,
+            reads_settings,
         } => {
             let text = waiting_for.text_in(locale());
-            json!({"action": "copy", "afterMs": after_ms, "waitingFor": text, "deadlineMs": deadline_ms})
+            json!({"action": "copy", "afterMs": after_ms, "waitingFor": text, "deadlineMs": deadline_ms, "readsSettings": reads_settings})
         }
         Action::Run(after_ms) => json!({"action": "run", "afterMs": after_ms}),
         Action::End => json!({"action": "end"}),

@@ -9,7 +9,7 @@ use orrery::volume::File;
 use serde_wasm_bindgen::from_value;
 use wasm_bindgen::prelude::*;
 
-use crate::convert::to_js;
+use crate::convert::{to_js, to_json};
 use crate::error::ThrownError;
 use crate::messages::locale;
 
@@ -163,6 +163,12 @@ pub fn secret_lines() -> String {
 #[must_use]
 pub fn is_assignment(text: &str) -> bool {
     Format::of(text) == Format::Assignment
+}
+
+/// The settings in the output of `kafka-configs`, as the JSON of the manifest.
+#[wasm_bindgen(js_name = brokerSettings)]
+pub fn broker_settings(output: &str, has_finished: bool) -> Result<String, JsValue> {
+    to_json(&input::copy::broker_settings(output, has_finished))
 }
 
 /// Why `kafka-metadata-quorum` has failed, as the manifest names it.

@@ -389,6 +389,7 @@ fn causes<'a>(
         DiagnosedCause {
             timer: timer::of(finding, group, &diagnosis.facts),
             affected: None,
+            controller: controller_of(finding, cluster).filter(|_| !names.redacts),
             has_recovered: has_recovered(finding, group),
             is_redacted: names.redacts,
             volume: finding
@@ -412,6 +413,18 @@ fn causes<'a>(
         }
     };
     findings.iter().copied().map(diagnosed).collect()
+}
+
+/// A broker of kaas logs its own id when it takes the Lease.
+fn controller_of(finding: &Finding<'_>, cluster: &Cluster<'_>) -> Option<String> {
+    let last = finding.case.and(finding.evidence.last())?;
+    let mut routine = cluster.index.of(Signal::Routine).iter();
+    let elected = routine.rfind(|line| {
+        line.kind() == Some(Kind::Elected)
+            && line.id < last.id
+            && line.process_key() == last.process_key()
+    })?;
+    Some(format!("kaas-{}", elected.number(Field::Node)?))
 }
 
 /// Up to [`LINES_MAX`] lines, with at most `repeats` of one message. Different messages take precedence.

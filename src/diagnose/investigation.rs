@@ -122,6 +122,8 @@ pub struct DiagnosedCause {
     pub(crate) failed_record: Option<FailedRecord>,
     /// The consumer in the evidence, and how many others it names.
     pub(crate) affected: Option<(String, u64)>,
+    /// The controller of kaas that wrote the evidence.
+    pub(crate) controller: Option<String>,
     pub(crate) timer: Option<Timer>,
     pub(crate) has_recovered: Option<bool>,
     pub(crate) is_redacted: bool,

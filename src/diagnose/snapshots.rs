@@ -193,6 +193,7 @@ impl<'a> Snapshots<'a> {
         }
         Target {
             paths: Vec::from_iter(path.filter(|_| !names.redacts)),
+            asks_for_namespace: self.volumes.is_empty(),
             ..all.pop().filter(|_| all.is_empty()).unwrap_or_default()
         }
     }

@@ -71,6 +71,7 @@ impl VolumeSnapshot {
         };
         let pods = simulation.snapshot().brokers.into_iter().map(|broker| {
             let pod = Pod {
+                version: None,
                 ready: broker.health != Health::Dead && !is_frozen(&broker.id),
                 instance: started.get(&*broker.id).copied().unwrap_or(0).to_string(),
             };

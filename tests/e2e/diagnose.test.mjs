@@ -212,7 +212,10 @@ test("a copy from a rollout says to wait, in Diagnose, in a ticket and in Cluste
   await openFile(page, snapshot("mid-rollout"));
   await assertInViewport(button(page, "triage, pending transaction"));
   await button(page, "Copy as Markdown").click();
-  assert.match(await clipboard(page), /^## .*"triage".*Wait, and check again.*^- Transaction not complete.*: triage$/ms);
+  assert.match(
+    await clipboard(page),
+    /^## .*"triage".*Wait, and check again.*^- Transaction not complete.*: triage$/ms,
+  );
   for (const view of ["Cluster", "Diagnose"]) {
     await showView(page, view);
     await assertInViewport(heading(page, /affecting group "triage"$/));

@@ -26,7 +26,12 @@ export interface Pod {
   ready: boolean;
   /** Changes whenever the broker restarts. */
   instance: string;
+  /** The tag or digest of its image. */
+  version?: string;
 }
+
+/** By broker id and name. */
+export type BrokerSettings = Record<string, Record<string, string>>;
 
 /** The state of a StatefulSet. `Rollout` in src/input/copy/rollout.rs explains the fields. */
 export interface Rollout {
@@ -49,6 +54,9 @@ export interface Contents {
   /** By broker id. */
   pods?: Record<string, Pod>;
   rollout?: Rollout;
+  /** By broker id. `Healthz` in src/input/copy/manifest.rs explains the fields. */
+  healthz?: Record<string, Record<string, number>>;
+  brokerSettings?: BrokerSettings;
   quorumFailure?: QuorumFailure;
   quorumCall?: Times;
   /** Why parts have failed. They are for the user, and not for the manifest. */
@@ -60,7 +68,7 @@ export interface Contents {
 }
 
 /** Reads a cluster, and keeps what is large in the directory `scratch`. */
-export type ClusterReader = (scratch: string) => Promise<Contents>;
+export type ClusterReader = (scratch: string, readsSettings?: boolean) => Promise<Contents>;
 
 /** The file appears whole or not at all, and never replaces another. */
 export async function writeCopy(read: ClusterReader, path: string, signal: AbortSignal): Promise<void> {

@@ -7,6 +7,7 @@ import { createGunzip } from "node:zlib";
 import { progress } from "../terminal.ts";
 import { reasonOf } from "../usage.ts";
 import type { ClusterReader } from "./archive.ts";
+import { ASK_BROKERS, healthzIn } from "./healthz.ts";
 import { readWorkload } from "./kubernetes.ts";
 import { failure, type Limits, ProgramError, runProgram } from "./program.ts";
 
@@ -27,10 +28,12 @@ const NO_OFFSETS = "kaas-orrery-no-offsets";
 const SCRIPT = `state=\${KAAS_CLUSTER_DIR:-\${KAAS_DATA_DIR:-/data}/__cluster}
 start=$(date +%s)
 [ -e "$state/__consumer_offsets" ] || { ls "$state/assignment.json" > /dev/null && echo ${NO_OFFSETS} >&2; } || exit
+${ASK_BROKERS}
 tar cz -C "$state" --exclude='./credentials*' --exclude='./acls*' --exclude='./.?*' --exclude=./kaas-orrery.json .
-status=$?
+status=$? end=$(date +%s)
+wait
 case $status$(tar --version) in 0* | 1tar\\ ?GNU*) ;; *) exit $status ;; esac
-printf '\\nkaas-orrery %s\\n' "$status $start $(date +%s) $KAAS_NAMESPACE $state" >&2`;
+printf '\\nkaas-orrery %s\\n' "$status $start $end $KAAS_NAMESPACE $state" >&2`;
 const REPORT = /^kaas-orrery ([01]) (\d{1,11}) (\d{1,11}) (\S*) (.+)$/m;
 
 /** The options of kubectl that lead to the release. */
@@ -49,11 +52,22 @@ export function kaasReader(flags: KaasFlags, limits: Limits): ClusterReader {
       return ended;
     };
     const outputOf = (...args: string[]) => kubectl(...args).then(() => readFile(file, "utf8"));
-    const { name, pods, rollout } = await readWorkload(outputOf, release);
+    const { name, pods, addresses, rollout } = await readWorkload(outputOf, release);
     // By itself, kubectl may choose a pod that is terminating.
     const ready = Object.keys(pods).find((id) => pods[id].ready);
     const pod = ready ? ready.replace("kaas", name) : `sts/${name}`;
-    const ended = await kubectl("exec", pod, "-c", "broker", "--", "sh", "-c", SCRIPT);
+    const ended = await kubectl(
+      "exec",
+      pod,
+      "-c",
+      "broker",
+      "--",
+      "sh",
+      "-c",
+      SCRIPT,
+      "sh",
+      ...Object.entries(addresses).flat(),
+    );
     const [, status, start, end, podNamespace, stateDirectory] = REPORT.exec(ended.stderr) ?? [];
     if (stateDirectory === undefined) throw new ProgramError("copy-cut", { name: "kubectl" }, ended.stderr);
     const [startedAt, endedAt] = [start, end].map((seconds) => new Date(Number(seconds) * 1000));
@@ -69,6 +83,7 @@ export function kaasReader(flags: KaasFlags, limits: Limits): ClusterReader {
       parts: [{ name: "volume", startedAt, endedAt, outcome: status === "0" ? "complete" : "changed" }],
       pods: Object.keys(pods).length > 0 ? pods : undefined,
       rollout,
+      healthz: healthzIn(ended.stderr),
       lacksOffsets: ended.stderr.includes(NO_OFFSETS),
       tar: unpacked(file),
     };

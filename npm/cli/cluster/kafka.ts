@@ -4,12 +4,13 @@ import { stat } from "node:fs/promises";
 import { join } from "node:path";
 
 import { progress } from "../terminal.ts";
-import { type ClusterReader, END_OF_TAR, type Part, tarEntry } from "./archive.ts";
+import { type BrokerSettings, type ClusterReader, END_OF_TAR, type Part, tarEntry } from "./archive.ts";
 import { fillCache } from "./class-cache.ts";
 import { logStartReader } from "./log-starts.ts";
 import type { Limits } from "./program.ts";
 import { type QuorumReading, quorumReader } from "./quorum.ts";
 import { findScripts, type Scripts } from "./scripts.ts";
+import { settingsReader } from "./settings.ts";
 import { type Reading, readTable, type Table } from "./table.ts";
 
 export interface KafkaFlags {
@@ -58,6 +59,7 @@ export function kafkaReader(
   const isLocal = prefix.length === 0;
   const readQuorum = quorumReader(connection);
   const readLogStarts = logStartReader(connection);
+  const readSettings = settingsReader(connection);
   let found: Scripts | undefined;
   /** Whether any copy has had a Streams group. Undefined until one has told. */
   let hasStreams: boolean | undefined;
@@ -65,7 +67,7 @@ export function kafkaReader(
   let usualMs: number | undefined;
   /** Like that time, but doubled after each failure, because the limits that follow from it may have been too short. */
   let expectedMs = REQUEST_MS.first;
-  return async (scratch) => {
+  return async (scratch, readsSettings = true) => {
     progress("progress-running", { name: prefix[0] ?? "sh" });
     found ??= await findScripts(prefix, join(scratch, "search"), limits);
     const [startMs, isFirst] = [Date.now(), usualMs === undefined];
@@ -101,9 +103,16 @@ export function kafkaReader(
           return reading;
         },
       ]) as Promise<[Reading[], QuorumReading]>;
-    const [[results, quorum], logStarts] = await withLogStarts(readTables(), isLocal, (cutOff) =>
-      readLogStarts(scripts.limited({ cutOff }), scratch),
-    );
+    const tables = readTables();
+    const [logStarts, brokerSettings] = (await each<unknown>([
+      () =>
+        beside(tables, isLocal, LOG_STARTS_GRACE_MS, (cutOff) => readLogStarts(scripts.limited({ cutOff }), scratch)),
+      async () =>
+        readsSettings
+          ? beside(tables, isLocal, GRACE_MS, (cutOff) => readSettings(scripts.limited({ cutOff }), scratch))
+          : undefined,
+    ])) as [Part | undefined, BrokerSettings | undefined];
+    const [results, quorum] = await tables;
 
     const failed = results.filter(({ error }) => error);
     if (failed.length === 0 || usualMs === undefined) usualMs = Math.max(Date.now() - startMs, REQUEST_MS.least);
@@ -130,6 +139,7 @@ export function kafkaReader(
     return {
       source: { system: "kafka", ...source, ...scripts.place },
       parts,
+      brokerSettings,
       quorumFailure: quorum.failure,
       quorumCall: quorum.call,
       errors: failed.flatMap(({ error }) => error ?? []),
@@ -161,24 +171,25 @@ async function withTopics(groups: Promise<Reading[]>, readTopics: () => Promise<
 }
 
 /**
- * The log start offsets wait for every leader, so they must not hold up the tables. On this machine they are read beside
- * those, and then cut off. Elsewhere no call can be ended, so they are read only after tables that show no outage.
+ * Makes a call that waits for every broker, and so must not hold up the tables. On this machine it runs beside those, and is
+ * cut off `graceMs` after them. Elsewhere no call can be ended, so it runs only after tables that show no outage.
  */
-async function withLogStarts(
+async function beside<T>(
   tables: Promise<[Reading[], QuorumReading]>,
   isLocal: boolean,
-  read: (cutOff: AbortSignal) => Promise<Part | undefined>,
-) {
+  graceMs: number,
+  read: (cutOff: AbortSignal) => Promise<T>,
+): Promise<T | undefined> {
   const cutOff = new AbortController();
   if (!isLocal) {
     const [results] = await tables;
     const hasOutage = results.some(({ error, hasOfflinePartition }) => error || hasOfflinePartition);
-    return [await tables, hasOutage ? undefined : await read(cutOff.signal)] as const;
+    return hasOutage ? undefined : read(cutOff.signal);
   }
-  const ended = tables.finally(() => setTimeout(() => cutOff.abort(), LOG_STARTS_GRACE_MS).unref());
-  const logStarts = read(cutOff.signal);
-  await Promise.allSettled([ended, logStarts]);
-  return [await ended, await logStarts] as const;
+  const ended = tables.finally(() => setTimeout(() => cutOff.abort(), graceMs).unref());
+  const result = read(cutOff.signal);
+  await Promise.allSettled([ended, result]);
+  return result;
 }
 
 async function inTurn<T>(tasks: (() => Promise<T>)[]): Promise<T[]> {

@@ -41,6 +41,7 @@ interface Run {
   copies: string[];
   phase: "before" | "starting" | "during" | "after";
   step?: Step;
+  readsSettings?: boolean;
   /** Why the last copy failed. */
   failure?: string;
 }
@@ -105,6 +106,7 @@ async function follow(run: Run, command: string[]): Promise<void> {
     const next = await addCopy(run);
     for (const notice of guard.notices()) log(notice);
     if (next.action === "end") return;
+    run.readsSettings = next.action === "copy" && next.readsSettings;
     if (next.action === "run") {
       run.phase = "starting";
       run.step = await Step.start(command, signal);
@@ -129,7 +131,7 @@ async function addCopy(run: Run): Promise<Action> {
   const { guard, copies, phase, signal } = run;
   const path = join(run.directory, `${String(copies.length + 1).padStart(4, "0")}-${phase}.tar.gz`);
   const read: ClusterReader = async (scratch) => {
-    const contents = await run.read(scratch);
+    const contents = await run.read(scratch, run.readsSettings);
     noteFailure(run, contents.errors?.[0]?.ofPart);
     return contents;
   };

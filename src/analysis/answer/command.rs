@@ -59,6 +59,8 @@ pub enum Command {
     DescribePod(Name),
     PodLog(Name),
     PrintSlots,
+    /// Says whether the certificate of a TLS listener has the name under which it was reached.
+    CheckCertificate,
     ListFile(Name),
     SaveFile(Name),
     /// Replaces this file on the volume with one of the user's.
@@ -253,7 +255,7 @@ impl Command {
             }
             Self::ListPods => {
                 let label = shell.release("app.kubernetes.io/instance=", "", Ok(""));
-                kubectl(format!("get pods -l {label}"))
+                kubectl(format!("get pods -l {label} -o wide"))
             }
             Self::AwaitRollout => kubectl(format!("rollout status {}", shell.stateful_set())),
             Self::HoldPodsBelow(ordinal) => {
@@ -267,6 +269,13 @@ impl Command {
                 "logs {} -c broker --since=1h",
                 shell.pod(id.as_deref())
             )),
+            Self::CheckCertificate => {
+                let [host, port] =
+                    [Variable::TlsHost, Variable::TlsPort].map(|variable| shell.variable(variable));
+                format!(
+                    "openssl s_client -connect {host}:{port} < /dev/null 2> /dev/null | openssl x509 -noout -checkhost {host}"
+                )
+            }
             Self::PrintSlots => shell.in_pod("printenv KAAS_TXN_NUM_SLOTS"),
             Self::ListFile(path) => shell.in_pod("ls -ld ") + &shell.file(path.as_deref()),
             Self::SaveFile(path) => {

@@ -20,6 +20,8 @@ pub struct Target {
     pub paths: Vec<String>,
     /// The entries of `--ignore`.
     pub ignore: Vec<String>,
+    /// Whether no snapshot was taken, so that nothing suggests the user's current namespace.
+    pub asks_for_namespace: bool,
 }
 
 impl Target {
@@ -31,6 +33,7 @@ impl Target {
             source,
             paths,
             ignore,
+            asks_for_namespace: false,
         }
     }
 
@@ -94,6 +97,8 @@ pub enum Variable {
     NextBlock,
     Edited,
     Chart,
+    TlsHost,
+    TlsPort,
     Copy,
     Earlier,
     Before,
@@ -169,9 +174,15 @@ impl<'t> Shell<'t> {
 
     /// An option that most clusters are reached without. If a shared snapshot withholds its value, the option stays,
     /// because the command would otherwise act on the reader's current cluster.
-    fn cluster_option(&self, name: &str, variable: Variable, from_copy: Option<&'t str>) -> String {
+    fn cluster_option(
+        &self,
+        name: &str,
+        variable: Variable,
+        from_copy: Option<&'t str>,
+        is_asked: bool,
+    ) -> String {
         match self.resolve(variable, from_copy) {
-            None if from_copy.is_some_and(is_withheld) => {
+            None if is_asked || from_copy.is_some_and(is_withheld) => {
                 format!(" {name} {}", self.unset(variable))
             }
             value => option(name, value),
@@ -308,8 +319,9 @@ impl<'t> Shell<'t> {
             }) => (namespace.as_deref(), context.as_deref()),
             _ => (None, None),
         };
-        self.cluster_option("-n", Variable::Namespace, namespace)
-            + &self.cluster_option(context_option, Variable::Context, context)
+        let is_asked = self.target.asks_for_namespace;
+        self.cluster_option("-n", Variable::Namespace, namespace, is_asked)
+            + &self.cluster_option(context_option, Variable::Context, context, false)
     }
 
     /// Runs a program in any one broker pod.
@@ -328,7 +340,7 @@ impl<'t> Shell<'t> {
             Some(Source::Kafka { command_config, .. }) => command_config.as_deref(),
             _ => None,
         };
-        self.bootstrap() + &self.cluster_option(login, Variable::CommandConfig, config)
+        self.bootstrap() + &self.cluster_option(login, Variable::CommandConfig, config, false)
     }
 
     pub(super) fn bootstrap(&self) -> String {

@@ -5,13 +5,15 @@ use orrery_model::base::messages::Message;
 use crate::keys;
 
 /// The limits that do harm when they fall, each with Kafka's default. A negative value is no limit.
-const LIMITS: [(&str, i64); 6] = [
+const LIMITS: [(&str, i64); 7] = [
     ("retention.ms", 604_800_000),
     ("retention.bytes", -1),
     ("delete.retention.ms", 86_400_000),
     ("max.message.bytes", 1_048_588),
     ("message.timestamp.before.max.ms", i64::MAX),
-    ("message.timestamp.after.max.ms", 3_600_000),
+    ("message.timestamp.difference.max.ms", i64::MAX),
+    // Kafka 3 has no limit by default, and Kafka 4 one of an hour.
+    ("message.timestamp.after.max.ms", i64::MAX),
 ];
 
 /// A value is `None` if it is Kafka's default.
@@ -41,6 +43,13 @@ pub fn is_dangerous(field: &str, values: &[Option<String>; 2]) -> bool {
     }
 }
 
+/// Whether a broker deletes records by this setting of its own.
+pub fn cuts_retention(name: &str) -> bool {
+    ["ms", "minutes", "hours", "bytes"]
+        .map(Some)
+        .contains(&name.strip_prefix("log.retention."))
+}
+
 /// What a dangerous value of this setting can do.
 pub fn danger(field: &str) -> Message {
     let effect = match field {
@@ -48,7 +57,8 @@ pub fn danger(field: &str) -> Message {
         "unclean.leader.election.enable" => "election",
         "max.message.bytes"
         | "message.timestamp.before.max.ms"
-        | "message.timestamp.after.max.ms" => "refusal",
+        | "message.timestamp.after.max.ms"
+        | "message.timestamp.difference.max.ms" => "refusal",
         _ => "deletion",
     };
     Message::new(keys::DIFFERS_DANGER).with("which", effect)

@@ -73,6 +73,8 @@ pub enum Action {
     Copy {
         after_ms: u64,
         waiting_for: Message,
+        /// Whether to ask Kafka's brokers for their settings. A broker that is just stopping would hold up the snapshot.
+        reads_settings: bool,
     },
     /// Starts the step, and takes the next snapshot after this many milliseconds.
     Run(u64),
@@ -341,6 +343,10 @@ impl Guard {
         Action::Copy {
             after_ms: self.schedule(&awaited, now_ms),
             waiting_for: awaited.progress(),
+            reads_settings: !matches!(
+                awaited,
+                Awaited::Step | Awaited::Restart | Awaited::Brokers(_) | Awaited::Copy
+            ),
         }
     }
 

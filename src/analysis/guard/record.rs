@@ -10,7 +10,7 @@ use orrery_model::base::messages::Message;
 use super::Start;
 use super::copy::{ClusterCopy, Contents};
 use super::exposure::Exposure;
-use crate::answer::{System, then};
+use crate::answer::{System, Urgency, then};
 use crate::detectors::changes::Regressions;
 use crate::difference::conditions::TrendConditions;
 use crate::difference::{Compared, OffsetHistory, Request};
@@ -21,6 +21,7 @@ use crate::evidence::replicas::Replicas;
 use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
 use crate::problem::{Detail, Standing};
+use crate::registry::Stage;
 use crate::wording::listed;
 
 /// The shortest time over which the present pace is measured.
@@ -36,6 +37,8 @@ pub(super) struct Record {
     pub first_loss: Option<(usize, Rc<ClusterCopy>)>,
     /// What the user has yet to be told.
     pub notices: Vec<Message>,
+    /// The kinds of problem that the user has been told of.
+    announced: BTreeSet<&'static str>,
     /// The subjects of all losses.
     pub losses: BTreeSet<Subject>,
     pub exposure: Exposure,
@@ -175,6 +178,18 @@ impl Record {
             self.marks = Default::default();
         } else if copy.is_whole() {
             self.marks[1].get_or_insert_with(|| copy.clone());
+        }
+        // Lag and rebalances pass after any restart, and the line that says what the guard waits for has the outages.
+        for problem in regressions.open().filter(|one| {
+            one.kind.urgency == Urgency::ActNow
+                && one.kind.stage < Stage::Consumers
+                && !one.kind.is_outage()
+        }) {
+            self.notices.extend(
+                self.announced
+                    .insert(problem.kind.name)
+                    .then(|| problem.cited()),
+            );
         }
         let interruptions = &mut self.history.interruptions;
         for problem in &regressions.problems {

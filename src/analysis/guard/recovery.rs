@@ -2,6 +2,7 @@
 //!
 //! [`Recovery::record`] notes each snapshot. [`Recovery::awaited`] changes nothing, and takes the first rule that applies:
 //!
+//! 0. Stop waiting if a problem that only the user can repair has outlasted its [`patience_ms`].
 //! 1. [`disruption`]: wait if a rollout is unfinished, if a broker, a controller, a replica or a partition is not back,
 //!    if the snapshot is incomplete, or if an expected restart has not been seen.
 //! 2. [`has_lasting_problem`]: stop waiting if a problem has not improved for 75 s. The step then fails.
@@ -25,9 +26,10 @@ use super::{Awaited, Exit, Start};
 use crate::detectors::changes::Regressions;
 use crate::evidence::changes::progress::COMMIT_MS_MAX;
 use crate::ignore::{Field, Subject};
+use crate::keys;
 use crate::problem::{Detail, Problem, Standing};
+use crate::registry::{self, Id};
 use crate::wording::listed_groups;
-use crate::{keys, registry};
 
 /// Consumers find a returned broker within this time.
 const STABLE_MS: u64 = 20_000;
@@ -37,6 +39,8 @@ const RESTART_DELAY_MS: u64 = 50_000;
 #[derive(Default)]
 pub(super) struct Recovery {
     period: Option<UndisturbedPeriod>,
+    /// When the guard stops waiting for each present problem that only the user can repair.
+    deadlines_ms: BTreeMap<&'static str, u64>,
 }
 
 /// What the snapshots have shown since the brokers came back. A disruption, a new loss or a new restart begins another period.
@@ -66,6 +70,13 @@ pub(super) struct Observation<'a> {
 impl Recovery {
     pub fn record(&mut self, seen: &Observation<'_>) {
         let evidence = seen.evidence;
+        let former = std::mem::take(&mut self.deadlines_ms);
+        for problem in seen.regressions.open() {
+            let name = problem.kind.name;
+            let deadline_ms = patience_ms(problem, seen.copy)
+                .map(|ms| former.get(name).copied().unwrap_or(seen.elapsed_ms + ms));
+            self.deadlines_ms.extend(deadline_ms.map(|ms| (name, ms)));
+        }
         if disruption(seen).is_some() {
             self.period = None;
             return;
@@ -88,6 +99,9 @@ impl Recovery {
 
     /// What the guard still waits for after the snapshot that was recorded last. `None` if it stops waiting.
     pub fn awaited(&self, seen: &Observation<'_>) -> Option<Awaited> {
+        if self.deadlines_ms.values().any(|ms| seen.elapsed_ms >= *ms) {
+            return None;
+        }
         let Some(period) = &self.period else {
             return Some(disruption(seen).unwrap_or(Awaited::Copy));
         };
@@ -138,6 +152,33 @@ impl UndisturbedPeriod {
                 self.problems.insert(subject.clone(), best);
             }
         }
+    }
+}
+
+/// How long the guard waits for a problem that does not pass by itself, even while a broker is away.
+fn patience_ms(problem: &Problem, copy: &ClusterCopy) -> Option<u64> {
+    match problem.kind.id {
+        // Kafka's own election may soon give the broker its partitions.
+        Id::SETTING_CHANGED => Some(0),
+        Id::SETTINGS_UNREAD if copy.extras.broker_settings.is_some() => Some(STABLE_MS),
+        Id::SETTINGS_UNREAD
+        | Id::PARTITION_STOPPED
+        | Id::WRITES_COLLAPSED
+        | Id::BROKER_WITHOUT_HEARTBEATS
+        | Id::VERSION_REUSED => Some(COMMIT_MS_MAX),
+        // The controller lists a broker within seconds after its pod is Ready.
+        Id::BROKER_NOT_BACK
+            if matches!(
+                problem.detail,
+                Detail::KaasBroker {
+                    is_leaving: false,
+                    ..
+                }
+            ) && copy.extras.is_ready(problem.broker()?) == Some(true) =>
+        {
+            Some(COMMIT_MS_MAX)
+        }
+        _ => None,
     }
 }
 

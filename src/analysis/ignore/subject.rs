@@ -20,6 +20,7 @@ pub enum Field {
     Broker,
     Transaction,
     File,
+    Setting,
     Code,
 }
 

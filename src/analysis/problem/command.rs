@@ -24,6 +24,7 @@ impl Problem {
             Action::Pod
             | Action::ReplacePod
             | Action::RestartDespite(_)
+            | Action::RestartController
             | Action::Log
             | Action::Restart
                 if broker.is_none() =>

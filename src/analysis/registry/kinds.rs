@@ -137,6 +137,12 @@ kinds! {
     FOLDER_UNREADABLE { name: "folder-unreadable", system: Kaas, seen_in: OneSnapshot, severity: Error,
         urgency: Check, restart: Allows, outage: No, stage: Files, loss: No, heading: "unread-folder",
         texts: Some([FINDING_FOLDER_UNREADABLE, FINDING_FILE_UNREADABLE_ADVICE]), steps: &[Advice(Nothing)] }
+    BROKER_WITHOUT_HEARTBEATS { name: "broker-without-heartbeats", system: Kaas, seen_in: OneSnapshot, severity: Error,
+        urgency: ActNow, restart: Holds, outage: Other, stage: Restart, loss: No, heading: "no-heartbeats",
+        texts: Some([FINDING_BROKER_WITHOUT_HEARTBEATS, FINDING_BROKER_WITHOUT_HEARTBEATS_ADVICE]), steps: &[Unless(STEP_UNLESS_FAILOVER), RepairFiles, Say(STEP_STOP_FOR_CONTROLLER), Run(STEP_RESTART_SILENT_CONTROLLER, RestartController), START_CONSUMERS, CHECK_RESULT] }
+    BROKER_ON_OLD_ASSIGNMENT { name: "broker-on-old-assignment", system: Kaas, seen_in: OneSnapshot, severity: Warning,
+        urgency: ActSoon, restart: Holds, outage: No, stage: Restart, loss: No, heading: "not-reloading",
+        texts: Some([FINDING_BROKER_ON_OLD_ASSIGNMENT, FINDING_BROKER_ON_OLD_ASSIGNMENT_ADVICE]), steps: &[RepairFiles, StopExposed, Run(STEP_REPLACE_READY_POD, RestartDespite("broker-on-old-assignment")), START_CONSUMERS, CHECK_RESULT] }
     BROKER_NOT_READY { name: "broker-not-ready", stored_as: "broker-stopped-committing", system: Kaas, seen_in: OneSnapshot, severity: Warning,
         urgency: ActNow, restart: Holds, outage: Pod, stage: Restart, loss: No, heading: "not-ready",
         texts: Some([FINDING_BROKER_NOT_READY, FINDING_BROKER_NOT_READY_ADVICE]), steps: &[Run(STEP_CHECK_NOT_READY, Pod), Follow(REPLACE_POD)] }
@@ -346,6 +352,12 @@ kinds! {
     DOWN_TOGETHER { name: "down-together", system: Any, seen_in: Comparison, severity: Warning,
         urgency: Check, restart: Allows, outage: No, stage: Rest, loss: Past, heading: "down-together",
         texts: None, steps: &[Say(WORSE_DO_ONE_AT_A_TIME)] }
+    VERSION_REUSED { name: "assignment-version-reused", system: Kaas, seen_in: Comparison, severity: Error,
+        urgency: ActNow, restart: Holds, outage: No, stage: Files, loss: No, heading: "version-reused",
+        texts: None, steps: &[Follow(NEW_ASSIGNMENT)] }
+    SETTING_CHANGED { name: "setting-changed", system: Kafka, seen_in: Comparison, severity: Error,
+        urgency: ActNow, restart: Allows, outage: No, stage: Brokers, loss: No, heading: "setting-changed",
+        texts: None, steps: &[Unless(WORSE_UNLESS_INTENDED), Say(WORSE_DO_RESET_SETTING)] }
     PARTITION_STOPPED { name: "partition-stopped", system: Any, seen_in: Comparison, severity: Error,
         urgency: ActNow, restart: Holds, outage: No, stage: Brokers, loss: No, heading: "partition-stopped",
         texts: None, steps: &[Unless(WORSE_UNLESS_QUIET), Say(WORSE_DO_CHECK_WRITES)] }
@@ -381,6 +393,9 @@ kinds! {
     ROLLOUT_UNFINISHED { name: "rollout-unfinished", system: Kaas, seen_in: Comparison, severity: Info,
         urgency: Wait, restart: Holds, outage: Other, stage: Rest, loss: No, heading: "rollout",
         texts: None, steps: &[Use(Remedy::AwaitRollout), Use(Remedy::CompareAgain(System::Kaas))] }
+    SETTINGS_UNREAD { name: "settings-unread", system: Kafka, seen_in: Comparison, severity: Warning,
+        urgency: Check, restart: Allows, outage: No, stage: Brokers, loss: No, heading: "settings-unread",
+        texts: None, steps: &[Say(WORSE_DO_REACH_BROKER)] }
     WRITES_COLLAPSED { name: "writes-collapsed", stored_as: "writes-stopped", system: Kafka, seen_in: Comparison, severity: Warning,
         urgency: Check, restart: Allows, outage: No, stage: Brokers, loss: No, heading: "writes-collapsed",
         texts: None, steps: &[Unless(WORSE_UNLESS_FINISHED), Say(WORSE_DO_CHECK_PRODUCERS)] }
@@ -479,6 +494,7 @@ kinds! {
     // The changes that a healthy cluster can show too.
     LAG_GREW { name: "lag-grew", system: Kafka, seen_in: Comparison, texts: None, steps: &[] }
     BEHIND { name: "behind", system: Kafka, seen_in: Comparison, texts: None, steps: &[] }
+    VERSION_CHANGED { name: "version-changed", system: Any, seen_in: Comparison, texts: None, steps: &[] }
     BROKERS_REMOVED { name: "brokers-removed", system: Kaas, seen_in: Comparison, texts: None, steps: &[] }
     CONTROLLER_UNSTABLE { name: "controller-unstable", system: Any, seen_in: Comparison, texts: None, steps: &[] }
     COMMITS_STOPPED { name: "commits-stopped", system: Kaas, seen_in: Comparison, texts: None, steps: &[] }

@@ -139,6 +139,7 @@ impl Action {
         let facts = &found.diagnosis.facts;
         let mut remedy = self.advice.remedy(facts, &found.target);
         remedy.is_alternative = self.is_alternative;
+        remedy.broker.clone_from(&found.controller);
         if !remedy.procedure.is_empty() && found.has_recovered == Some(true) {
             remedy.condition = Some(keys::STEP_IF_FAILING_AGAIN.into());
         }

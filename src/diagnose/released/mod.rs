@@ -108,6 +108,7 @@ fn recovered(diagnosis: Diagnosis) -> DiagnosedCause {
         reset_partitions,
         failed_record: None,
         affected: None,
+        controller: None,
         timer: None,
         has_recovered: None,
         diagnosis,

@@ -9,7 +9,7 @@ use orrery_model::base::time::WallTime;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer};
 
-use super::{Call, Extras, Rollout, Tool, plain_name};
+use super::{BrokerSettings, Call, Extras, Rollout, Tool, plain_name};
 use crate::keys;
 use crate::tables::{GROUPS, QuorumFailure, TOPICS};
 use crate::text::BYTE_ORDER_MARK;
@@ -28,6 +28,10 @@ pub(crate) struct Manifest {
     parts: Vec<Part>,
     pods: Option<BTreeMap<String, Pod>>,
     rollout: Option<Rollout>,
+    #[serde(default)]
+    healthz: BTreeMap<String, Healthz>,
+    #[serde(rename = "brokerSettings")]
+    broker_settings: Option<BrokerSettings>,
     #[serde(rename = "quorumFailure")]
     quorum_failure: Option<QuorumFailure>,
     #[serde(rename = "quorumCall")]
@@ -41,6 +45,19 @@ pub struct Pod {
     pub ready: bool,
     /// It changes whenever the broker restarts.
     pub instance: String,
+    /// The tag or digest of its image; `None` in a snapshot from before 0.9.0.
+    pub version: Option<String>,
+}
+
+/// The fields of a kaas broker's `/healthz` that a snapshot keeps. kaas leaves out a field that has no value yet.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(default)]
+pub struct Healthz {
+    /// The time since the broker last heard from the controller.
+    pub heartbeat_age_ms: Option<u64>,
+    /// That of the assignment which the broker has loaded.
+    pub controller_epoch: i64,
+    pub assignment_version: i64,
 }
 
 impl Pod {
@@ -193,6 +210,8 @@ impl Manifest {
                 ..rollout
             }),
             quorum_failure: self.quorum_failure,
+            healthz: self.healthz.clone(),
+            broker_settings: self.broker_settings.clone(),
             has_login: matches!(
                 self.source,
                 Source::Kafka {

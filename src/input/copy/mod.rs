@@ -5,6 +5,7 @@ mod calls;
 mod manifest;
 mod rollout;
 mod search;
+mod settings;
 mod share;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,9 +17,11 @@ use orrery_model::base::time::WallTime;
 
 pub use self::calls::{Call, Tool};
 pub(crate) use self::manifest::Manifest;
-pub use self::manifest::{MANIFEST, Pod, Source, is_manifest};
+pub use self::manifest::{Healthz, MANIFEST, Pod, Source, is_manifest};
 pub use self::rollout::Rollout;
 pub use self::search::Search;
+pub(crate) use self::settings::is_anonymous;
+pub use self::settings::{BrokerSettings, broker_settings};
 pub use self::share::{is_withheld, shared};
 use crate::detect::is_archive_name;
 use crate::keys;
@@ -35,6 +38,10 @@ pub struct Extras {
     pub pods: Option<BTreeMap<String, Pod>>,
     /// The `StatefulSet` of kaas; `None` if it was not read.
     pub rollout: Option<Rollout>,
+    /// What each kaas broker that has answered says about itself.
+    pub healthz: BTreeMap<String, Healthz>,
+    /// `None` if the brokers of Apache Kafka were not asked, or none has answered.
+    pub broker_settings: Option<BrokerSettings>,
     /// The controllers of Apache Kafka; `None` if no table shows them.
     pub quorum: Option<Quorum>,
     /// Why `copy` could not read them.

@@ -7,7 +7,7 @@ use orrery_model::base::pseudonyms::Pseudonyms;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 use super::{Group, Location, OffsetsTopic, Tables, UNNAMED_GROUP};
-use crate::copy::Extras;
+use crate::copy::{Extras, is_anonymous};
 
 /// Replaces the names of one set of tables.
 #[derive(Default)]
@@ -52,6 +52,14 @@ impl Redaction {
 
     fn extras(&mut self, extras: &mut Extras) {
         extras.source = None;
+        let settings = extras
+            .broker_settings
+            .iter_mut()
+            .flatten()
+            .flat_map(|(_, own)| own.values_mut());
+        for value in settings.filter(|value| !is_anonymous(value)) {
+            *value = self.of("value", value);
+        }
         if let Some(quorum) = &mut extras.quorum {
             self.location(&mut quorum.at);
         }

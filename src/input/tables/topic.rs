@@ -52,7 +52,9 @@ pub struct ReplicaRoles {
 impl ReplicaRoles {
     fn parse(fields: &Fields<'_>) -> Self {
         let (mut observers, offline) = (
-            fields.optional_brokers("Observers"),
+            ["Observers", "LiveObservers"]
+                .map(|name| fields.optional_brokers(name))
+                .concat(),
             fields.optional_brokers("Offline"),
         );
         observers.retain(|id| !offline.contains(id));

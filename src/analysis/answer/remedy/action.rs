@@ -26,6 +26,8 @@ pub enum Action {
     ReplacePod,
     /// Deletes that pod, although the finding with this name holds a restart.
     RestartDespite(&'static str),
+    /// Deletes the pod of a controller that sends no heartbeats, although that has left brokers dead or without writes.
+    RestartController,
     /// Rolls the Helm release back under `guard`.
     RollBack,
     /// Undoes the last change of the `StatefulSet` under `guard`.
@@ -71,12 +73,10 @@ impl Action {
         [file, group, broker]: [Option<String>; 3],
         accepts: Vec<String>,
     ) -> Option<Command> {
-        let delete_pod = |broker, own_code: Option<&str>| {
-            let own = own_code.map(|code| format!("code={code}"));
-            BrokerAction::DeletePods(vec![vec![broker]]).guarded(
-                System::Kaas,
-                own.into_iter().chain(accepts.clone()).collect(),
-            )
+        let delete_pod = |broker, own_codes: &[&str]| {
+            let own = own_codes.iter().map(|code| format!("code={code}"));
+            BrokerAction::DeletePods(vec![vec![broker]])
+                .guarded(System::Kaas, own.chain(accepts.clone()).collect())
         };
         Some(match self {
             Self::Nothing | Self::Repair => return None,
@@ -88,8 +88,16 @@ impl Action {
             Self::Pods => Command::ListPods,
             Self::Pod => Command::DescribePod(broker),
             // Another broker that is not back must not keep this one from being replaced.
-            Self::ReplacePod => delete_pod(broker, Some(registry::BROKER_NOT_BACK.name)),
-            Self::RestartDespite(code) => delete_pod(broker, Some(code)),
+            Self::ReplacePod => delete_pod(broker, &[registry::BROKER_NOT_BACK.name]),
+            Self::RestartDespite(code) => delete_pod(broker, &[code]),
+            Self::RestartController => delete_pod(
+                broker,
+                &[
+                    registry::BROKER_NOT_BACK.name,
+                    registry::BROKER_WITHOUT_HEARTBEATS.name,
+                    registry::PARTITION_STOPPED.name,
+                ],
+            ),
             Self::RollBack => BrokerAction::RollBackRelease.guarded(System::Kaas, accepts),
             Self::Undo => BrokerAction::UndoRollout.guarded(System::Kaas, accepts),
             Self::NextBlock => {
@@ -107,7 +115,7 @@ impl Action {
             Self::Reassignments => Command::ListReassignments,
             Self::Topics(filter) => Command::Topics(filter),
             Self::Group(flags) => Command::Group(group, flags),
-            Self::Restart => delete_pod(broker, None),
+            Self::Restart => delete_pod(broker, &[]),
             Self::Reset => Command::reset_to_start(group, None, Vec::new()),
         })
     }

@@ -2,7 +2,8 @@
 
 use orrery_model::base::messages::Message;
 
-use super::{Procedure, steps_of};
+use super::Procedure;
+use super::procedure::steps_for;
 use crate::answer::{Command, ResetTo, Step};
 use crate::keys;
 
@@ -21,6 +22,8 @@ pub struct CauseRemedy {
     pub command: Option<Command>,
     /// The steps that it shares with other problems.
     pub procedure: Procedure,
+    /// The broker that they act on, if the logs name it.
+    pub broker: Option<String>,
     /// The actions after those.
     pub later: Vec<Message>,
     pub is_alternative: bool,
@@ -40,6 +43,7 @@ impl CauseRemedy {
             remarks: Vec::new(),
             command,
             procedure: &[],
+            broker: None,
             later: Vec::new(),
             is_alternative: false,
             is_further: false,
@@ -96,7 +100,11 @@ impl CauseRemedy {
         let mut steps = Vec::from_iter(stop);
         steps.extend(self.preparations.into_iter().map(Step::new));
         steps.push(own.running(self.command));
-        steps.extend(start.into_iter().chain(steps_of(self.procedure)));
+        steps.extend(
+            start
+                .into_iter()
+                .chain(steps_for(self.broker, self.procedure)),
+        );
         steps.extend(self.later.into_iter().map(Step::new));
         if let Some(first) = steps.first_mut() {
             first.0.warnings.splice(..0, warnings);

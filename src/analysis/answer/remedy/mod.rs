@@ -87,6 +87,7 @@ pub enum Remedy<'a> {
     },
     /// Scales kaas to this number of pods.
     Scale(u32, Command),
+    CheckCertificate,
     MakeChanges {
         count: usize,
         command: Command,
@@ -260,6 +261,9 @@ impl Remedy<'_> {
                 Step::new(text)
                     .noting(remarks.into_iter().flatten())
                     .running(command.clone())
+            }
+            Self::CheckCertificate => {
+                run(keys::PLAN_DO_CHECK_CERTIFICATE, Command::CheckCertificate)
             }
             Self::Scale(pods, command) => {
                 Step::new(Message::new(keys::PLAN_DO_SCALE).with("count", *pods))

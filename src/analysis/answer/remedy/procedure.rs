@@ -71,6 +71,7 @@ impl Known<'_> {
             ("group", "$GROUP"),
             ("path", "$FILE"),
             ("home", "$BROKER"),
+            ("coordinator", "$BROKER"),
             ("partition", "$PARTITION"),
             ("high", "$OLD_BLOCK"),
             ("which", "any"),
@@ -161,6 +162,24 @@ impl Known<'_> {
 #[must_use]
 pub fn steps_of(procedure: Procedure) -> Vec<Step> {
     Known::unnamed().steps(procedure)
+}
+
+/// Like [`steps_of`], with the name of the broker if that is known.
+pub(super) fn steps_for(broker: Option<String>, procedure: Procedure) -> Vec<Step> {
+    let mut known = Known::unnamed();
+    for (_, value) in known
+        .arguments
+        .iter_mut()
+        .filter(|(name, _)| *name == "broker")
+    {
+        broker.iter().for_each(|id| value.clone_from(id));
+    }
+    let command = |action: Action| action.command([None, None, broker.clone()], Vec::new());
+    Known {
+        command: Some(&command),
+        ..known
+    }
+    .steps(procedure)
 }
 
 fn repair_file(file: &FileRepair) -> Step {

@@ -93,6 +93,7 @@ pub const ROLL_BACK: Procedure = &[
 /// Restarts the controller of kaas, which can move any group.
 pub const RESTART_CONTROLLER: Procedure = &[
     Say(STEP_STOP_FOR_CONTROLLER),
-    Run(STEP_RESTART_CONTROLLER, Action::Restart),
+    Run(STEP_RESTART_CONTROLLER, Action::RestartController),
     START_CONSUMERS,
+    CHECK_RESULT,
 ];

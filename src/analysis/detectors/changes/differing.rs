@@ -81,7 +81,7 @@ pub fn threatens_backlog(cause: &Cause, tables: [&Tables; 2]) -> bool {
     })
 }
 
-/// Whether the next step would spread the setting.
+/// Whether the next step would spread the setting. This is a guess, for snapshots that lack the brokers' own settings.
 ///
 /// Kafka describes a topic with the defaults of the broker that answers. So a default has changed if most topics show that, or if
 /// `__consumer_offsets` shows it with another topic, because an application's team does not configure that one.

@@ -3,11 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_input::copy::Extras;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
-use crate::answer::{Known, Remedy, System, shared, steps_of};
+use crate::answer::{Known, Remedy, System, shared, steps_of, then};
 use crate::detectors::changes::TableFacts;
 use crate::evidence::LAG_MIN;
 use crate::evidence::changes::deletions::Proof;
@@ -99,7 +100,7 @@ pub fn deleted_records(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
         .deletions
         .unread()
         .filter(|((group, _), ..)| before.groups.contains_key(&**group));
-    unread.map(|((group, topic), proof, partitions)| {
+    unread.map(move |((group, topic), proof, partitions)| {
         let standing = if proof == Proof::Old {
             Standing::Known
         } else {
@@ -110,6 +111,22 @@ pub fn deleted_records(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
         } else {
             keys::WORSE_DELETED_REASON
         };
+        let leaders = BTreeSet::from_iter(
+            partitions
+                .keys()
+                .map(|index| new_leader(facts.extras, topic, *index)),
+        );
+        let leader = leaders
+            .first()
+            .copied()
+            .flatten()
+            .filter(|_| leaders.len() == 1);
+        let cause = leader.map(|id| {
+            then(
+                Message::new(keys::WORSE_DELETED_BY).with("broker", id.to_string()),
+                keys::WORSE_REPLICAS_CUT.into(),
+            )
+        });
         Problem::of(registry::RECORDS_DELETED, standing, key)
             .with("group", &**group)
             .with(
@@ -121,8 +138,23 @@ pub fn deleted_records(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
                 listed_partitions(partitions.keys().map(|index| (&**topic, *index))),
             )
             .headed(keys::WORSE_DELETED)
+            .followed_by(cause)
             .about([Subject::of(Field::Group, group.clone()).with(Field::Topic, topic.clone())])
     })
+}
+
+/// The leader of a partition, if the first snapshot has another.
+fn new_leader(extras: [&Extras; 2], topic: &str, index: u32) -> Option<u32> {
+    let [old, new] = extras.map(|extras| {
+        extras
+            .topics
+            .get(topic)?
+            .partitions
+            .iter()
+            .find(|row| row.index == index)?
+            .leader
+    });
+    new.filter(|_| old.is_some() && old != new)
 }
 
 /// The limit of a pass if a group had a backlog, and the snapshots do not show whether that was deleted.

@@ -10,6 +10,7 @@ mod differing;
 pub mod findings;
 mod flow;
 pub mod halted;
+mod identity;
 mod interruptions;
 mod layout;
 mod logs;
@@ -26,7 +27,7 @@ mod volumes;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use orrery_input::copy::{Extras, Rollout};
+use orrery_input::copy::{BrokerSettings, Extras, Rollout};
 use orrery_input::tables::Tables;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::localize_fields;
@@ -218,6 +219,15 @@ pub struct TableFacts<'a> {
     pub is_guarded: bool,
 }
 impl<'a> TableFacts<'a> {
+    /// The settings of the brokers before the step.
+    pub fn former_settings(&self) -> Option<&'a BrokerSettings> {
+        let [before, _] = self.extras;
+        before
+            .broker_settings
+            .as_ref()
+            .or_else(|| self.earlier?.extras.broker_settings.as_ref())
+    }
+
     pub fn earlier_tables(&self) -> Option<&'a Tables> {
         self.earlier?.tables()
     }

@@ -9,8 +9,8 @@ use orrery_model::base::messages::Message;
 
 use super::flow::Series;
 use super::{
-    Consumption, Regressions, added, brokers, differing, findings, interruptions, layout, logs,
-    replicas, traffic,
+    Consumption, Regressions, added, brokers, differing, findings, identity, interruptions, layout,
+    logs, replicas, traffic,
 };
 use crate::answer::sentence;
 use crate::detectors;
@@ -111,11 +111,15 @@ impl Regressions {
             worse.limits.push(limit);
         }
         worse.problems.extend(logs::lost_topics(facts, ignore));
+        let settings = facts
+            .former_settings()
+            .map(|old| identity::of_kafka(old, new_extras.broker_settings.as_ref(), &last.running));
+        let has_own_word = settings.is_some() && new_extras.broker_settings.is_some();
         let differences = differences::tables::between(facts.whole, facts.extras, &first.brokers);
         let differing = differing::problems(
             differences::with_undone(differences, &facts.interruptions.settings),
             |cause| {
-                differing::is_of_broker(cause, facts.extras)
+                !has_own_word && differing::is_of_broker(cause, facts.extras)
                     || differing::threatens_backlog(cause, facts.judged)
             },
             ignore,
@@ -148,6 +152,7 @@ impl Regressions {
             .chain(of_controllers)
             .chain(replicas)
             .chain(layout::removed_voters(facts.extras))
+            .chain(settings.into_iter().flatten())
             .chain(differing)
             .chain(added::unread_in_tables(facts.judged))
             .chain(added::in_tables(facts.judged))
@@ -209,6 +214,12 @@ impl Regressions {
         let ([old, new], [_, after]) = (facts.extras, facts.whole);
         self.unseen = unseen::all(after, new);
         self.unseen.extend(logs::unseen_deletions(facts));
+        self.unseen.extend(
+            facts
+                .former_settings()
+                .is_none()
+                .then(|| keys::UNSEEN_SETTINGS.into()),
+        );
         if old.quorum.is_some() {
             self.coverage.missing.extend(unseen::controllers(new));
         }

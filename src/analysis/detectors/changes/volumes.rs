@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use orrery_input::copy::Extras;
+use orrery_input::copy::{Extras, Pod};
 use orrery_input::volume::{Content, Volume};
 use orrery_model::base::cast::{u32_of, u64_of};
 use orrery_model::base::duration;
@@ -13,7 +13,7 @@ use orrery_model::base::time::WallTime;
 use super::flow::Series;
 use super::silence::{has_advanced, silent_brokers};
 use super::{
-    Regressions, added, brokers, differing, findings, halted, interruptions, layout, logs,
+    Regressions, added, brokers, differing, findings, halted, identity, interruptions, layout, logs,
 };
 use crate::answer::{Known, Remedy, System, sentence};
 use crate::detectors::changes::{Inputs, change, groups_phrase, not_compared};
@@ -91,8 +91,16 @@ impl Regressions {
         }
 
         worse.check_rollout(inputs.extras, ignore);
-
         let [old_extras, new_extras] = inputs.extras;
+        let has_not_answered =
+            |(id, pod): (&String, &Pod)| pod.ready && !new_extras.healthz.contains_key(id);
+        if new_extras
+            .pods
+            .as_ref()
+            .is_none_or(|pods| pods.iter().any(has_not_answered))
+        {
+            worse.unseen.push(keys::UNSEEN_HEALTHZ.into());
+        }
         let detect = |snapshot| detectors::of_snapshot(snapshot, &mut Ignore::default());
         // `brokers.rs` compares the brokers that are not back.
         let is_of_broker =
@@ -198,6 +206,7 @@ impl Regressions {
                 .headed(keys::WORSE_WENT_BACK)
             })
             .into_iter()
+            .chain(reused_version(inputs.pair))
             .chain(absent)
             .chain(producer_ids)
             .chain(findings::around(findings, silent))
@@ -215,6 +224,7 @@ impl Regressions {
             ))
             .chain(interruptions::down_together(&history.interruptions))
             .chain(unstable_controller(inputs.pair, inputs.extras))
+            .chain(identity::of_kaas(inputs.extras))
             .chain(differing::problems(
                 differences::volumes::between(inputs.pair, inputs.extras),
                 |_| false,
@@ -228,6 +238,25 @@ impl Regressions {
         worse.add_problems(offsets, problems, ignore);
         worse
     }
+}
+
+/// Brokers load only a higher version.
+fn reused_version(volumes: [&Volume; 2]) -> Option<Problem> {
+    let [old, new] = volumes.map(Volume::accepted);
+    let (old, new) = (old?, new?);
+    let [former, version] =
+        [old, new].map(|one| format!("{}/{}", one.controller_epoch, one.assignment_version));
+    let differs = (&old.brokers, &old.partitions, &old.consumer_groups)
+        != (&new.brokers, &new.partitions, &new.consumer_groups);
+    (former == version && differs).then(|| {
+        Problem::of(
+            registry::VERSION_REUSED,
+            Standing::Worse,
+            keys::WORSE_VERSION_REUSED_REASON,
+        )
+        .with("assignment", version)
+        .headed(keys::WORSE_VERSION_REUSED)
+    })
 }
 
 fn reset_producer_ids(broker: &str, [before, after]: [i64; 2]) -> Problem {

@@ -87,11 +87,7 @@ pub fn unlisted(volume: &Volume, view: &View, extras: &Extras) -> (Vec<String>, 
         .filter(|id| view.health(id).is_none() && ordinal(id).is_some())
         .partition(|id| ordinal(id) < highest);
     removed.retain(|id| !extras.is_scaled_away(id));
-    let upgrade = WaitingUpgrade::of(extras);
-    missing.extend(removed.extract_if(.., |id| {
-        upgrade
-            .as_ref()
-            .is_some_and(|upgrade| upgrade.waits_for(id))
-    }));
+    // The StatefulSet still wants these.
+    missing.extend(removed.extract_if(.., |id| extras.rollout.is_some() && !extras.is_leaving(id)));
     (missing, removed)
 }

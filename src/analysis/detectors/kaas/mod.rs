@@ -6,6 +6,7 @@ pub(crate) mod brokers;
 pub(crate) mod counts;
 mod entries;
 mod exposure;
+mod health;
 pub(crate) mod list;
 mod markers;
 mod names;

@@ -127,7 +127,7 @@ pub(super) fn outdated_assignment(view: &View, ahead: Fence) -> Problem {
 }
 
 /// The fence that a broker on the accepted assignment writes.
-fn current_fence(view: &View) -> Fence {
+pub(super) fn current_fence(view: &View) -> Fence {
     let assignment = view.assignment();
     Fence {
         controller_epoch: assignment.controller_epoch,
@@ -135,7 +135,7 @@ fn current_fence(view: &View) -> Fence {
     }
 }
 
-fn format_fence(fence: Fence) -> String {
+pub(super) fn format_fence(fence: Fence) -> String {
     format!("{}/{}", fence.controller_epoch, fence.assignment_version)
 }
 

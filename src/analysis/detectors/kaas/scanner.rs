@@ -6,7 +6,7 @@ use orrery_model::kaas::offsets::Fence;
 use orrery_model::kaas::ownership::View;
 
 use super::list::{Deferred, FindingList, Source};
-use super::{activity, assignment, markers, names, offsets, transactions};
+use super::{activity, assignment, health, markers, names, offsets, transactions};
 use crate::detectors::kaas::counts::GroupCounts;
 use crate::evidence::clock::Clock;
 use crate::evidence::groups::{Group, GroupRef};
@@ -78,6 +78,7 @@ impl Scanner {
             // An outdated file does not show which brokers are listed as dead now.
             if self.ahead.is_none() {
                 found.extend(activity::listed_dead(volume, view, clock, extras));
+                found.extend(health::findings(volume, view, clock, extras));
             }
         }
         found.extend(self.names.findings(volume, source.groups));

@@ -41,6 +41,11 @@ harm-label = { $variant ->
     [unread-folder] Folder not read
     [not-ready] Broker not Ready
     [writes-collapsed] Writes have collapsed
+    [setting-changed] Broker setting changed
+    [settings-unread] Broker does not answer
+    [no-heartbeats] No heartbeats
+    [not-reloading] Old assignment
+    [version-reused] Assignment not loaded
     [listed-dead] Ready, but listed as dead
     [frozen] Broker may be frozen
     [unstored-commits] Commits may not be stored
@@ -128,6 +133,11 @@ harm-repair = { $variant ->
     [unread-folder] Make the folder readable
     [not-ready] Stop the consumers, and then replace the broker's pod
     [writes-collapsed] Check the producers
+    [setting-changed] Put the setting back
+    [settings-unread] Reach the broker
+    [no-heartbeats] Restart the controller
+    [not-reloading] Restart the broker that is behind
+    [version-reused] Make the controller write a higher version
     [listed-dead] Replace the pod that is listed as dead
     [frozen] Check the broker that stores no commits
     [unstored-commits] Make kaas store the commits
@@ -279,6 +289,8 @@ step-variable = ${ $name } is { $name ->
     [REASSIGNMENT] a file with the new replicas, such as {"{"}"version":1,"partitions":[{"{"}"topic":"orders","partition":0,"replicas":[1,2,3]{"}"}]{"}"}
     [NEXT_BLOCK] that multiple, such as 1000000000
     [EDITED] your corrected copy of the file
+    [TLS_HOST] the name under which clients reach the new broker
+    [TLS_PORT] the port of the TLS listener
     [CHART] the chart in the version that is installed, as a folder or an archive
     [COPY] the path of the snapshot
     [EARLIER] the path of the earlier snapshot
@@ -313,6 +325,8 @@ field-label = { $name ->
     [REASSIGNMENT] Reassignment file
     [NEXT_BLOCK] Next producer id block
     [EDITED] Corrected file
+    [TLS_HOST] Name of the new broker
+    [TLS_PORT] TLS port
     [CHART] Helm chart
     [COPY] Path of the snapshot
     [EARLIER] Path of the earlier snapshot
@@ -378,6 +392,10 @@ finding-broker-not-ready = The pod of { $broker } is not Ready, but assignment.j
 finding-broker-not-ready-advice = { step-check-not-ready } { step-stop-exposed } { step-delete-pod } { plan-do-start-consumers } { step-check-result }
 finding-broker-listed-dead = The pod of { $broker } is Ready, but assignment.json has listed the broker as dead for at least { $duration }. It gets no groups and no partitions, and waiting does not change that.
 finding-broker-listed-dead-advice = { step-unless-just-ready } { step-stop-exposed } { step-replace-ready-pod } { plan-do-start-consumers } { step-check-result }
+finding-broker-on-old-assignment = { $broker } still acts on the old assignment { $stamp }, although assignment.json has had controller epoch/version { $assignment } for over a minute.
+finding-broker-on-old-assignment-advice = { step-stop-exposed } { step-replace-ready-pod } { plan-do-start-consumers } { step-check-result }
+finding-broker-without-heartbeats = { $broker } has had no heartbeat from the controller { $coordinator } for { $duration }, so its partitions take no writes.
+finding-broker-without-heartbeats-advice = { step-unless-failover } { step-stop-for-controller } { step-restart-silent-controller } { plan-do-start-consumers } { step-check-result }
 finding-broker-without-recent-commits = No group on { $broker } stored a commit during the last { $duration } of commits on other brokers. Last active: { $items }.
 finding-broker-without-recent-commits-advice =
     .condition = Skip this if the broker's groups are idle.
@@ -612,6 +630,11 @@ step-stop-for-move =
 step-restart-controller =
     .action = Restart the controller, { $broker }.
     .note = Its groups move. This line saves the offsets, and fails if any are lost.
+step-unless-failover = Skip this if the controller stopped less than 30 s before the snapshot.
+step-restart-silent-controller =
+    .warning = If writes to the volume have failed, repair it and let the groups commit again first. Until then, a restart can lose offsets that exist only in memory.
+    .action = Restart the controller, { $coordinator }.
+    .note = Its groups move. This line saves the offsets, and fails if any are lost.
 step-stop-for-controller =
     .action = Stop the consumers of all groups.
     .note = The restart of the controller moves groups, and a move can erase the offsets of a running group.
@@ -776,6 +799,8 @@ verdict-worst = { $problem ->
     [shared-producer-id] Producers that share an id can lose records
     [unread-folder] A folder of the volume could not be read
     [not-ready] A broker is not Ready and has not failed over{ $affected }
+    [no-heartbeats] A broker gets no heartbeats, and refuses writes
+    [not-reloading] A broker has not loaded the present assignment.json
     [listed-dead] A broker is Ready, but stays listed as dead
     [frozen] A broker may be frozen{ $affected }
     [unstored-commits] Commits may not be stored{ $affected }
@@ -1233,6 +1258,8 @@ overview-label = { $variant ->
     [idle] uneven load
     [ignored-assignment] restart is risky
     [old-assignment] restart is risky
+    [no-heartbeats] no writes
+    [not-reloading] restart is risky
     [listed-dead] restart is risky
     [not-ready] not committing
     [no-commits] not committing
@@ -1287,6 +1314,9 @@ plan-do-stop-all =
 step-load-offsets =
     .action = If a group uses assign(), join it once with this command.
     .note = Until a join, kaas gives such consumers no offsets.
+plan-do-check-certificate =
+    .action = If a listener uses TLS, check that each new broker's certificate matches its name.
+    .note = kaas loads its certificate only once. If the name does not match, restart that broker once the certificate is renewed.
 plan-do-start-consumers = If no check has failed, start the consumers again.
 plan-do-restart = Restart { $count ->
     [one] broker { $brokers }.

@@ -41,6 +41,11 @@ harm-label = { $variant ->
     [unread-folder] 未能读取目录
     [not-ready] broker 未就绪
     [writes-collapsed] 写入骤减
+    [setting-changed] broker 设置已更改
+    [settings-unread] broker 没有应答
+    [no-heartbeats] 没有心跳
+    [not-reloading] 旧的分配
+    [version-reused] 分配未被加载
     [listed-dead] 已就绪，但被列为宕机
     [frozen] broker 可能已卡死
     [unstored-commits] 提交可能未保存
@@ -128,6 +133,11 @@ harm-repair = { $variant ->
     [unread-folder] 使该目录可读
     [not-ready] 停止消费者，然后替换该 broker 的 Pod
     [writes-collapsed] 检查生产者
+    [setting-changed] 恢复该设置
+    [settings-unread] 连接该 broker
+    [no-heartbeats] 重启控制器
+    [not-reloading] 重启落后的 broker
+    [version-reused] 让控制器写入更高的版本
     [listed-dead] 替换被列为宕机的 Pod
     [frozen] 检查不再保存提交的 broker
     [unstored-commits] 让 kaas 保存提交
@@ -255,6 +265,8 @@ step-variable = ${ $name } { $name ->
     [REASSIGNMENT] 是列出新副本的文件，例如 {"{"}"version":1,"partitions":[{"{"}"topic":"orders","partition":0,"replicas":[1,2,3]{"}"}]{"}"}
     [NEXT_BLOCK] 是该倍数，例如 1000000000
     [EDITED] 是你修正后的文件副本
+    [TLS_HOST] 是客户端连接新 broker 所用的名称
+    [TLS_PORT] 是 TLS 监听器的端口
     [CHART] 是已安装版本的 chart（目录或压缩包）
     [COPY] 是快照的路径
     [EARLIER] 是更早那份快照的路径
@@ -289,6 +301,8 @@ field-label = { $name ->
     [REASSIGNMENT] 重新分配文件
     [NEXT_BLOCK] 下一个生产者 id 块
     [EDITED] 修正后的文件
+    [TLS_HOST] 新 broker 的名称
+    [TLS_PORT] TLS 端口
     [CHART] Helm chart
     [COPY] 快照路径
     [EARLIER] 更早快照的路径
@@ -360,6 +374,10 @@ finding-broker-not-ready = { $broker } 的 Pod 未就绪，但 assignment.json �
 finding-broker-not-ready-advice = { step-check-not-ready }{ step-stop-exposed }{ step-delete-pod }{ plan-do-start-consumers }{ step-check-result }
 finding-broker-listed-dead = { $broker } 的 Pod 已就绪，但 assignment.json 把它列为宕机已至少 { $duration }。它不会分到消费者组和分区，等待也不会改变这一点。
 finding-broker-listed-dead-advice = { step-unless-just-ready }{ step-stop-exposed }{ step-replace-ready-pod }{ plan-do-start-consumers }{ step-check-result }
+finding-broker-on-old-assignment = { $broker } 仍按旧的分配 { $stamp } 运行，而 assignment.json 的控制器 epoch/版本早在一分钟前就已是 { $assignment }。
+finding-broker-on-old-assignment-advice = { step-stop-exposed }{ step-replace-ready-pod }{ plan-do-start-consumers }{ step-check-result }
+finding-broker-without-heartbeats = { $broker } 已有 { $duration } 没有收到控制器 { $coordinator } 的心跳，因此它的分区无法写入。
+finding-broker-without-heartbeats-advice = { step-unless-failover }{ step-stop-for-controller }{ step-restart-silent-controller }{ plan-do-start-consumers }{ step-check-result }
 finding-broker-without-recent-commits = 在其他 broker 最近 { $duration }的提交期间，{ $broker } 上没有任何组写入提交。最后活跃的组：{ $items }。
 finding-broker-without-recent-commits-advice =
     .condition = 如果该 broker 上的组处于空闲状态，请跳过。
@@ -587,6 +605,11 @@ step-stop-for-move =
 step-restart-controller =
     .action = 重启控制器 { $broker }。
     .note = 它协调的消费者组会迁移。这一行会保存 Offset，若有丢失则失败。
+step-unless-failover = 如果控制器在快照之前不到 30 秒才停止，请跳过。
+step-restart-silent-controller =
+    .warning = 如果写入卷曾经失败，请先修复卷并让消费者组重新提交。在此之前，重启可能丢失只存在于内存中的 offset。
+    .action = 重启控制器 { $coordinator }。
+    .note = 它的消费者组会迁移。这一行会保存 offset，若有丢失则失败。
 step-stop-for-controller =
     .action = 停止所有组的消费者。
     .note = 控制器重启会迁移消费者组，而迁移可能抹掉运行中的组的 Offset。
@@ -745,6 +768,8 @@ verdict-worst = { $problem ->
     [shared-producer-id] 共用 ID 的生产者可能丢失记录
     [unread-folder] 无法读取卷中的某个目录
     [not-ready] 有 broker 未就绪且没有故障转移{ $affected }
+    [no-heartbeats] 有 broker 收不到心跳，拒绝写入
+    [not-reloading] 有 broker 没有加载当前的 assignment.json
     [listed-dead] 有 broker 已就绪，但一直被列为宕机
     [frozen] 有 broker 可能已卡死{ $affected }
     [unstored-commits] 提交可能不会被保存{ $affected }
@@ -1041,6 +1066,8 @@ overview-label = { $variant ->
     [idle] 负载不均
     [ignored-assignment] 重启时有风险
     [old-assignment] 重启时有风险
+    [no-heartbeats] 无法写入
+    [not-reloading] 重启时有风险
     [listed-dead] 重启时有风险
     [not-ready] 最近没有提交
     [no-commits] 最近没有提交
@@ -1092,6 +1119,9 @@ plan-do-stop-all =
 step-load-offsets =
     .action = 如果某个组使用 assign()，用此命令加入它一次。
     .note = 在有成员加入之前，kaas 不会向这类消费者返回 Offset。
+plan-do-check-certificate =
+    .action = 如果有监听器使用 TLS，请检查每个新 broker 的证书是否与其名称匹配。
+    .note = kaas 只加载一次证书。如果名称不匹配，请在证书更新后重启该 broker。
 plan-do-start-consumers = 如果没有检查失败，请重新启动消费者。
 plan-do-restart = { $count ->
     [1] 重启 broker { $brokers }。

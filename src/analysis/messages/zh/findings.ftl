@@ -104,6 +104,11 @@ interrupted = 在 guard 执行步骤期间，有分区离线或拒绝写入，�
 replicas-reduced = 某个分区的副本比第一份快照中少，因此它能承受的 broker 故障更少。
 voters-removed = 控制器仲裁的投票者比第一份快照中少，因此能容忍的故障可能更少。
 writes-collapsed = 大多数分区收到的消息不足该步骤之前的五分之一。可能是配额或被更改的监听器在拒绝写入，也可能是生产者已经结束。
+setting-changed = 某个 broker 的设置值与该步骤之前不同。许多此类更改要到之后，或该 broker 成为 leader 时才造成损害。如果是有意更改，--ignore setting=NAME 可在整个滚动过程中接受它。
+settings-unread = 某个 broker 在该步骤之前报告了设置，之后的快照却没有，尽管它处于同步状态。它公布的地址可能是客户端无法连接的。
+broker-without-heartbeats = broker 在 3 秒内收不到控制器的心跳就会拒绝写入，但仍处于就绪状态并被列为存活。写入 assignment.json 失败之后，控制器可能在没有心跳服务器的情况下继续运行。
+broker-on-old-assignment = 该 broker 按较早的文件路由，因此仍保留已迁走的消费者组和分区，也不会接管新的。
+assignment-version-reused = 两个不同的文件有相同的控制器 epoch 和版本，手工编辑或同时存在两个控制器时会这样。broker 只加载更高的版本，因此仍按第一个文件路由，新主题无法写入。
 partition-stopped = 某个分区此前在前进，现在对所有读取者都停滞不前，而同一主题的其他分区仍在前进。它的 leader 可能拒绝写入或客户端无法连接，也可能只是它的 key 暂时没有消息。
 down-together = 在 guard 监视的步骤中，同时停止的 broker 多于该步骤预期重启的数量。
 restarted-again = 某个 broker 在两份快照之间停止了不止一次。它可能在反复崩溃，因此即使它现在在运行，集群也承受不了再停下一个 broker。

@@ -590,9 +590,9 @@ worse-kafka-broker = Broker { $broker } { $state ->
    *[unsynced] 已不在任何分区的 ISR 中
 }。
 worse-do-pod =
-    .condition = 如果这是重启或缩容所致，请跳过。
+    .condition = 如果重启或缩容可以解释，请跳过。
     .action = 检查该 broker 的 Pod。
-    .note = 如果它一直未就绪，kubectl describe pod 会显示原因。之后再次检查集群。
+    .note = READINESS GATES 为 0/1 时它尚未就绪，kubectl describe pod 会显示原因。然后再次检查集群。
 worse-rollout = StatefulSet 尚未完成滚动更新
 worse-rollout-new = StatefulSet 有一项变更，Kubernetes 尚未开始执行。
 worse-rollout-updating = StatefulSet 已更新 { $total } 个 Pod 中的 { $updated } 个。
@@ -781,6 +781,26 @@ worse-unless-finished = 如果生产者已完成工作，请跳过。
 worse-do-check-producers =
     .action = 在生产者的日志中查找失败或被限流的写入。
     .note = 新的配额（如 producer_byte_rate）可用 kafka-configs --describe 加 --entity-type clients 或 users 查看。
+worse-broker-setting = broker { $items } 的 { $field } 已更改
+worse-broker-setting-reason = 在 broker { $items } 上，{ $field } 从 { $before } 变为 { $after }。
+worse-replicas-cut = 更短的保留时间也会截断该 broker 的其他副本。即使设置已修复，当它成为这些分区的 leader 时，消息仍会丢失。
+worse-deleted-by = broker { $broker } 刚成为 leader，它的默认保留时间可能更短。
+worse-other-settings = 某个 broker 增加或减少了设置，更换版本时会这样：{ $items }。
+worse-image = { $items } 的镜像从 { $before } 变为 { $after }。
+worse-settings-unread = broker { $items } 没有报告它的设置
+worse-settings-unread-reason = 第一份快照有 broker { $items } 的设置，第二份却没有。
+worse-unless-intended = 如果是有意更改，请跳过，并为滚动过程的每一行加上 --ignore setting=NAME。
+worse-do-reset-setting =
+    .warning = 在此之前不要选举 leader。Kafka 自己可能在 300 秒内选举。
+    .action = 把该 broker 的设置改回原值。
+    .note = 如果该值在它的配置文件中，请在 guard 下加 --ignore setting=NAME 重启该 broker。
+worse-do-reach-broker =
+    .warning = 在此之前不要选举 leader。Kafka 自己可能在 300 秒内选举。
+    .action = 检查客户端能否通过 advertised.listeners 中的地址连接该 broker。
+unseen-settings = 未检查：broker 自身的设置。如果能找到 kafka-configs，且登录身份对集群有 DescribeConfigs 权限，kaas-orrery copy 会读取它们。
+worse-version-reused = assignment.json 已更改，但版本相同
+worse-version-reused-reason = 两个文件的控制器 epoch/版本都是 { $assignment }，因此已加载第一个文件的 broker 会忽略第二个。
+unseen-healthz = 未检查：是否每个 broker 都收到心跳。kaas-orrery copy 会从一个 broker 的 Pod 内查询各 broker 的 /healthz。
 worse-halted = 正在运行的消费者已停止在部分分区提交
 worse-halted-reason = { $items } 中有消息在等待，但 { $rest } 未在其中提交，已持续 { $time }。
 worse-halted-leader = 这些分区的 leader 都是 broker { $broker }，而且没有任何组在它担任 leader 的分区中前进。
@@ -1015,6 +1035,6 @@ guard-do-continue =
 guard-command-failed = 命令执行失败
 guard-no-harm-yet = 最后一份快照暂未显示任何情况变差。
 guard-no-copy = 没有集群的新快照，因此其状态未知。
-guard-no-commits = 没有检查：消费者是否正常工作。该步骤之后没有任何组提交。
+guard-no-commits = 没有观察到消息流动，因为该步骤之后没有消费者组提交。消费者运行后请再次检查集群。
 guard-needs-time = 早已停滞的组会被误判为该步骤所致。判断需要 75 秒，请增大 --timeout。
 guard-remainder = { $items } 在没有新记录的分区中留有少量未提交的记录，它们可能属于已中止的事务。

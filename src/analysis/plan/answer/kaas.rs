@@ -13,6 +13,7 @@ use super::damage::Damage;
 use super::{Assessment, Judged, Method};
 use crate::answer::{Answer, Election, Remedy, then};
 use crate::ignore::Field;
+use crate::plan::action::StepKind;
 use crate::plan::classes::Groups;
 use crate::plan::decision::{Outage, has_only_restarts};
 use crate::plan::facts::{Facts, Proposal};
@@ -254,14 +255,29 @@ impl<'a> PlanInputs<'a> {
             true => Remedy::restart(plan, facts, method),
             false => Remedy::change(plan, facts, self.start.has_stateful_set),
         };
+        let adds_broker = facts
+            .step_kinds
+            .iter()
+            .any(|kind| matches!(kind, StepKind::Add));
+        let steps = [step]
+            .into_iter()
+            .chain(adds_broker.then_some(Remedy::CheckCertificate));
         if facts.exposed.is_empty() && self.awaited(plan, facts).next().is_none() {
             let join = (plan.moves > 0).then_some(Remedy::LoadOffsets);
-            return [step].into_iter().chain(join).collect();
+            return steps.chain(join).collect();
         }
         let stop = match is_own {
             true => Remedy::StopAllConsumers,
             false => Remedy::StopConsumers(&facts.exposed),
         };
-        vec![stop, step, Remedy::LoadOffsets, Remedy::StartConsumers]
+        [stop]
+            .into_iter()
+            .chain(steps)
+            .chain([
+                Remedy::LoadOffsets,
+                Remedy::StartConsumers,
+                Remedy::CheckResult,
+            ])
+            .collect()
     }
 }

@@ -141,6 +141,7 @@ impl Run {
         while let Action::Copy {
             after_ms,
             waiting_for,
+            ..
         } = action
         {
             if cluster.is_shown {

@@ -70,6 +70,7 @@ impl Case {
         Self::STILL_REFUSED,
         Self::LONG_WITHOUT_COORDINATOR,
         Self::ASSIGNED_TO_DEAD_BROKER,
+        Self::REJECTED_ASSIGNMENT,
         Self::TOPIC_RECREATED,
         Self::COMMIT_FROM_OUTSIDE,
         Self::ADDED_PARTITION_SKIPPED,
@@ -127,6 +128,24 @@ impl Case {
         remedies: &[&[Action
             .of(keys::COORDINATOR_UNAVAILABLE_ADVICE_ANALYZE, &[])
             .using(Tool::AnalyzeVolume)]],
+    };
+
+    pub const REJECTED_ASSIGNMENT: Self = Self {
+        summary: keys::REJECTED_ASSIGNMENT,
+        effect: keys::EFFECT_REJECTED_ASSIGNMENT,
+        has_outcome: false,
+        heading: Some([
+            keys::REJECTED_ASSIGNMENT_TITLE,
+            keys::REJECTED_ASSIGNMENT_REPAIR,
+        ]),
+        entry: Some("assignment-went-back"),
+        remedies: &[
+            &[],
+            &[Action
+                .of(keys::REJECTED_ASSIGNMENT_ADVICE, &[KAAS])
+                .using(Tool::AnalyzeVolume)],
+        ],
+        ..Self::ASSIGNED_TO_DEAD_BROKER
     };
 
     pub const TOPIC_RECREATED: Self = Self {

@@ -207,8 +207,8 @@ coordinator-unavailable-advice-recompute =
     .note = kaas does not retry a failed update, so the next steps are needed even then.
 coordinator-unavailable-advice-controller =
     .warning = If writes to the volume have failed too, repair it and let the groups commit again first. Until then, a restart can lose offsets that exist only in memory.
-    .action = Look for a pod that logged “heartbeat gRPC server exited”.
-    .note = That pod is the controller, and gets no heartbeats until it has restarted. The next steps are only for that case.
+    .action = Check that the controller has not restarted since it logged “heartbeat gRPC server exited”.
+    .note = It sends no heartbeats until it has restarted. The next steps are only for that case.
 coordinator-unavailable-advice-listed = Check in a new snapshot that every broker is listed as alive.
 
 rebalance-timeout-title = A consumer held up a rebalance

@@ -207,8 +207,8 @@ coordinator-unavailable-advice-recompute =
     .note = kaas 不会重试失败的更新，因此即使恢复了也需要执行接下来的步骤。
 coordinator-unavailable-advice-controller =
     .warning = 如果对卷的写入也失败过，请先修复卷，并让各组再次提交。在此之前，重启可能丢失只存在于内存中的 Offset。
-    .action = 查找日志中出现“heartbeat gRPC server exited”的 Pod。
-    .note = 该 Pod 是控制器，重启之前收不到任何心跳。接下来的步骤只适用于这种情况。
+    .action = 确认控制器在记录“heartbeat gRPC server exited”之后没有重启过。
+    .note = 它在重启之前不会发送心跳。后续步骤只适用于这种情况。
 coordinator-unavailable-advice-listed = 在新的快照中确认每个 broker 都被列为存活。
 
 rebalance-timeout-title = 某个消费者拖延了重平衡

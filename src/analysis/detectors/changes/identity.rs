@@ -1,0 +1,104 @@
+//! Asks whether each broker has come back as the same broker: with the same settings in Kafka, and the same image in kaas.
+
+use std::collections::BTreeSet;
+
+use orrery_input::copy::{BrokerSettings, Extras};
+use orrery_model::base::collect::grouped;
+
+use super::change;
+use crate::evidence::settings::cuts_retention;
+use crate::ignore::Field;
+use crate::problem::{Problem, Standing};
+use crate::wording::listed;
+use crate::{keys, registry};
+
+/// `running` has the brokers that the second snapshot shows in sync. Others are not expected to answer.
+pub fn of_kafka(
+    old: &BrokerSettings,
+    new: Option<&BrokerSettings>,
+    running: &BTreeSet<u32>,
+) -> Vec<Problem> {
+    let (mut changed, mut others, mut unread) = (Vec::new(), BTreeSet::new(), Vec::new());
+    for (id, former) in old
+        .iter()
+        .filter(|(id, own)| !own.is_empty() && running.contains(id))
+    {
+        let Some(own) = new
+            .and_then(|all| all.get(id))
+            .filter(|own| !own.is_empty())
+        else {
+            unread.push(*id);
+            continue;
+        };
+        for (name, value) in own {
+            match former.get(name) {
+                Some(was) => {
+                    changed.extend((was != value).then_some(((name, was, value), id.to_string())))
+                }
+                None => drop(others.insert(name)),
+            }
+        }
+        others.extend(former.keys().filter(|name| !own.contains_key(*name)));
+    }
+    let changed = grouped(changed)
+        .into_iter()
+        .map(|((name, was, value), brokers)| {
+            Problem::of(
+                registry::SETTING_CHANGED,
+                Standing::Worse,
+                keys::WORSE_BROKER_SETTING_REASON,
+            )
+            .with("field", &**name)
+            .with("before", &**was)
+            .with("after", &**value)
+            .with("items", listed(brokers))
+            .headed(keys::WORSE_BROKER_SETTING)
+            .followed_by(cuts_retention(name).then(|| keys::WORSE_REPLICAS_CUT.into()))
+            .named(name)
+            .about_each(Field::Setting, [&**name])
+        });
+    // The tool does not get to the brokers after one that does not answer.
+    let was_asked = |id: &u32| new.is_some_and(|all| all.contains_key(id));
+    if unread.iter().any(was_asked) {
+        unread.retain(was_asked);
+    }
+    let unread = Vec::from_iter(unread.iter().map(u32::to_string));
+    let unread = (!unread.is_empty()).then(|| {
+        Problem::of(
+            registry::SETTINGS_UNREAD,
+            Standing::Unknown,
+            keys::WORSE_SETTINGS_UNREAD_REASON,
+        )
+        .with("items", listed(&unread))
+        .headed(keys::WORSE_SETTINGS_UNREAD)
+        .about_each(Field::Broker, unread.iter().map(String::as_str))
+    });
+    changed
+        .chain(unread)
+        .chain(change(
+            registry::VERSION_CHANGED,
+            keys::WORSE_OTHER_SETTINGS,
+            Some(listed(others)),
+        ))
+        .collect()
+}
+
+pub fn of_kaas([old, new]: [&Extras; 2]) -> impl Iterator<Item = Problem> {
+    let pods = new.pods.iter().flatten().filter_map(|(id, pod)| {
+        let versions = (
+            old.pods.as_ref()?.get(id)?.version.as_ref()?,
+            pod.version.as_ref()?,
+        );
+        (versions.0 != versions.1).then_some((versions, id))
+    });
+    grouped(pods).into_iter().map(|((was, version), ids)| {
+        Problem::of(
+            registry::VERSION_CHANGED,
+            Standing::Changed,
+            keys::WORSE_IMAGE,
+        )
+        .with("items", listed(ids))
+        .with("before", &**was)
+        .with("after", &**version)
+    })
+}
