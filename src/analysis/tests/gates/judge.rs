@@ -64,6 +64,8 @@ pub struct Harm {
     /// The only group that was committing, if its kaas broker froze before its next commit. The volumes
     /// are those of an idle cluster, unless a manifest says when the first was taken.
     last_writer: Option<String>,
+    /// A Kafka job that assigns its own partitions. Once it has stopped, two copies are those of a batch job between its runs.
+    without_members: Option<String>,
     is_harmful: bool,
     /// Whether a kaas broker stores no commits, because the only job that wrote there has finished.
     pub has_idled_broker: bool,
@@ -102,6 +104,7 @@ impl Harm {
                 harm.slower = Some(new.id.clone());
             } else if has_stopped {
                 harm.stopped.insert(new.id.clone());
+                harm.without_members = (fault == Fault::CheckpointsStop).then(|| new.id.clone());
             }
         } else {
             harm.silent =
@@ -119,6 +122,12 @@ impl Harm {
 
     /// For two copies without manifests, in which these offsets are gone or lower.
     pub fn of_pair(&self, set_back: &[Offsets]) -> Expected {
+        if let Some(id) = &self.without_members
+            && self.stopped.len() == 1
+            && set_back.iter().all(Offsets::is_empty)
+        {
+            return Expected::Name([id.clone()].into());
+        }
         if let Some(id) = &self.last_writer {
             let limit = "Not checked: whether brokers are frozen".to_owned();
             return Expected::Name([id.clone(), limit].into());
