@@ -14,6 +14,7 @@ const RUNNING = "repairs/kaas/three-brokers.tar.gz";
 const entriesIn = (text) => text.match(/(?<=--ignore )\S+=\S+/g).map((entry) => `--ignore=${entry}`);
 
 testCases("defaults");
+testCases("flow");
 testCases("judge");
 
 /** The codes that may follow a first line. A line without a verdict can describe a cause, a change or damaged input. */

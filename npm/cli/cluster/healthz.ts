@@ -3,13 +3,13 @@
 const FIELDS = ["heartbeat_age_ms", "controller_epoch", "assignment_version"];
 
 /**
- * Takes pairs of a broker's id and address as its arguments, and prints one line for each on stderr, in the background.
- * The image has bash, but no HTTP client. All pods of a StatefulSet have the same port.
+ * Takes the names of pods as its arguments, and prints one line for each on stderr, in the background.
+ * The image has bash, but no HTTP client. It builds each address as kaas does for the controller's.
  */
 export const ASK_BROKERS = `ask='exec 3<> "/dev/tcp/$1/$2" && printf "GET /healthz HTTP/1.0\\r\\n\\r\\n" >&3 && tail -n 1 <&3'
-while [ $# -gt 0 ]; do
-  printf '\\nkaas-orrery-healthz %s %s\\n' "$1" "$(timeout 1 bash -c "$ask" bash "$2" "\${KAAS_HEALTH_ADDR##*:}" 2> /dev/null)" >&2 &
-  shift 2
+[ -z "$KAAS_HEADLESS_SVC" ] || for pod; do
+  host=$pod.$KAAS_HEADLESS_SVC.$KAAS_NAMESPACE.svc.cluster.local
+  printf '\\nkaas-orrery-healthz %s %s\\n' "kaas-\${pod##*-}" "$(timeout 1 bash -c "$ask" bash "$host" "\${KAAS_HEALTH_ADDR##*:}" 2> /dev/null)" >&2 &
 done`;
 
 /** By broker id, for those that have answered. */

@@ -52,22 +52,11 @@ export function kaasReader(flags: KaasFlags, limits: Limits): ClusterReader {
       return ended;
     };
     const outputOf = (...args: string[]) => kubectl(...args).then(() => readFile(file, "utf8"));
-    const { name, pods, addresses, rollout } = await readWorkload(outputOf, release);
+    const { name, pods, rollout } = await readWorkload(outputOf, release);
     // By itself, kubectl may choose a pod that is terminating.
-    const ready = Object.keys(pods).find((id) => pods[id].ready);
-    const pod = ready ? ready.replace("kaas", name) : `sts/${name}`;
-    const ended = await kubectl(
-      "exec",
-      pod,
-      "-c",
-      "broker",
-      "--",
-      "sh",
-      "-c",
-      SCRIPT,
-      "sh",
-      ...Object.entries(addresses).flat(),
-    );
+    const ready = Object.keys(pods).flatMap((id) => (pods[id].ready ? id.replace("kaas", name) : []));
+    const pod = ready[0] ?? `sts/${name}`;
+    const ended = await kubectl("exec", pod, "-c", "broker", "--", "sh", "-c", SCRIPT, "sh", ...ready);
     const [, status, start, end, podNamespace, stateDirectory] = REPORT.exec(ended.stderr) ?? [];
     if (stateDirectory === undefined) throw new ProgramError("copy-cut", { name: "kubectl" }, ended.stderr);
     const [startedAt, endedAt] = [start, end].map((seconds) => new Date(Number(seconds) * 1000));

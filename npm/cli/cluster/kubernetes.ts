@@ -10,8 +10,7 @@ export interface Workload {
   name: string;
   /** By broker id. */
   pods: Record<string, Pod>;
-  /** The IP address of each Ready pod, by broker id. */
-  addresses: Record<string, string>;
+
   /** Undefined if the StatefulSet could not be read. */
   rollout?: Rollout;
 }
@@ -25,7 +24,6 @@ const POD_FIELDS = {
   ready: '{.status.conditions[?(@.type=="Ready")].status}',
   deletedAt: "{.metadata.deletionTimestamp}",
   release: RELEASE,
-  address: "{.status.podIP}",
   image: '{.spec.containers[?(@.name=="broker")].image}',
 };
 const STATEFUL_SET_FIELDS = {
@@ -54,15 +52,17 @@ export async function readWorkload(kubectl: Kubectl, release: string): Promise<W
   });
   const name = statefulSetOf(release, [...sets, ...allPods.map((pod) => ({ ...pod, name: pod.owner }))]);
   const pods: Record<string, Pod> = {};
-  const addresses: Record<string, string> = {};
-  for (const { ordinal, instance, ready, deletedAt, address, image } of allPods.filter(({ owner }) => owner === name)) {
-    const id = `kaas-${ordinal}`;
+
+  for (const { ordinal, instance, ready, deletedAt, image } of allPods.filter(({ owner }) => owner === name)) {
     // The rest of the image names a registry.
-    pods[id] = { ready: ready === "True" && deletedAt === "", instance, version: /[:@]([^/:@]+)$/.exec(image)?.[1] };
-    if (pods[id].ready && address) addresses[id] = address;
+    pods[`kaas-${ordinal}`] = {
+      ready: ready === "True" && deletedAt === "",
+      instance,
+      version: /[:@]([^/:@]+)$/.exec(image)?.[1],
+    };
   }
   const set = sets.find((set) => set.name === name);
-  return { name, pods, addresses, rollout: set && rolloutOf(set) };
+  return { name, pods, rollout: set && rolloutOf(set) };
 }
 
 /** The fields of each broker object of this kind. Kubernetes omits a count of 0, so such a field is empty. */

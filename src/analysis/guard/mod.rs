@@ -345,7 +345,7 @@ impl Guard {
             waiting_for: awaited.progress(),
             reads_settings: !matches!(
                 awaited,
-                Awaited::Step | Awaited::Restart | Awaited::Brokers(_) | Awaited::Copy
+                Awaited::Step | Awaited::Restart | Awaited::Brokers(_)
             ),
         }
     }

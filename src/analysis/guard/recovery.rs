@@ -109,7 +109,14 @@ impl Recovery {
             return None;
         }
         if let Some(problem) = open_problems(seen).next() {
-            return Some(Awaited::Recovery(problem.message.clone()));
+            // The brokers are asked for their settings only once they are back.
+            let is_unasked = problem.kind == registry::SETTINGS_UNREAD
+                && seen.copy.extras.broker_settings.is_none();
+            return Some(if is_unasked {
+                Awaited::Stability
+            } else {
+                Awaited::Recovery(problem.message.clone())
+            });
         }
         let harmed = seen.evidence.harmed_groups();
         let mut groups =

@@ -13,7 +13,7 @@ use crate::detectors::changes::{Regressions, is_routine};
 use crate::ignore::{self, Ignore, NAMES_SHOWN, by_partition};
 use crate::keys;
 use crate::problem::{Detail, Problem, Standing, worst_problem};
-use crate::registry::Stage;
+use crate::registry::{self, Stage};
 use crate::verdict::listing;
 use crate::wording::listed;
 
@@ -24,11 +24,17 @@ const CHANGES_SHOWN: usize = 5;
 pub fn answer(worse: &Regressions, ignore: &Ignore, describe: impl FnOnce() -> Answer) -> Answer {
     let mut gaps = worse.coverage.missing.iter().cloned();
     let mut answer = Answer::new(Tone::Warning, keys::WORSE_UNKNOWN);
+    // A broker that does not answer makes other tools fail too.
+    let cause_of_gaps = worse
+        .open()
+        .find(|one| one.kind == registry::SETTINGS_UNREAD);
     if let Some(problem) = harms::most_urgent(worse) {
         answer = of_harm(worse, problem, describe);
-    } else if let Some(gap) = gaps.next() {
+    } else if cause_of_gaps.is_none()
+        && let Some(gap) = gaps.next()
+    {
         answer.reason = Some(gap);
-    } else if let Some(problem) = worse.with(Standing::Unknown).next() {
+    } else if let Some(problem) = cause_of_gaps.or(worse.with(Standing::Unknown).next()) {
         answer = of_problem(worse, problem);
         answer.harms = harms::suspected(worse);
         answer.harms.iter_mut().for_each(|harm| harm.steps.clear());

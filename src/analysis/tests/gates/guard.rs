@@ -276,7 +276,7 @@ fn a_guard_says_what_it_could_not_see() {
         };
         let mut idle = Run::start(cluster, random, Vec::new());
         idle.finish(cluster, random, &mut Cluster::wait);
-        check(idle, 0, "No group committed after the step");
+        check(idle, 0, "No flow of records was seen");
 
         let mut failed = Run::start(cluster, random, Vec::new());
         failed.guard.step_ended(false, cluster.now());

@@ -26,6 +26,8 @@ struct Run {
     #[serde(flatten)]
     options: Options,
     exit_code: u8,
+    /// What a replay must give, where the recorded release knew less.
+    replayed_exit_code: Option<u8>,
     step_ran: bool,
     /// The groups that were seen harmed without the product.
     harmed: BTreeSet<String>,
@@ -185,7 +187,10 @@ fn real_runs_get_their_verdict_and_the_restore_that_worked() {
         );
         assert_eq!(
             (outcome.exit_code, step_ran),
-            (run.exit_code, run.step_ran),
+            (
+                run.replayed_exit_code.unwrap_or(run.exit_code),
+                run.step_ran
+            ),
             "{label}"
         );
         if run.archive.contains("restart") {
