@@ -2616,6 +2616,8 @@ export type FindingCode =
   | "assignment-ignored"
   | "assignment-went-back"
   | "broker-listed-dead"
+  | "broker-on-old-assignment"
+  | "broker-without-heartbeats"
   | "broker-not-ready"
   | "groups-stopped-committing"
   | "assignment-leftover"

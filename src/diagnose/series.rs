@@ -40,7 +40,8 @@ pub(crate) fn by_cluster<T>(all: &[T], snapshot: impl Fn(&T) -> Snapshot<'_>) ->
 fn are_of_one_series(one: Snapshot<'_>, other: Snapshot<'_>) -> bool {
     let is_ordered = || one.is_older_than(other) || other.is_older_than(one);
     let are_alike = one.extras.source.is_some() == other.extras.source.is_some();
-    one.require_same_cluster(other).is_ok() && (one.volume().is_none() || are_alike && is_ordered())
+    one.require_same_cluster(other).is_ok()
+        && (one.volume().is_none() || are_alike && is_ordered() && !one.seems_unrelated_to(other))
 }
 
 /// One answer for each comparison with a harm. Each snapshot comes with its path.

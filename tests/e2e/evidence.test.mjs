@@ -58,11 +58,11 @@ test("a second pasted table completes the first, or says that it replaces it", a
     .waitFor();
 });
 
-test("volumes of two clusters show no loss", async (t) => {
+test("the answer asks whether unrelated volumes are of one cluster", async (t) => {
   const page = await openPage(t);
   await drop(page, [path("gates/before.tar.gz"), join(tests, "snapshots/healthy.tar")]);
   await page
-    .getByText(/seem to be from two clusters/)
+    .getByText(/are not from two clusters/)
     .first()
     .waitFor();
 });

@@ -153,7 +153,7 @@ test("the verdict comes first in both languages, and unknown time is not shown a
   );
   assert.deepEqual(
     numbered(restart(1, path).stdout).map((step) => step.split(" ", 3).join(" ")),
-    ["Stop the consumers", "Restart the brokers", "If a group", "If no check"],
+    ["Stop the consumers", "Restart the brokers", "If a group", "If no check", "Check again after"],
   );
   const chinese = restart(1, path, "--lang", "zh").stdout;
   assert.match(chinese, /^先停止消费者。若消费者保持运行，全部 6 个消费者组都可能丢失/);

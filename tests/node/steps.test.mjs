@@ -260,7 +260,7 @@ test("a plan guards each pod by its real name, and hides it under redaction", as
   const name = HOSTILE.slice(1);
   const source = { system: "kaas", release: name, namespace: name, context: null, stateDirectory: "/cluster" };
   const files = [manifest(source), ...(await orrery.readVolume(join(CASES, "volume-before.tar.gz")))];
-  const { stdout, cwd } = run(commands(orrery.plan(files, { restart: "all" })).at(-2));
+  const { stdout, cwd } = run(commands(orrery.plan(files, { restart: "all" })).at(-3));
   assert.equal(stdout, [2, 1, 0].map((id) => `${name}-kaas-${id}\n`).join(""));
   assert.deepEqual(read(cwd, "arguments").split("\n").slice(0, 7), [
     "guard",

@@ -62,7 +62,7 @@ test("while analyze says to wait, a plan has no restart unless its entries are g
     assert.equal(run(1, `plan ${copy} --restart all --fail-on no-go ${entries(held)}`).status, 1);
   }
   const { stdout } = run(1, "plan ../../snapshots/mid-rollout.tar --restart all");
-  assert.match(stdout, /^Hold the restart.*\n {2}First: .*\n.*transaction/);
+  assert.match(stdout, /^Hold the restart.*\n {2}First: [\s\S]*Wait for the transaction/);
   assert.doesNotMatch(stdout, /guard/);
 });
 
@@ -92,9 +92,9 @@ test("new topic ids at another address are another cluster", () => {
   assert.match(run(2, `diff new-disk/before ${other}`).stderr, /another cluster/);
 });
 
-test("fewer writes and the checks of a single broker pass, and a jump does not", () => {
+test("the checks of a single broker pass, and neither collapsed writes nor a jump do", () => {
   for (const [name, ending, code, exitCode] of [
-    ["writes-stop", ".tar.gz", "writes-stopped", 0],
+    ["writes-stop", ".tar.gz", "writes-collapsed", 2],
     ["backlog", "", "backlog-vanished", 2],
   ]) {
     const [earlier, before, after] = ["earlier", "before", "after"].map((copy) => `${name}/${copy}${ending}`);

@@ -65,7 +65,7 @@ test("consumers that left before the step do not stop it, also with --redact", (
   const tables = { e: table(0, [50000]), b: table(1, [55000], "- - -"), a: table(4, [55000], "- - -") };
   for (const [name, text] of Object.entries(tables)) writeFileSync(join(cwd, name), text);
   const run = (exit, ...args) => cli(exit, ["diff", "b", "a", ...args], { cwd });
-  assert.equal(run(1, "--fail-on=worse").status, 1);
+  assert.match(run(0, "--fail-on=worse").stdout, /Changed: .*"ledger" consumed 0 records/);
   const { status, stdout } = run(0, "--fail-on=worse", "--earlier=e", "--redact", "--all");
   assert.equal(status, 0, stdout);
   assert.doesNotMatch(stdout, /ledger|payments/);

@@ -41,7 +41,7 @@ const REQUEST_MS = { first: 30_000, least: 5000 };
 const CALL_FACTOR = 4;
 /** The topics wait for the groups at least this long, or twice as long as a whole copy takes. */
 const PATIENCE_MS = 10_000;
-/** Without a quorum, kafka-groups waits six minutes for the brokers that are down. It gets this long once the loss is known. */
+/** kafka-groups waits six minutes for a broker that it cannot reach. It gets this long once another tool has shown an outage. */
 const GRACE_MS = 10_000;
 const LOG_STARTS_GRACE_MS = 2000;
 
@@ -77,10 +77,13 @@ export function kafkaReader(
     const cutOff = new AbortController();
     // A request to a broker that has just stopped runs into its limit.
     const requestMs = Math.min(expectedMs, REQUEST_MS.first);
-    const read = (table: Table) => {
+    const endSoon = () => setTimeout(() => cutOff.abort(), GRACE_MS).unref();
+    const read = async (table: Table) => {
       const limit = table.call.startsWith("kafka-consumer-groups") ? ["--timeout", String(requestMs)] : [];
       const own = table === GROUP_TYPES ? scripts.limited({ cutOff: cutOff.signal }) : scripts;
-      return readTable(table, own, [...connection, ...limit], scratch);
+      const reading = await readTable(table, own, [...connection, ...limit], scratch);
+      if (table === OFFSETS && reading.error) endSoon();
+      return reading;
     };
     // A broker's pod has little memory to spare.
     const each = isLocal ? sideBySide : inTurn;
@@ -99,7 +102,7 @@ export function kafkaReader(
         () => withTopics(readGroups(), () => read(TOPICS), patienceMs),
         async () => {
           const reading = await readQuorum(scripts, scratch);
-          if (reading.failure === "unanswered") setTimeout(() => cutOff.abort(), GRACE_MS).unref();
+          if (reading.failure === "unanswered") endSoon();
           return reading;
         },
       ]) as Promise<[Reading[], QuorumReading]>;

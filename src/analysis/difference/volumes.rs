@@ -90,6 +90,7 @@ impl ComparedVolumes {
                 asks_for_times: request.asks_for_times,
             },
         );
+        worse.seem_unrelated = evidence.before.seems_unrelated_to(evidence.after);
         let redaction = request.is_redacted.then(|| {
             Rc::new(Redaction::of(&Vec::from_iter(
                 volumes.into_iter().chain(earlier.map(|(volume, _)| volume)),

@@ -48,23 +48,6 @@ pub fn group_ids(volume: &Volume) -> Vec<&str> {
     groups.map(|group| group.resolve(volume).id).collect()
 }
 
-/// Whether both volumes have groups and topics, but none in common.
-fn are_unrelated(volumes: [&Volume; 2]) -> bool {
-    let groups = volumes.map(|volume| BTreeSet::from_iter(group_ids(volume)));
-    let topics = volumes.map(|volume| {
-        BTreeSet::from_iter(
-            volume
-                .accepted()
-                .iter()
-                .flat_map(|one| &one.partitions)
-                .map(|row| &*row.topic),
-        )
-    });
-    [groups, topics]
-        .iter()
-        .all(|[own, other]| !own.is_empty() && !other.is_empty() && own.is_disjoint(other))
-}
-
 /// How often each broker occurs.
 pub(crate) fn tally(brokers: impl Iterator<Item = u32>) -> BTreeMap<u32, u32> {
     let mut counts = BTreeMap::new();
@@ -148,19 +131,41 @@ impl<'a> Snapshot<'a> {
     /// Something shows that the other is of another cluster.
     pub fn require_same_cluster(self, other: Self) -> Result<(), Message> {
         self.extras.require_same_release(other.extras)?;
-        let have_manifests = self.extras.source.is_some() && other.extras.source.is_some();
+
         match [self.contents, other.contents] {
             [Contents::Kafka(own), Contents::Kafka(theirs)] => {
                 require_same_cluster([own, theirs], [self.extras, other.extras])
             }
-            [Contents::Kaas(own), Contents::Kaas(theirs)]
-                if !have_manifests && are_unrelated([own, theirs]) =>
-            {
-                Err(keys::VOLUMES_UNRELATED.into())
-            }
             [Contents::Kaas(_), Contents::Kaas(_)] => Ok(()),
             _ => Err(keys::TABLES_OTHER_CLUSTER.into()),
         }
+    }
+
+    /// Whether both are volumes with groups and topics, but have none in common, and no manifests show that they are of one cluster.
+    pub fn seems_unrelated_to(self, other: Self) -> bool {
+        let have_manifests = self.extras.source.is_some() && other.extras.source.is_some();
+        let Some(volumes) = self
+            .volume()
+            .zip(other.volume())
+            .filter(|_| !have_manifests)
+            .map(<[_; 2]>::from)
+        else {
+            return false;
+        };
+        let topics = |volume: &'a Volume| {
+            BTreeSet::from_iter(
+                volume
+                    .accepted()
+                    .iter()
+                    .flat_map(|one| &one.partitions)
+                    .map(|row| &*row.topic),
+            )
+        };
+        let are_apart = |[own, other]: [BTreeSet<&str>; 2]| {
+            !own.is_empty() && !other.is_empty() && own.is_disjoint(&other)
+        };
+        are_apart(volumes.map(topics))
+            && are_apart(volumes.map(|volume| BTreeSet::from_iter(group_ids(volume))))
     }
 
     /// Whether it describes the topics, the controllers or the groups of Kafka, and the other does not.

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use orrery_input::tables::Group;
 use orrery_model::kaas::offsets::OffsetsFile;
 
 use super::{Contents, Snapshot};
@@ -10,6 +11,7 @@ use super::{Contents, Snapshot};
 pub struct Positions<'c> {
     pub topics: BTreeMap<&'c str, BTreeMap<u32, Position>>,
     time_ms: Option<i64>,
+    contents: Option<Contents<'c>>,
 }
 
 #[derive(Default)]
@@ -28,7 +30,10 @@ impl<'c> Positions<'c> {
             time,
         }: Snapshot<'c>,
     ) -> Self {
-        let mut all = Self::default();
+        let mut all = Self {
+            contents: Some(contents),
+            ..Self::default()
+        };
         match contents {
             Contents::Kafka(tables) => {
                 all.time_ms = tables
@@ -84,6 +89,38 @@ impl<'c> Positions<'c> {
             .and_then(|own| own.get_mut(&index))
         {
             position.leader = leader();
+        }
+    }
+
+    /// The groups that have an offset in a partition that `is_wanted`.
+    pub fn readers(&self, is_wanted: impl Fn(&str, u32) -> bool) -> Vec<String> {
+        match self.contents {
+            Some(Contents::Kafka(tables)) => {
+                let reads = |group: &Group| {
+                    group
+                        .offsets
+                        .iter()
+                        .flat_map(|row| &row.partition)
+                        .any(|(topic, index)| is_wanted(topic, *index))
+                };
+                tables
+                    .groups
+                    .iter()
+                    .filter(|(_, group)| reads(group))
+                    .map(|(id, _)| id.clone())
+                    .collect()
+            }
+            Some(Contents::Kaas(volume)) => {
+                let reads = |file: &OffsetsFile| {
+                    committed(file).any(|(topic, index, _)| is_wanted(topic, index))
+                };
+                let files = volume
+                    .groups
+                    .iter()
+                    .filter(|file| file.content.loaded().is_some_and(reads));
+                files.map(|file| file.group_id.clone()).collect()
+            }
+            None => Vec::new(),
         }
     }
 

@@ -69,6 +69,13 @@ impl Guard {
                 );
             }
             Ending::Settled(start, exit, limits) => {
+                // No repair undoes what is past, so only its acceptance passes a second check.
+                if verdict.status != GateStatus::Passed
+                    && has_succeeded
+                    && evidence.losses.is_empty()
+                {
+                    answer.advise(&Remedy::CheckStep(evidence.system()));
+                }
                 check_again.inspect(|remedy| answer.advise(remedy));
                 self.advise_settled(
                     &mut answer,

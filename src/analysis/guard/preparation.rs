@@ -141,7 +141,7 @@ impl Preparation {
 /// | A voter with a new disk, or a group with members that has committed nothing for 75 s | Not at all |
 /// | Partitions that stand still | 30 s |
 /// | A damaged file | For one commit, which can rewrite it |
-/// | A kaas broker that is not back | Until it has been down for 75 s. A pod starts within seconds |
+/// | A kaas broker that is not back, or has no heartbeats | Until that has lasted 75 s. A pod starts within seconds |
 /// | Any other outage, such as a replica that catches up | Until the timeout |
 /// | Anything else | 75 s without an outage, which is longer than a rebalance takes |
 fn patience(copy: &ClusterCopy, blocking: &Regressions) -> Vec<(Subject, u64)> {
@@ -153,6 +153,14 @@ fn patience(copy: &ClusterCopy, blocking: &Regressions) -> Vec<(Subject, u64)> {
                 copy.volume().map_or(0, |_| COMMIT_MS)
             }
             (Detail::Halted, _) => 0,
+            (_, Some(id)) if problem.kind == registry::BROKER_WITHOUT_HEARTBEATS => {
+                let age_ms = copy
+                    .extras
+                    .healthz
+                    .get(id)
+                    .and_then(|health| health.heartbeat_age_ms);
+                COMMIT_MS_MAX.saturating_sub(age_ms.unwrap_or(0))
+            }
             _ if problem.kind == registry::PARTITION_STOPPED => STOP_MS,
             (
                 Detail::KaasBroker {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use orrery_input::copy::Extras;
+use orrery_input::copy::{Extras, Tool};
 use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 
@@ -174,7 +174,8 @@ impl Record {
             self.marks[0] = Some(aged);
         }
         let regressions = self.record_losses(Some(earlier), [before, copy])?;
-        if regressions.open().any(|problem| problem.kind.is_outage()) {
+        let has_outage = regressions.open().any(|problem| problem.kind.is_outage());
+        if has_outage {
             self.marks = Default::default();
         } else if copy.is_whole() {
             self.marks[1].get_or_insert_with(|| copy.clone());
@@ -233,6 +234,12 @@ impl Record {
             restarted.extend(old.restarted_by(&new).map(u32::to_string));
         }
         restarted.extend(before.extras.changed_pods(&copy.extras));
+        let has_failed = copy
+            .extras
+            .calls
+            .iter()
+            .any(|call| call.tool == Tool::Groups && !call.is_answered);
+        interruptions.add_listing(has_failed, has_outage);
         self.exposure.record(copy, interruptions);
         Ok(regressions)
     }

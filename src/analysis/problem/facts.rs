@@ -149,6 +149,7 @@ impl Facts {
         let all = [
             ("broker", self.broker.as_deref()),
             ("home", self.home.as_deref()),
+            ("coordinator", self.coordinator.as_deref()),
             ("which", self.marker.map(<&str>::from)),
             ("partition", partition.as_deref()),
         ];
@@ -158,7 +159,7 @@ impl Facts {
 }
 
 impl Problem {
-    /// A snapshot is cheap, because the names are shared.
+    /// A clone is cheap, because the names are shared.
     pub(crate) fn facts(&self) -> Facts {
         self.facts.as_deref().cloned().unwrap_or_default()
     }

@@ -22,6 +22,7 @@ use super::{change, places};
 use crate::evidence::LAG_MIN;
 use crate::evidence::positions::{Position, Positions};
 use crate::problem::{Problem, Standing};
+use crate::verdict::listing;
 use crate::wording::{listed, listed_partitions};
 use crate::{keys, registry};
 
@@ -78,6 +79,10 @@ impl Series<'_> {
         let problem =
             |((standing, leader), partitions): ((_, Option<String>), BTreeSet<(Arc<str>, u32)>)| {
                 let names = partitions.iter().map(|(topic, index)| (&**topic, *index));
+                let stopped = BTreeSet::from_iter(names.clone());
+                let readers = self
+                    .after
+                    .readers(|topic, index| stopped.contains(&(topic, index)));
                 let problem = Problem::of(
                     registry::PARTITION_STOPPED,
                     standing,
@@ -92,6 +97,7 @@ impl Series<'_> {
                         .headed(keys::WORSE_LEADER_STANDSTILL),
                     None => problem.headed(keys::WORSE_STANDSTILL),
                 }
+                .followed_by(listing(keys::VERDICT_AFFECTED_GROUPS, &readers))
                 .about(places(&partitions))
             };
         gravest.into_iter().flatten().map(problem).collect()

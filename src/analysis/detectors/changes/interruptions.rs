@@ -66,6 +66,27 @@ pub fn problems(
                 .headed(keys::WORSE_RESTARTED)
                 .named(id)
         });
+    let has_proof =
+        !interruptions.deposed.is_empty() || interruptions.stops.values().any(|count| *count > 1);
+    let relapsed = interruptions
+        .unexplained_relapses()
+        .filter(|_| !has_proof)
+        .map(|count| {
+            let ids = listed(&interruptions.restarted);
+            let problem = Problem::of(
+                registry::RESTARTED_AGAIN,
+                Standing::Unknown,
+                keys::WORSE_RELAPSED_REASON,
+            );
+            problem
+                .with("items", ids)
+                .with("count", u64_of(count))
+                .headed(keys::WORSE_RELAPSED)
+                .about_each(
+                    Field::Broker,
+                    interruptions.restarted.iter().map(String::as_str),
+                )
+        });
     let mut ended = BTreeMap::<_, BTreeSet<_>>::new();
     for one in &last.partitions {
         let place = (one.topic.clone(), one.row.index);
@@ -89,6 +110,7 @@ pub fn problems(
         .chain(quorum)
         .chain(restarted_again(interruptions.stops.clone(), System::Kafka))
         .chain(deposed)
+        .chain(relapsed)
         .chain(down_together(&interruptions))
         .chain(unstable_controller(
             interruptions.controller_changes.into(),

@@ -76,6 +76,8 @@ pub struct Regressions {
     pub followers: Vec<u32>,
     /// Whether the snapshots are too close to show a group that has stopped.
     pub is_too_early: bool,
+    /// Whether they may be of two clusters, which would explain every loss.
+    pub seem_unrelated: bool,
 }
 
 /// A problem as the JSON result lists it.

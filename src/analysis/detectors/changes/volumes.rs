@@ -248,7 +248,8 @@ fn reused_version(volumes: [&Volume; 2]) -> Option<Problem> {
         [old, new].map(|one| format!("{}/{}", one.controller_epoch, one.assignment_version));
     let differs = (&old.brokers, &old.partitions, &old.consumer_groups)
         != (&new.brokers, &new.partitions, &new.consumer_groups);
-    (former == version && differs).then(|| {
+    let is_of_cluster = volumes.iter().all(|volume| volume.has_all_groups());
+    (former == version && differs && is_of_cluster).then(|| {
         Problem::of(
             registry::VERSION_REUSED,
             Standing::Worse,

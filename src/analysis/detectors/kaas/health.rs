@@ -12,7 +12,6 @@ use super::offsets::{current_fence, format_fence};
 use crate::evidence::clock::Clock;
 use crate::problem::Problem;
 use crate::registry::{BROKER_ON_OLD_ASSIGNMENT, BROKER_WITHOUT_HEARTBEATS};
-use crate::wording::age;
 
 /// A broker refuses writes after 3 s without a heartbeat. A shorter gap than this is usual while the controller changes.
 const HEARTBEAT_MS_MAX: u64 = 10_000;
@@ -28,14 +27,14 @@ pub(super) fn findings(
     let Some(Content::Loaded(file)) = &volume.assignment else {
         return Vec::new();
     };
-    let cut_off = extras.healthz.iter().filter_map(|(id, health)| {
-        let age_ms = health
-            .heartbeat_age_ms
-            .filter(|ms| *ms > HEARTBEAT_MS_MAX)?;
-        let finding =
-            broker_finding(file, BROKER_WITHOUT_HEARTBEATS, id).with("duration", age(age_ms));
-        Some(finding.with_coordinator(Some(&view.assignment().controller)))
-    });
+    let cut_off = extras
+        .healthz
+        .iter()
+        .filter(|(_, health)| health.heartbeat_age_ms > Some(HEARTBEAT_MS_MAX))
+        .map(|(id, _)| {
+            broker_finding(file, BROKER_WITHOUT_HEARTBEATS, id)
+                .with_coordinator(Some(&view.assignment().controller))
+        });
     let current = current_fence(view);
     let behind = loaded_assignments(volume, view, clock, extras)
         .into_iter()

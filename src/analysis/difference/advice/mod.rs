@@ -74,6 +74,15 @@ pub fn answer(
     };
     let changes = worse::changes(incident.worse.with(Standing::Changed).filter(is_shown));
     answer.limits.splice(..0, doubts.into_iter().chain(changes));
+    if incident.worse.seem_unrelated {
+        answer.reason = Some(
+            answer
+                .unlisted_reason()
+                .cloned()
+                .into_iter()
+                .fold(keys::VOLUMES_UNRELATED.into(), then),
+        );
+    }
     request.ignore.noted(answer)
 }
 

@@ -24,6 +24,9 @@ pub struct Interruptions {
     controller: Option<u32>,
     /// The Kafka brokers that have got their partitions back, and have then lost them all again.
     pub deposed: BTreeSet<u32>,
+    /// How often the groups could not be read, after a restarted broker had been back.
+    relapses: usize,
+    is_back: bool,
     /// The Kafka brokers that have got their partitions back.
     regained: BTreeSet<u32>,
     /// Those that led none of their partitions in the last snapshot.
@@ -98,6 +101,17 @@ impl Interruptions {
         self.regained.extend(regained);
         self.idle = &preferred - &leading;
         self.deposed.extend(self.idle.intersection(&self.regained));
+    }
+
+    /// A broker that is killed is in sync again within seconds, but makes the listing of groups fail meanwhile.
+    pub fn add_listing(&mut self, has_failed: bool, has_outage: bool) {
+        self.relapses += usize::from(self.is_back && has_failed);
+        self.is_back = !has_failed && !has_outage && !self.restarted.is_empty();
+    }
+
+    /// How often that has happened, if the restarts and one mishap of the tool do not explain it.
+    pub fn unexplained_relapses(&self) -> Option<usize> {
+        Some(self.relapses).filter(|count| *count > self.restarted.len())
     }
 
     pub fn add_controller(&mut self, former: u32, id: u32) {

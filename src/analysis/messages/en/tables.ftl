@@ -713,7 +713,7 @@ worse-passed = { $count ->
    *[other] , and all replicas are in sync
 }
 worse-follower = Broker { $broker } awaits the preferred leader election.
-volumes-unrelated = The snapshots seem to be from two clusters, because they have no group and no topic in common. To compare them anyway, take both with kaas-orrery copy.
+volumes-unrelated = Check that the snapshots are not from two clusters, because they have no group and no topic in common.
 worse-between = Between the snapshots: { $rest }
 worse-unknown = the snapshots do not show whether something got worse
 worse-maybe-skipped = records may have been skipped
@@ -1001,6 +1001,8 @@ worse-restarted-reason = { $which ->
    *[kafka] Broker { $broker } has left the in-sync replicas { $count } times since the step began.
 }
 worse-deposed = Broker { $broker } had got its partitions back, and has lost them all again.
+worse-relapsed = broker { $items } may keep going down
+worse-relapsed-reason = After broker { $items } was back, the groups could not be read { $count } times. A broker that crashes can catch up between two snapshots.
 worse-too-many = more brokers were down than the step explains
 worse-voters-reason = The voters went from { $before } to { $after }.
 worse-unless-voters = Skip this if the voters were removed on purpose.

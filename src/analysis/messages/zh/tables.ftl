@@ -564,7 +564,7 @@ worse-passed = { $ignored ->
    *[other] ，且所有副本均已同步
 }
 worse-follower = Broker { $broker } 正在等待首选 leader 选举。
-volumes-unrelated = 两份快照没有任何共同的消费者组或主题，似乎来自两个集群。如仍要比较，请都用 kaas-orrery copy 获取。
+volumes-unrelated = 请确认这两份快照不是来自两个集群，因为它们没有任何共同的消费者组或主题。
 worse-between = 两份快照之间：{ $rest }
 worse-unknown = 两份快照无法说明是否有情况变差
 worse-maybe-skipped = 可能有记录被跳过
@@ -811,6 +811,8 @@ worse-restarted-reason = { $which ->
    *[kafka] 自此步骤开始以来，broker { $broker } 已 { $count } 次退出同步副本集合。
 }
 worse-deposed = broker { $broker } 曾重新成为其分区的 leader，随后又全部失去。
+worse-relapsed = broker { $items } 可能在反复停止
+worse-relapsed-reason = broker { $items } 恢复之后，有 { $count } 次无法读取消费者组。崩溃的 broker 可以在两份快照之间追上进度。
 worse-too-many = 停止的 broker 多于该步骤所能解释的数量
 worse-voters-reason = 投票者从 { $before } 变为 { $after }。
 worse-unless-voters = 如果是有意移除这些投票者，请跳过。
