@@ -145,15 +145,16 @@ impl Record {
         for loss in regressions.problems.extract_if(.., |problem| {
             problem.kind.is_past() && problem.standing != Standing::Changed
         }) {
+            // A suspicion with the same subjects may have come first.
+            if loss.standing == Standing::Worse {
+                self.first_loss.get_or_insert((copy.index, before.clone()));
+            }
             if loss
                 .subjects()
                 .iter()
                 .all(|subject| self.losses.contains(subject))
             {
                 continue;
-            }
-            if loss.standing == Standing::Worse {
-                self.first_loss.get_or_insert((copy.index, before.clone()));
             }
             self.losses.extend(loss.subjects());
             self.notices.push(loss.cited());

@@ -1,6 +1,6 @@
 //! The answer to a diagnosis, and to a replay.
 
-use orrery_analysis::answer::{Answer, Step, Tone, Urgency, sections};
+use orrery_analysis::answer::{Answer, Step, Target, Tone, Urgency, sections};
 use orrery_diagnose::activity::State;
 use orrery_diagnose::incident::{Cause, ClientLibrary, Detail, Facts, Reproduction, advice};
 use orrery_diagnose::{Confidence, DiagnosedCause, Options};
@@ -188,7 +188,8 @@ fn the_steps_keep_all_advice_and_only_alternatives_stand_under_or() {
                         has_given_up: true,
                         ..Facts::default()
                     };
-                    let answer = found(*cause, facts.clone()).answer();
+                    // The advice is written for no cluster.
+                    let answer = found(*cause, facts.clone()).answer().at(Target::default());
                     let paragraphs = answer
                         .steps
                         .iter()
@@ -293,7 +294,7 @@ fn offsets_are_saved_before_a_step_that_can_lose_them() {
             detail,
             ..Facts::default()
         };
-        let all = steps(&found(cause, facts).answer())
+        let all = steps(&found(cause, facts).answer().at(Target::default()))
             .join(" ")
             .to_lowercase()
             .replace("saves the", "save the");

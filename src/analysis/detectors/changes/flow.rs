@@ -6,7 +6,7 @@
 //! | What stands still | Expected records | Result |
 //! |---|---|---|
 //! | All busy partitions of one leader | 50 together | Fails, and names the leader. It cannot tell for a single partition whose earlier pace is unknown |
-//! | A partition that kept step with most of its topic before the step | 50 | Fails |
+//! | Partitions that kept step with most of their topic before the step | 50 together | Fails |
 //! | Any other partition that advanced before the step | 10 | Is only named, because a producer may fill one batch after another |
 //! | Most partitions, so that no sibling shows a pace (Kafka) | 100 in each topic | Cannot tell, because the producers may have finished |
 //!
@@ -17,13 +17,13 @@ use std::sync::Arc;
 
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
+use orrery_model::base::messages::Message;
 
 use super::{change, places};
 use crate::evidence::LAG_MIN;
 use crate::evidence::positions::{Position, Positions};
 use crate::problem::{Problem, Standing};
-use crate::verdict::listing;
-use crate::wording::{listed, listed_partitions};
+use crate::wording::{listed, listed_groups, listed_partitions};
 use crate::{keys, registry};
 
 const DROP: u64 = 5;
@@ -83,6 +83,8 @@ impl Series<'_> {
                 let readers = self
                     .after
                     .readers(|topic, index| stopped.contains(&(topic, index)));
+                let readers = listed_groups(&readers)
+                    .map(|ids| Message::new(keys::WORSE_READERS).with("items", ids));
                 let problem = Problem::of(
                     registry::PARTITION_STOPPED,
                     standing,
@@ -97,7 +99,7 @@ impl Series<'_> {
                         .headed(keys::WORSE_LEADER_STANDSTILL),
                     None => problem.headed(keys::WORSE_STANDSTILL),
                 }
-                .followed_by(listing(keys::VERDICT_AFFECTED_GROUPS, &readers))
+                .followed_by(readers)
                 .about(places(&partitions))
             };
         gravest.into_iter().flatten().map(problem).collect()
@@ -201,6 +203,15 @@ fn stopped(topics: &[Vec<Advance<'_>>]) -> Stopped {
             }
         }
     }
+    let is_paced = |stop: &Stop<'_>| {
+        stop.is_steady && stop.advance.former > 0 && stop.advance.last.readers != Some(1)
+    };
+    // Under a quota, partitions take turns to stand still.
+    let missing = stops
+        .iter()
+        .filter(|(_, stop)| is_paced(stop))
+        .map(|(_, stop)| stop.expected)
+        .fold(0, u64::saturating_add);
     let mut found = Stopped::new();
     for (leader, stops) in grouped(stops) {
         let proven = Vec::from_iter(
@@ -219,14 +230,8 @@ fn stopped(topics: &[Vec<Advance<'_>>]) -> Stopped {
             [only] if only.advance.former == 0 => Standing::Unknown,
             _ => Standing::Worse,
         });
-        for Stop {
-            advance,
-            expected,
-            is_steady,
-        } in &stops
-        {
-            let is_proven =
-                *is_steady && *expected >= FAILED_MIN && advance.last.readers != Some(1);
+        for stop @ Stop { advance, .. } in &stops {
+            let is_proven = is_paced(stop) && missing >= FAILED_MIN;
             let own = (advance.former > 0).then_some(if is_proven {
                 Standing::Worse
             } else {
@@ -363,6 +368,10 @@ mod tests {
         assert_eq!(standing(&[(100, 5), (102, 99)]), Some(Standing::Worse));
         assert_eq!(standing(&[(100, 0), (40, 160)]), Some(Standing::Changed));
         assert_eq!(standing(&[(15, 0), (15, 17)]), Some(Standing::Changed));
+        assert_eq!(
+            standing(&[(30, 0), (30, 2), (30, 30)]),
+            Some(Standing::Worse)
+        );
         // Two batches of one size have happened to go to these two partitions.
         assert_eq!(
             standing(&[(100, 0), (100, 100), (0, 100), (0, 0)]),

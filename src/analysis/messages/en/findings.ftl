@@ -110,6 +110,7 @@ settings-unread = A broker told its settings before the step, and the later snap
 broker-without-heartbeats = A broker refuses writes after 3 s without a heartbeat from the controller, but stays Ready and listed as alive. After a failed write of assignment.json, the controller can run on without its server for heartbeats.
 broker-on-old-assignment = The broker routes by an earlier file, so it keeps the groups and partitions that have moved away, and does not take over new ones.
 assignment-version-reused = Two different files have had the same controller epoch and version, as after an edit by hand or with two controllers. Brokers load only a higher version, so they still route by the first, and a new topic takes no writes.
+version-changed = A kaas broker runs another image, or a Kafka broker has gained or lost settings, as after an upgrade.
 partition-stopped = A partition used to advance, and now stands still for all its readers while others of its topic advance. Its leader may refuse writes or be out of the clients' reach, or its keys may only have gone quiet.
 down-together = During a guarded step, more brokers were down at the same time than the step was expected to restart.
 restarted-again = A broker has gone down more than once between two snapshots. It may be crashing, so the cluster cannot spare the next broker, even if this one is up now.

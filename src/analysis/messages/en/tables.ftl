@@ -991,6 +991,7 @@ unseen-settings = Not checked: the brokers' own settings. kaas-orrery copy reads
 worse-version-reused = assignment.json has changed, but has the same version
 worse-version-reused-reason = Both files have controller epoch/version { $assignment }, so brokers that have loaded the first ignore the second.
 unseen-healthz = Not checked: whether every broker gets heartbeats. kaas-orrery copy asks each broker's /healthz from inside a broker's pod.
+worse-readers = This affects { $items }.
 worse-halted = running consumers have stopped committing in some partitions
 worse-halted-reason = { $rest } committed nothing in { $items } for { $time }, although records wait there.
 worse-halted-leader = Broker { $broker } leads these partitions, and no group advances in any partition that it leads.

@@ -109,6 +109,7 @@ settings-unread = 某个 broker 在该步骤之前报告了设置，之后的快
 broker-without-heartbeats = broker 在 3 秒内收不到控制器的心跳就会拒绝写入，但仍处于就绪状态并被列为存活。写入 assignment.json 失败之后，控制器可能在没有心跳服务器的情况下继续运行。
 broker-on-old-assignment = 该 broker 按较早的文件路由，因此仍保留已迁走的消费者组和分区，也不会接管新的。
 assignment-version-reused = 两个不同的文件有相同的控制器 epoch 和版本，手工编辑或同时存在两个控制器时会这样。broker 只加载更高的版本，因此仍按第一个文件路由，新主题无法写入。
+version-changed = 某个 kaas broker 运行了另一个镜像，或某个 Kafka broker 增加或减少了设置，升级之后会这样。
 partition-stopped = 某个分区此前在前进，现在对所有读取者都停滞不前，而同一主题的其他分区仍在前进。它的 leader 可能拒绝写入或客户端无法连接，也可能只是它的 key 暂时没有消息。
 down-together = 在 guard 监视的步骤中，同时停止的 broker 多于该步骤预期重启的数量。
 restarted-again = 某个 broker 在两份快照之间停止了不止一次。它可能在反复崩溃，因此即使它现在在运行，集群也承受不了再停下一个 broker。

@@ -801,6 +801,7 @@ unseen-settings = 未检查：broker 自身的设置。如果能找到 kafka-con
 worse-version-reused = assignment.json 已更改，但版本相同
 worse-version-reused-reason = 两个文件的控制器 epoch/版本都是 { $assignment }，因此已加载第一个文件的 broker 会忽略第二个。
 unseen-healthz = 未检查：是否每个 broker 都收到心跳。kaas-orrery copy 会从一个 broker 的 Pod 内查询各 broker 的 /healthz。
+worse-readers = 这会影响 { $items }。
 worse-halted = 正在运行的消费者已停止在部分分区提交
 worse-halted-reason = { $items } 中有消息在等待，但 { $rest } 未在其中提交，已持续 { $time }。
 worse-halted-leader = 这些分区的 leader 都是 broker { $broker }，而且没有任何组在它担任 leader 的分区中前进。

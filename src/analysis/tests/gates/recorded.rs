@@ -83,6 +83,46 @@ fn a_drawn_step_on_real_kafka_passes_only_if_it_was_harmless() {
     }
 }
 
+/// A line of `guard` under which a fault or a harmless disturbance was caused.
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct Trial {
+    archive: String,
+    #[serde(flatten)]
+    options: Options,
+    exit_code: u8,
+    replayed_exit_code: Option<u8>,
+    /// The first harm of the replay's answer.
+    harm: Option<String>,
+}
+
+#[test]
+fn each_trial_on_a_real_cluster_gets_its_verdict_for_its_reason() {
+    let trials: Vec<Trial> =
+        serde_json::from_str(&read(&tests().join("cases/guard/trials/trials.json"))).unwrap();
+    let results = trials.iter().map(|trial| {
+        let (outcome, _) = replay(&format!("trials/{}", trial.archive), &trial.options);
+        (
+            &trial.archive,
+            outcome.exit_code,
+            outcome.answer.harms.first().map(|harm| harm.kinds[0]),
+        )
+    });
+    let expected = trials.iter().map(|trial| {
+        (
+            &trial.archive,
+            trial.replayed_exit_code.unwrap_or(trial.exit_code),
+            trial.harm.as_deref(),
+        )
+    });
+    let wrong = Vec::from_iter(
+        results
+            .zip(expected)
+            .filter(|(result, expected)| result != expected),
+    );
+    assert!(!trials.is_empty() && wrong.is_empty(), "{wrong:#?}");
+}
+
 /// A restart with the lines of a plan, while other teams work.
 #[derive(Deserialize)]
 struct StepInUse {
