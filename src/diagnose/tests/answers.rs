@@ -188,8 +188,7 @@ fn the_steps_keep_all_advice_and_only_alternatives_stand_under_or() {
                         has_given_up: true,
                         ..Facts::default()
                     };
-                    // The advice is written for no cluster.
-                    let answer = found(*cause, facts.clone()).answer().at(Target::default());
+                    let answer = found(*cause, facts.clone()).answer();
                     let paragraphs = answer
                         .steps
                         .iter()
@@ -197,7 +196,9 @@ fn the_steps_keep_all_advice_and_only_alternatives_stand_under_or() {
                     let all = [paragraphs.collect(), texts(&answer.notes)]
                         .concat()
                         .join(" ")
-                        .replace('\n', " ");
+                        .replace('\n', " ")
+                        // The advice is written for no cluster.
+                        .replace(r#" -n "${NAMESPACE:?}""#, "");
                     for remedy in advice(*cause, &facts) {
                         // In an answer, these words of a reset are steps of their own.
                         let remedy = remedy.text().replace(

@@ -46,6 +46,8 @@ struct Options {
     /// recorded guard did not wait for them.
     #[serde(skip)]
     step: Option<&'static str>,
+    /// Whether the recorded guard ended where today's would take further snapshots.
+    is_cut_short: bool,
     /// When it reported that no part of a snapshot had arrived.
     failed_snapshots_ms: Vec<u64>,
 }
@@ -414,7 +416,7 @@ fn replay(archive: &str, options: &Options) -> (GuardResult, bool) {
         let mut action = guard.add(contents, extras, now_ms).unwrap();
         // A manifest does not have the guard's own clock, so a wait for a fixed time can need the last copy again.
         for late_ms in [30_000, timeout_ms] {
-            if is_last && matches!(action, Action::Copy { .. }) {
+            if is_last && !options.is_cut_short && matches!(action, Action::Copy { .. }) {
                 let (contents, extras) = read_copy(bytes);
                 action = guard.add(contents, extras, now_ms + late_ms).unwrap();
             }
