@@ -93,6 +93,15 @@ function restartsInUse() {
   return [harmful.length, stopped.length - harmful.length, steps.length - harmful.length];
 }
 
+/** The harms that the code had not seen and that were stopped, and the harmless disturbances that passed, each with their total. */
+function unseenTrials() {
+  const trials = json("cases/guard/trials/trials.json").filter(({ isUnseen }) => isUnseen);
+  return [true, false].flatMap((harmful) => {
+    const own = trials.filter(({ isHarmful }) => isHarmful === harmful);
+    return [own.filter(({ exitCode }) => (exitCode !== 0) === harmful).length, own.length];
+  });
+}
+
 function reports() {
   const rows = table(evidence, "| Measure | Result |");
   const [[right, all]] = row(rows, "Right, of all excerpts");
@@ -125,7 +134,7 @@ test("each figure of the README is that of its source", () => {
     ["EVIDENCE.md#coordinators", [vector.passed, vector.all]],
     ["EVIDENCE.md#simulated-consumers", schedules()],
     ["EVIDENCE.md#rolling-deployments", [within, heldOut.length, excess]],
-    ["EVIDENCE.md#gates", [...gate, ...drawn, ...inUse]],
+    ["EVIDENCE.md#the-three-questions", unseenTrials()],
     ["EVIDENCE.md#bug-reports", [...reports(), ...later]],
     ["EVIDENCE.md#runbook", stated(evidence, /Of \d+ unseen titles of public questions, \d+ had/).reverse()],
     ["BENCHMARKS.md#logs", logSpeed()],

@@ -74,7 +74,7 @@ impl Guard {
                     && has_succeeded
                     && evidence.losses.is_empty()
                 {
-                    answer.advise(&Remedy::CheckStep(evidence.system()));
+                    answer.advise(&Remedy::CheckRepair(evidence.system()));
                 }
                 check_again.inspect(|remedy| answer.advise(remedy));
                 self.advise_settled(

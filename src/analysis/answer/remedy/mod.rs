@@ -105,6 +105,8 @@ pub enum Remedy<'a> {
     CheckCommand(System),
     FindRestart,
     CheckStep(System),
+    /// The check of a step whose problem the user has repaired.
+    CheckRepair(System),
     /// Compares a new snapshot with the kept ones. The `options` of `--ignore` accept the `problems`.
     CheckAccepting {
         system: System,
@@ -298,6 +300,10 @@ impl Remedy<'_> {
             }
             Self::FindRestart => {
                 Step::new(keys::GUARD_DO_FIND_RESTART).under(keys::GUARD_HEADING_COMMAND)
+            }
+            Self::CheckRepair(system) => {
+                run(keys::GUARD_DO_CHECK_REPAIR, Command::CompareAgain(*system))
+                    .under(keys::GUARD_HEADING_CHECK)
             }
             Self::CheckStep(system) => Self::CompareAgain(*system)
                 .step()

@@ -81,6 +81,15 @@ pub fn threatens_backlog(cause: &Cause, tables: [&Tables; 2]) -> bool {
     })
 }
 
+/// Whether the setting has changed in one of these topics.
+pub fn is_of_any(cause: &Cause, topics: &BTreeSet<&str>) -> bool {
+    cause.differences().any(|one| {
+        one.subject()
+            .get(Field::Topic)
+            .is_some_and(|name| topics.contains(name))
+    })
+}
+
 /// Whether the next step would spread the setting. This is a guess, for snapshots that lack the brokers' own settings.
 ///
 /// Kafka describes a topic with the defaults of the broker that answers. So a default has changed if most topics show that, or if

@@ -61,8 +61,36 @@ struct Stop<'a> {
     is_steady: bool,
 }
 
+/// The records of a topic whose pace before the step is known.
+struct Writes<'a> {
+    topic: &'a str,
+    partitions: usize,
+    expected: u64,
+    now: u64,
+}
+
+impl<'a> Writes<'a> {
+    fn of(partitions: &[Advance<'a>]) -> Option<Self> {
+        let sum = |count: fn(&Advance<'_>) -> u64| {
+            partitions.iter().map(count).fold(0, u64::saturating_add)
+        };
+        let writes = Self {
+            topic: partitions.first()?.topic,
+            partitions: partitions.len(),
+            expected: sum(|one| one.at_pace.unwrap_or(0)),
+            now: sum(|one| one.now),
+        };
+        (sum(|one| one.former) >= 2 * NAMED_MIN).then_some(writes)
+    }
+
+    const fn is_below(&self, [parts, whole]: [u64; 2]) -> bool {
+        self.now < self.expected / whole * parts
+    }
+}
+
 /// The partitions that stand still, by standing and by the leader that serves none of its own.
-type Stopped = BTreeMap<(Standing, Option<String>), BTreeSet<(Arc<str>, u32)>>;
+type Stopped = BTreeMap<(Standing, Option<String>), Places>;
+type Places = BTreeSet<(Arc<str>, u32)>;
 
 impl Series<'_> {
     /// The records since the step can hide a stop that began late, so the graver of the two periods counts.
@@ -76,59 +104,49 @@ impl Series<'_> {
             .filter(|found| !found.is_empty())
             .rev()
             .min_by_key(|found| found.keys().next().map(|(standing, _)| *standing));
-        let problem =
-            |((standing, leader), partitions): ((_, Option<String>), BTreeSet<(Arc<str>, u32)>)| {
-                let names = partitions.iter().map(|(topic, index)| (&**topic, *index));
-                let stopped = BTreeSet::from_iter(names.clone());
-                let readers = self
-                    .after
-                    .readers(|topic, index| stopped.contains(&(topic, index)));
-                let readers = listed_groups(&readers)
-                    .map(|ids| Message::new(keys::WORSE_READERS).with("items", ids));
-                let problem = Problem::of(
-                    registry::PARTITION_STOPPED,
-                    standing,
-                    keys::WORSE_STANDSTILL_REASON,
-                )
-                .with("count", u32_of(partitions.len()))
-                .with("items", listed_partitions(names));
-                match leader {
-                    Some(id) => problem
-                        .with_broker(&id)
-                        .worded(keys::WORSE_LEADER_STANDSTILL_REASON)
-                        .headed(keys::WORSE_LEADER_STANDSTILL),
-                    None => problem.headed(keys::WORSE_STANDSTILL),
-                }
-                .followed_by(readers)
-                .about(places(&partitions))
-            };
+        let problem = |((standing, leader), partitions): ((_, Option<String>), Places)| {
+            let names = partitions.iter().map(|(topic, index)| (&**topic, *index));
+            let stopped = BTreeSet::from_iter(names.clone());
+            let readers = self
+                .after
+                .readers(|topic, index| stopped.contains(&(topic, index)));
+            let readers = listed_groups(&readers)
+                .map(|ids| Message::new(keys::WORSE_READERS).with("items", ids));
+            let problem = Problem::of(
+                registry::PARTITION_STOPPED,
+                standing,
+                keys::WORSE_STANDSTILL_REASON,
+            )
+            .with("count", u32_of(partitions.len()))
+            .with("items", listed_partitions(names));
+            match leader {
+                Some(id) => problem
+                    .with_broker(&id)
+                    .worded(keys::WORSE_LEADER_STANDSTILL_REASON)
+                    .headed(keys::WORSE_LEADER_STANDSTILL),
+                None => problem.headed(keys::WORSE_STANDSTILL),
+            }
+            .followed_by(readers)
+            .about(places(&partitions))
+        };
         gravest.into_iter().flatten().map(problem).collect()
     }
 
     /// The topics that get far fewer records than before the step. Only log ends show that, because consumers may have been stopped.
     pub fn slowed_writes(&self) -> Option<Problem> {
         let topics = self.advances(self.recent.as_ref().unwrap_or(&self.before));
-        let busy = Vec::from_iter(topics.iter().filter_map(|own| {
-            let sum =
-                |count: fn(&Advance<'_>) -> u64| own.iter().map(count).fold(0, u64::saturating_add);
-            let expected = sum(|one| one.at_pace.unwrap_or(0));
-            (sum(|one| one.former) >= 2 * NAMED_MIN && expected >= FAILED_MIN).then_some((
-                own.first()?.topic,
-                own.len(),
-                expected,
-                sum(|one| one.now),
-            ))
-        }));
-        let below = |[parts, whole]: [u64; 2]| {
-            let slow = busy
+        let mut busy = Vec::from_iter(topics.iter().filter_map(|own| Writes::of(own)));
+        busy.retain(|one| one.expected >= FAILED_MIN);
+        let all: usize = busy.iter().map(|one| one.partitions).sum();
+        let below = |share| {
+            let slow = Vec::from_iter(busy.iter().filter(|one| one.is_below(share)));
+            let expected = slow
                 .iter()
-                .filter(|(.., expected, now)| *now < expected / whole * parts);
-            let (partitions, expected) = slow.clone().fold((0, 0_u64), |(count, sum), one| {
-                (count + one.1, sum.saturating_add(one.2))
-            });
-            let is_most = 2 * partitions > busy.iter().map(|one| one.1).sum()
-                && slow.clone().count() >= busy.len().min(2);
-            (expected >= LAG_MIN).then(|| (listed(slow.map(|one| one.0)), is_most))
+                .map(|one| one.expected)
+                .fold(0, u64::saturating_add);
+            let partitions: usize = slow.iter().map(|one| one.partitions).sum();
+            let is_most = 2 * partitions > all && slow.len() >= busy.len().min(2);
+            (expected >= LAG_MIN).then(|| (listed(slow.iter().map(|one| one.topic)), is_most))
         };
         match (below([1, DROP]), below([2, 3])) {
             (Some((topics, true)), _) => Some(
@@ -150,6 +168,15 @@ impl Series<'_> {
             ),
             _ => None,
         }
+    }
+
+    /// The topics that have all but stopped. That alone proves nothing, because their producers may have finished.
+    pub fn stopped_topics(&self) -> BTreeSet<&str> {
+        let topics = self.advances(self.recent.as_ref().unwrap_or(&self.before));
+        let all = topics.iter().filter_map(|own| Writes::of(own));
+        all.filter(|one| one.is_below([1, DROP]))
+            .map(|one| one.topic)
+            .collect()
     }
 
     /// The partitions of each topic, from `start` to the last snapshot.

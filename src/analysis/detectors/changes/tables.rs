@@ -111,6 +111,13 @@ impl Regressions {
             worse.limits.push(limit);
         }
         worse.problems.extend(logs::lost_topics(facts, ignore));
+        let series = Series {
+            earlier: facts.earlier.map(Positions::of),
+            before: Positions::of(Snapshot::of_tables(judged_before, old_extras)),
+            recent: facts.recent.map(Positions::of),
+            after: Positions::of(Snapshot::of_tables(judged_after, new_extras)),
+        };
+        let stopped = series.stopped_topics();
         let settings = facts
             .former_settings()
             .map(|old| identity::of_kafka(old, new_extras.broker_settings.as_ref(), &last.running));
@@ -121,6 +128,7 @@ impl Regressions {
             |cause| {
                 !has_own_word && differing::is_of_broker(cause, facts.extras)
                     || differing::threatens_backlog(cause, facts.judged)
+                    || differing::is_of_any(cause, &stopped)
             },
             ignore,
         );
@@ -138,12 +146,6 @@ impl Regressions {
         });
         let (of_topics, of_controllers): (Vec<_>, Vec<_>) =
             outages.partition(|one| one.kind.lacks_replicas());
-        let series = Series {
-            earlier: facts.earlier.map(Positions::of),
-            before: Positions::of(Snapshot::of_tables(judged_before, old_extras)),
-            recent: facts.recent.map(Positions::of),
-            after: Positions::of(Snapshot::of_tables(judged_after, new_extras)),
-        };
         let problems = of_topics
             .into_iter()
             .chain(layout::grown_offsets_topic(facts.judged))

@@ -789,6 +789,7 @@ worse-several = { $count } { $code ->
     [consumption-stopped] groups no longer keep up
     [broker-stopped-committing] brokers may be frozen
     [restarted-again] brokers keep going down
+    [setting-changed] settings of brokers have changed
     [producer-ids-reset] brokers may assign producer ids twice
     [log-truncated] topics have lost records
     [partition-offline] topics have offline partitions
@@ -979,13 +980,13 @@ worse-other-settings = A broker has gained or lost settings, as with another ver
 worse-image = The image of { $items } went from { $before } to { $after }.
 worse-settings-unread = broker { $items } has not told its settings
 worse-settings-unread-reason = The first snapshot has the settings of broker { $items }, but the second does not.
-worse-unless-intended = Skip this if the change is intended. Then give --ignore setting=NAME to every line of the rollout.
+worse-unless-intended = Skip this if the change is intended.
 worse-do-reset-setting =
-    .warning = Elect no leaders until then. Kafka itself may do so within 300 s.
-    .action = Give the broker its former value again.
-    .note = If the value is in its file of settings, restart the broker under guard with --ignore setting=NAME.
+    .warning = Give the broker no partitions before the repair. With auto.leader.rebalance.enable, Kafka itself does so within 300 s.
+    .action = Give the setting its former value, in server.properties or with kafka-configs.
+    .note = A restart for that repair needs --ignore setting=NAME. So does every line of a rollout that changes the setting on purpose.
 worse-do-reach-broker =
-    .warning = Elect no leaders until then. Kafka itself may do so within 300 s.
+    .warning = Give the broker no partitions before the repair. With auto.leader.rebalance.enable, Kafka itself does so within 300 s.
     .action = Check that clients can reach the broker at the address in its advertised.listeners.
 unseen-settings = Not checked: the brokers' own settings. kaas-orrery copy reads them if it finds kafka-configs, and its login has DescribeConfigs on the cluster.
 worse-version-reused = assignment.json has changed, but has the same version
@@ -1227,6 +1228,7 @@ guard-do-find-restart =
     .note = No restart was seen.
 guard-heading-command = Check the command
 guard-heading-check = Check the result
+guard-do-check-repair = After the repair, check again with a new snapshot.
 guard-do-check-again =
     .warning = This check accepts all of these: { $items }.
     .action = Check again with a new snapshot, without repeating the step.

@@ -629,6 +629,7 @@ worse-several = { $count } { $code ->
     [consumption-stopped] 个消费者组不再跟得上
     [broker-stopped-committing] 个 broker 可能已卡死
     [restarted-again] 个 broker 反复停止
+    [setting-changed] 项 broker 设置已更改
     [producer-ids-reset] 个 broker 可能重复分配生产者 ID
     [log-truncated] 个主题丢失了记录
     [partition-offline] 个主题有分区离线
@@ -789,13 +790,13 @@ worse-other-settings = 某个 broker 增加或减少了设置，更换版本时�
 worse-image = { $items } 的镜像从 { $before } 变为 { $after }。
 worse-settings-unread = broker { $items } 没有报告它的设置
 worse-settings-unread-reason = 第一份快照有 broker { $items } 的设置，第二份却没有。
-worse-unless-intended = 如果是有意更改，请跳过，并为滚动过程的每一行加上 --ignore setting=NAME。
+worse-unless-intended = 如果是有意更改，请跳过。
 worse-do-reset-setting =
-    .warning = 在此之前不要选举 leader。Kafka 自己可能在 300 秒内选举。
-    .action = 把该 broker 的设置改回原值。
-    .note = 如果该值在它的配置文件中，请在 guard 下加 --ignore setting=NAME 重启该 broker。
+    .warning = 修复之前不要让该 broker 成为 leader。启用 auto.leader.rebalance.enable 时，Kafka 会在 300 秒内自行选举。
+    .action = 在 server.properties 中或用 kafka-configs 把该设置改回原值。
+    .note = 为此修复而重启时需要 --ignore setting=NAME。有意更改该设置的滚动过程，每一行也都需要它。
 worse-do-reach-broker =
-    .warning = 在此之前不要选举 leader。Kafka 自己可能在 300 秒内选举。
+    .warning = 修复之前不要让该 broker 成为 leader。启用 auto.leader.rebalance.enable 时，Kafka 会在 300 秒内自行选举。
     .action = 检查客户端能否通过 advertised.listeners 中的地址连接该 broker。
 unseen-settings = 未检查：broker 自身的设置。如果能找到 kafka-configs，且登录身份对集群有 DescribeConfigs 权限，kaas-orrery copy 会读取它们。
 worse-version-reused = assignment.json 已更改，但版本相同
@@ -1023,6 +1024,7 @@ guard-do-find-restart =
     .note = 没有观察到重启。
 guard-heading-command = 检查该命令
 guard-heading-check = 检查结果
+guard-do-check-repair = 修复之后，用新的快照再次检查。
 guard-do-check-again =
     .warning = 这次检查会接受以下所有问题：{ $items }。
     .action = 用一份新快照再次检查，不必重复该步骤。
