@@ -86,7 +86,7 @@ test("without a copy, Plan shows how to make one of either system", async (t) =>
   const page = await openPage(t);
   await showView(page, "Plan");
   await button(page, /^This plan is for a simulated cluster/).click();
-  const commands = page.locator(".command").filter({ hasText: "kaas-orrery copy" });
+  const commands = page.locator(".command").filter({ hasText: /kaas-orrery copy .*-o \./ });
   assert.equal(await commands.count(), 2);
   await showView(page, "Cluster");
   await page.getByRole("radio", { name: "Apache Kafka" }).click();

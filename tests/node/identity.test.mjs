@@ -31,7 +31,18 @@ test("a changed setting of a broker stops the gate until it is accepted by name"
   const diff = (exit, ...flags) => cli(exit, ["diff", before.path, after.path, "--all", ...flags]).stdout;
   assert.match(diff(1), /advertised\.listeners went from .* to CLIENT:\/\/secret-host:1/);
   assert.doesNotMatch(diff(1, "--redact", "--format=json"), /secret-host|39111/);
-  assert.match(diff(0, "--ignore", "setting=*listeners"), /gained or lost settings.*num\.io\.threads/);
+  assert.match(diff(0, "--ignore", "setting=*listeners"), /come with the version.*num\.io\.threads/);
+});
+
+test("an upgrade is only named, and only a shorter retention is said to cut replicas", () => {
+  const run = (version, hours) =>
+    kafka(
+      `sed "s/log.retention.hours=168/log.retention.hours=${hours}/; s/ num.io.threads=8/ inter.broker.protocol.version=${version}/" "$CONFIGS"`,
+    ).path;
+  const before = run("3.8-IV0", 168);
+  assert.match(cli(0, ["diff", before, run("3.9-IV0", 168), "--all"]).stdout, /inter\.broker\.protocol\.version/);
+  assert.match(cli(1, ["diff", before, run("3.8-IV0", 1)]).stdout, /on brokers 1.*shorter retention/s);
+  assert.doesNotMatch(cli(1, ["diff", before, run("3.8-IV0", 200)]).stdout, /shorter retention/);
 });
 
 test("a broker that no longer answers is named, and a missing permission is a limit", () => {
@@ -39,7 +50,14 @@ test("a broker that no longer answers is named, and a missing permission is a li
   const cut = kafka('sed "/^All configs for broker 2/q" "$CONFIGS"; exit 1');
   assert.equal(denied.manifest.brokerSettings, undefined);
   assert.match(cli(0, ["diff", denied.path, whole.path]).stdout, /Not checked: the brokers' own settings/);
-  assert.match(cli(2, ["diff", whole.path, cut.path]).stdout, /^Cannot tell: broker 2 has not told its settings/);
+  assert.match(
+    cli(2, ["diff", whole.path, cut.path]).stdout,
+    /^Cannot tell: the settings of broker 2 could not be read/,
+  );
+  assert.match(
+    cli(0, ["diff", cut.path, kafka('cat "$CONFIGS"').path]).stdout,
+    /Not checked: the brokers' own settings/,
+  );
 });
 
 test("a kaas broker without heartbeats is a problem in every command", () => {

@@ -43,11 +43,11 @@ pub fn is_dangerous(field: &str, values: &[Option<String>; 2]) -> bool {
     }
 }
 
-/// Whether a broker deletes records by this setting of its own.
-pub fn cuts_retention(name: &str) -> bool {
-    ["ms", "minutes", "hours", "bytes"]
-        .map(Some)
-        .contains(&name.strip_prefix("log.retention."))
+/// Whether a broker keeps fewer records after this change of its own setting. `-1` and `null` set no limit.
+pub fn cuts_retention(name: &str, values: [&str; 2]) -> bool {
+    let [old, new] = values.map(|value| value.parse().unwrap_or(u64::MAX));
+    let unit = name.strip_prefix("log.retention.");
+    new < old && matches!(unit, Some("ms" | "minutes" | "hours" | "bytes"))
 }
 
 /// What a dangerous value of this setting can do.

@@ -217,9 +217,10 @@ impl Guard {
                 };
                 preparation.suspects_stop =
                     blocking.problems.extract_if(.., may_have_stopped).count() > 0;
-                // The restart of a leader is the repair of its partitions.
+                // The restart of a kaas leader is the repair of its partitions.
                 let is_repaired = |one: &Problem| {
                     one.kind == registry::PARTITION_STOPPED
+                        && copy.volume().is_some()
                         && one.broker().is_some_and(|id| self.moves.step.restarts(id))
                 };
                 blocking

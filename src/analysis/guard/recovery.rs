@@ -73,7 +73,7 @@ impl Recovery {
         let former = std::mem::take(&mut self.deadlines_ms);
         for problem in seen.regressions.open() {
             let name = problem.kind.name;
-            let deadline_ms = patience_ms(problem, seen.copy)
+            let deadline_ms = patience_ms(problem, seen)
                 .map(|ms| former.get(name).copied().unwrap_or(seen.elapsed_ms + ms));
             self.deadlines_ms.extend(deadline_ms.map(|ms| (name, ms)));
         }
@@ -163,11 +163,14 @@ impl UndisturbedPeriod {
 }
 
 /// How long the guard waits for a problem that does not pass by itself, even while a broker is away.
-fn patience_ms(problem: &Problem, copy: &ClusterCopy) -> Option<u64> {
+fn patience_ms(problem: &Problem, seen: &Observation<'_>) -> Option<u64> {
+    let copy = seen.copy;
     match problem.kind.id {
         // Kafka's own election may soon give the broker its partitions.
         Id::SETTING_CHANGED => Some(0),
         Id::SETTINGS_UNREAD if copy.extras.broker_settings.is_some() => Some(STABLE_MS),
+        // The brokers are asked only once they are back.
+        Id::SETTINGS_UNREAD if disruption(seen).is_some() => None,
         Id::SETTINGS_UNREAD
         | Id::PARTITION_STOPPED
         | Id::WRITES_COLLAPSED

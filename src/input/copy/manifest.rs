@@ -50,14 +50,13 @@ pub struct Pod {
 }
 
 /// The fields of a kaas broker's `/healthz` that a snapshot keeps. kaas leaves out a field that has no value yet.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
-#[serde(default)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 pub struct Healthz {
     /// The time since the broker last heard from the controller.
     pub heartbeat_age_ms: Option<u64>,
     /// That of the assignment which the broker has loaded.
-    pub controller_epoch: i64,
-    pub assignment_version: i64,
+    pub controller_epoch: Option<i64>,
+    pub assignment_version: Option<i64>,
 }
 
 impl Pod {

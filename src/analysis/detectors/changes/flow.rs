@@ -282,8 +282,10 @@ struct Siblings {
     now: Vec<u64>,
     /// The log length of the middle one.
     usual_offset: u64,
-    /// The advances before the step and since, of those that had both.
-    moving: Vec<[u64; 2]>,
+    /// For each advance before the step, the largest one since. Both are above 0.
+    moving: BTreeMap<u64, u64>,
+    /// The entry of `moving` whose pace has risen most.
+    fastest: Option<(u64, u64)>,
 }
 
 impl Siblings {
@@ -293,12 +295,21 @@ impl Siblings {
             counts.sort_unstable();
             counts
         };
-        let moving = all.iter().filter(|one| one.former > 0 && one.now > 0);
+        let mut moving = BTreeMap::new();
+        for one in all.iter().filter(|one| one.former > 0 && one.now > 0) {
+            let since = moving.entry(one.former).or_default();
+            *since = one.now.max(*since);
+        }
+        let rise = |(then, since): &(u64, u64)| (u128::from(*since) << 64) / u128::from(*then);
         Self {
             former: sorted(|one| one.former),
             now: sorted(|one| one.now),
             usual_offset: middle(&sorted(|one| one.last.offset)),
-            moving: moving.map(|one| [one.former, one.now]).collect(),
+            fastest: moving
+                .iter()
+                .map(|(then, since)| (*then, *since))
+                .max_by_key(rise),
+            moving,
         }
     }
 
@@ -324,19 +335,17 @@ impl Siblings {
             return None;
         }
         // A burst in another partition predicts no more than the own earlier pace.
-        let predicted = |[then, since]: &[u64; 2]| {
-            (former.saturating_mul(*since) / then).min(at_pace.unwrap_or(u64::MAX))
+        let predicted = |(then, since): (u64, u64)| {
+            (former.saturating_mul(since) / then).min(at_pace.unwrap_or(u64::MAX))
         };
         let peers = self
             .moving
-            .iter()
-            .filter(|[then, _]| then.abs_diff(former) <= former / STEP);
+            .range(former - former / STEP..=former.saturating_add(former / STEP));
         let of_peers = peers
-            .map(predicted)
+            .map(|(then, since)| predicted((*then, *since)))
             .max()
             .filter(|count| is_still(count) && at_pace.is_some() && is_usual(&self.former, former));
-        let expected =
-            of_peers.or_else(|| self.moving.iter().map(predicted).max().filter(is_still))?;
+        let expected = of_peers.or_else(|| self.fastest.map(predicted).filter(is_still))?;
         Some(Stop {
             advance,
             expected,

@@ -1,8 +1,9 @@
 //! Asks whether each broker has come back as the same broker: with the same settings in Kafka, and the same image in kaas.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::copy::{BrokerSettings, Extras};
+use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
 
 use super::change;
@@ -12,17 +13,27 @@ use crate::problem::{Problem, Standing};
 use crate::wording::listed;
 use crate::{keys, registry};
 
+/// Their defaults are the version of the broker.
+const OF_VERSION: [&str; 2] = [
+    "inter.broker.protocol.version",
+    "log.message.format.version",
+];
+
+pub type FormerSettings<'a> = BTreeMap<u32, &'a BTreeMap<String, String>>;
+
+/// Whether the settings of every running broker can be compared.
+pub fn covers(old: &FormerSettings<'_>, running: &BTreeSet<u32>) -> bool {
+    !old.is_empty() && running.iter().all(|id| old.contains_key(id))
+}
+
 /// `running` has the brokers that the second snapshot shows in sync. Others are not expected to answer.
 pub fn of_kafka(
-    old: &BrokerSettings,
+    old: &FormerSettings<'_>,
     new: Option<&BrokerSettings>,
     running: &BTreeSet<u32>,
 ) -> Vec<Problem> {
     let (mut changed, mut others, mut unread) = (Vec::new(), BTreeSet::new(), Vec::new());
-    for (id, former) in old
-        .iter()
-        .filter(|(id, own)| !own.is_empty() && running.contains(id))
-    {
+    for (id, former) in old.iter().filter(|(id, _)| running.contains(id)) {
         let Some(own) = new
             .and_then(|all| all.get(id))
             .filter(|own| !own.is_empty())
@@ -32,10 +43,11 @@ pub fn of_kafka(
         };
         for (name, value) in own {
             match former.get(name) {
-                Some(was) => {
-                    changed.extend((was != value).then_some(((name, was, value), id.to_string())))
+                Some(was) if was == value => {}
+                Some(was) if !OF_VERSION.contains(&&**name) => {
+                    changed.push(((name, was, value), id.to_string()))
                 }
-                None => drop(others.insert(name)),
+                _ => drop(others.insert(name)),
             }
         }
         others.extend(former.keys().filter(|name| !own.contains_key(*name)));
@@ -51,9 +63,12 @@ pub fn of_kafka(
             .with("field", &**name)
             .with("before", &**was)
             .with("after", &**value)
+            .with("count", u32_of(brokers.len()))
             .with("items", listed(brokers))
             .headed(keys::WORSE_BROKER_SETTING)
-            .followed_by(cuts_retention(name).then(|| keys::WORSE_REPLICAS_CUT.into()))
+            .followed_by(
+                cuts_retention(name, [was, value]).then(|| keys::WORSE_REPLICAS_CUT.into()),
+            )
             .named(name)
             .about_each(Field::Setting, [&**name])
         });
@@ -69,6 +84,7 @@ pub fn of_kafka(
             Standing::Unknown,
             keys::WORSE_SETTINGS_UNREAD_REASON,
         )
+        .with("count", u32_of(unread.len()))
         .with("items", listed(&unread))
         .headed(keys::WORSE_SETTINGS_UNREAD)
         .about_each(Field::Broker, unread.iter().map(String::as_str))

@@ -27,7 +27,8 @@ mod volumes;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use orrery_input::copy::{BrokerSettings, Extras, Rollout};
+use self::identity::FormerSettings;
+use orrery_input::copy::{Extras, Rollout};
 use orrery_input::tables::Tables;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::localize_fields;
@@ -221,13 +222,14 @@ pub struct TableFacts<'a> {
     pub is_guarded: bool,
 }
 impl<'a> TableFacts<'a> {
-    /// The settings of the brokers before the step.
-    pub fn former_settings(&self) -> Option<&'a BrokerSettings> {
+    /// The latest settings from before the step, of each broker that has returned any.
+    pub fn former_settings(&self) -> FormerSettings<'a> {
         let [before, _] = self.extras;
-        before
-            .broker_settings
-            .as_ref()
-            .or_else(|| self.earlier?.extras.broker_settings.as_ref())
+        let snapshots = self.earlier.iter().map(|one| one.extras).chain([before]);
+        let all = snapshots.flat_map(|extras| extras.broker_settings.iter().flatten());
+        all.filter(|(_, own)| !own.is_empty())
+            .map(|(id, own)| (*id, own))
+            .collect()
     }
 
     pub fn earlier_tables(&self) -> Option<&'a Tables> {

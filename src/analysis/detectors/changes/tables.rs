@@ -118,10 +118,13 @@ impl Regressions {
             after: Positions::of(Snapshot::of_tables(judged_after, new_extras)),
         };
         let stopped = series.stopped_topics();
-        let settings = facts
-            .former_settings()
-            .map(|old| identity::of_kafka(old, new_extras.broker_settings.as_ref(), &last.running));
-        let has_own_word = settings.is_some() && new_extras.broker_settings.is_some();
+        let (former, present) = (facts.former_settings(), new_extras.broker_settings.as_ref());
+        let settings = identity::of_kafka(&former, present, &last.running);
+        let is_covered = identity::covers(&former, &last.running);
+        worse
+            .unseen
+            .extend((!is_covered).then(|| keys::UNSEEN_SETTINGS.into()));
+        let has_own_word = is_covered && present.is_some();
         let differences = differences::tables::between(facts.whole, facts.extras, &first.brokers);
         let differing = differing::problems(
             differences::with_undone(differences, &facts.interruptions.settings),
@@ -154,7 +157,7 @@ impl Regressions {
             .chain(of_controllers)
             .chain(replicas)
             .chain(layout::removed_voters(facts.extras))
-            .chain(settings.into_iter().flatten())
+            .chain(settings)
             .chain(differing)
             .chain(added::unread_in_tables(facts.judged))
             .chain(added::in_tables(facts.judged))
@@ -216,12 +219,7 @@ impl Regressions {
         let ([old, new], [_, after]) = (facts.extras, facts.whole);
         self.unseen = unseen::all(after, new);
         self.unseen.extend(logs::unseen_deletions(facts));
-        self.unseen.extend(
-            facts
-                .former_settings()
-                .is_none()
-                .then(|| keys::UNSEEN_SETTINGS.into()),
-        );
+
         if old.quorum.is_some() {
             self.coverage.missing.extend(unseen::controllers(new));
         }

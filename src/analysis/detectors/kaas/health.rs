@@ -78,14 +78,12 @@ fn loaded_assignments<'a>(
             *highest = content.fence.max(*highest);
         }
     }
-    loaded.extend(extras.healthz.iter().map(|(id, health)| {
-        (
-            &**id,
-            Fence {
-                controller_epoch: health.controller_epoch,
-                assignment_version: health.assignment_version,
-            },
-        )
+    loaded.extend(extras.healthz.iter().filter_map(|(id, health)| {
+        let fence = Fence {
+            controller_epoch: health.controller_epoch?,
+            assignment_version: health.assignment_version?,
+        };
+        Some((&**id, fence))
     }));
     loaded
 }

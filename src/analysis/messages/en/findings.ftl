@@ -106,7 +106,7 @@ replicas-reduced = A partition has fewer replicas than in the first snapshot, so
 voters-removed = The quorum of controllers has fewer voters than in the first snapshot, so it may tolerate fewer failures.
 writes-collapsed = Most partitions get under a fifth of the records that they got before the step. A quota or a changed listener may be refusing writes, or the producers may have finished.
 setting-changed = A broker runs with another value than before the step. Many such changes do harm only later, or once the broker leads partitions. If the change is intended, --ignore setting=NAME accepts it for the whole rollout.
-settings-unread = A broker told its settings before the step, and the later snapshot lacks them although the broker is in sync. It may advertise an address that clients cannot reach.
+settings-unread = A broker returned its settings before the step, and the later snapshot lacks them although the broker is in sync. It may advertise an address that clients cannot reach.
 broker-without-heartbeats = A broker refuses writes after 3 s without a heartbeat from the controller, but stays Ready and listed as alive. After a failed write of assignment.json, the controller can run on without its server for heartbeats.
 broker-on-old-assignment = The broker routes by an earlier file, so it keeps the groups and partitions that have moved away, and does not take over new ones.
 assignment-version-reused = Two different files have had the same controller epoch and version, as after an edit by hand or with two controllers. Brokers load only a higher version, so they still route by the first, and a new topic takes no writes.

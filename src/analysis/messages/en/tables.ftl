@@ -972,14 +972,26 @@ worse-unless-finished = Skip this if the producers have finished their work.
 worse-do-check-producers =
     .action = Look for failed or throttled writes in the logs of the producers.
     .note = A new quota, such as producer_byte_rate, shows in kafka-configs --describe with --entity-type clients or users.
-worse-broker-setting = { $field } has changed on broker { $items }
-worse-broker-setting-reason = On broker { $items }, { $field } went from { $before } to { $after }.
+worse-broker-setting = { $field } has changed on { $count ->
+    [one] broker
+   *[other] brokers
+} { $items }
+worse-broker-setting-reason = On { $count ->
+    [one] broker
+   *[other] brokers
+} { $items }, { $field } went from { $before } to { $after }.
 worse-replicas-cut = A shorter retention also cuts the broker's other replicas. Their records are lost when it becomes their leader, even after the setting is repaired.
 worse-deleted-by = Broker { $broker } has just become the leader, so its default retention may be shorter.
-worse-other-settings = A broker has gained or lost settings, as with another version: { $items }.
+worse-other-settings = Settings that come with the version have changed: { $items }.
 worse-image = The image of { $items } went from { $before } to { $after }.
-worse-settings-unread = broker { $items } has not told its settings
-worse-settings-unread-reason = The first snapshot has the settings of broker { $items }, but the second does not.
+worse-settings-unread = the settings of { $count ->
+    [one] broker
+   *[other] brokers
+} { $items } could not be read
+worse-settings-unread-reason = The first snapshot has the settings of { $count ->
+    [one] broker
+   *[other] brokers
+} { $items }, but the second does not.
 worse-unless-intended = Skip this if the change is intended.
 worse-do-reset-setting =
     .warning = Give the broker no partitions before the repair. With auto.leader.rebalance.enable, Kafka itself does so within 300 s.

@@ -125,6 +125,33 @@ fn each_trial_on_a_real_cluster_gets_its_verdict_for_its_reason() {
     assert!(!trials.is_empty() && wrong.is_empty(), "{wrong:#?}");
 }
 
+#[test]
+fn the_guard_waits_for_a_slow_broker_although_no_settings_are_read_meanwhile() {
+    let copies = copies("trials/harmless.tar.gz");
+    let mut guard = Guard::new(Ignore::default(), 600_000);
+    let mut add = |bytes: &[u8], has_ended: bool, late_ms: u64| {
+        let (contents, extras) = read_copy(bytes);
+        let now_ms = extras.time.unwrap().unix_ms() as u64 + late_ms;
+        if has_ended {
+            guard.step_ended(true, now_ms);
+        }
+        guard.add(contents, extras, now_ms).unwrap()
+    };
+    for (_, bytes) in copies.iter().filter(|(name, _)| name.contains("before")) {
+        add(bytes, false, 0);
+    }
+    let is_away = |bytes: &[u8]| {
+        let extras = read_copy(bytes).1;
+        let mut rows = extras.topics.values().flat_map(|topic| &topic.partitions);
+        extras.broker_settings.is_none() && rows.any(|row| row.isr.len() < row.replicas.len())
+    };
+    let away = copies.values().find(|bytes| is_away(bytes)).unwrap();
+    for late_ms in (0..200_000).step_by(20_000) {
+        let action = add(away, late_ms == 0, late_ms);
+        assert!(matches!(action, Action::Copy { .. }), "{late_ms}");
+    }
+}
+
 /// A restart with the lines of a plan, while other teams work.
 #[derive(Deserialize)]
 struct StepInUse {
