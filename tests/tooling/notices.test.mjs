@@ -32,6 +32,11 @@ test("a shared licence text is printed once", () => {
   assert.match(notices, /^a 1, b 1$/m);
 });
 
+test("a crate that is published without its MIT licence gets that text, with its authors", () => {
+  const notices = formatNotices([{ ...dependency("a", "MIT", []), authors: ["The a project <a@example.org>"] }]);
+  assert.match(notices, /^Copyright \(c\) The a project\n\nPermission is hereby granted/m);
+});
+
 test("a dependency without a known licence text fails the build", () => {
   assert.throws(() => formatNotices([dependency("a", "Zlib", [])]), /a \(Zlib\) has no licence file/);
 });

@@ -30,7 +30,7 @@ export function formatNotices(packages) {
   const usersByText = new Map([[readText("LICENSE"), ["kaas-orrery", "Rust standard library"]]]);
   for (const dependency of packages) {
     const name = `${dependency.name} ${dependency.version}`;
-    const authors = dependency.authors?.map((author) => author.replace(/\s*<.*/, "")).join(", ");
+    const authors = namesOf(dependency.authors ?? []);
     lines.push(`${name}: ${dependency.license ?? "see the licence text"}${authors ? ` (${authors})` : ""}`);
     for (const text of licenceTexts(dependency)) usersByText.set(text, [...(usersByText.get(text) ?? []), name]);
   }
@@ -38,11 +38,16 @@ export function formatNotices(packages) {
   return `${lines.join("\n")}\n`;
 }
 
+/** @param {string[]} authors */
+function namesOf(authors) {
+  return authors.map((author) => author.replace(/\s*<.*/, "")).join(", ");
+}
+
 /**
  * The licence files of a package. Where it offers a choice that includes MIT, the Apache text is left out.
  * @param {Package} dependency
  */
-function licenceTexts({ name, license = "", directory }) {
+function licenceTexts({ name, license = "", authors, directory }) {
   const choices = license.includes(" AND ") ? [] : license.split(/ OR | ?\/ ?/);
   let files = readdirSync(directory, { withFileTypes: true })
     .filter((entry) => entry.isFile() && /^(licen[cs]e|copying|notice|unlicense)/i.test(entry.name))
@@ -51,8 +56,10 @@ function licenceTexts({ name, license = "", directory }) {
     files = files.filter((file) => !/apache/i.test(file));
   }
   if (files.length > 0) return files.sort().map((file) => readText(join(directory, file)));
-  // Some crates are published without their licence files. The Apache text is the same for every project.
+  // Some crates are published without their licence files. These texts are the same for every project.
   if (choices.includes("Apache-2.0")) return [readText("LICENSE")];
+  if (choices.includes("MIT") && authors?.length)
+    return [readText("xtask/js/MIT.txt").replace("HOLDERS", namesOf(authors))];
   throw new Error(`${name} (${license}) has no licence file in ${directory}`);
 }
 
