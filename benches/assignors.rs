@@ -2,7 +2,6 @@
 //!
 //! `cargo bench --bench assignors` prints it; `-- --json` prints one JSON object instead. Exit 1 if a limit is missed.
 #![allow(
-    missing_docs,
     clippy::unwrap_used,
     clippy::expect_used,
     clippy::indexing_slicing,
@@ -16,7 +15,7 @@ mod support;
 use std::process::ExitCode;
 use std::sync::Arc;
 
-use orrery::assignor::{Assignor, Group, Member, Report, Topic};
+use orrery_model::assignor::{Assignor, Group, Member, Report, Topic};
 use support::{Contestants, Rounds, millis};
 
 fn main() -> ExitCode {

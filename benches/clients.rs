@@ -4,7 +4,6 @@
 //!
 //! Nine brokers are restarted one after the other, within ten virtual minutes; ten consumers in each group.
 #![allow(
-    missing_docs,
     clippy::unwrap_used,
     clippy::expect_used,
     clippy::indexing_slicing,
@@ -17,7 +16,8 @@ mod support;
 
 use std::process::ExitCode;
 
-use orrery::scenario::{self, Outcome, Scenario};
+use orrery_scenario as scenario;
+use orrery_scenario::{Outcome, Scenario};
 use serde_json::json;
 use support::{Contestants, Rounds, millis};
 

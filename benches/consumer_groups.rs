@@ -2,7 +2,6 @@
 //!
 //! Kafka takes part if `KAFKA_CLASSPATH` is set, as by `cargo xtask record-kafka bench`.
 #![allow(
-    missing_docs,
     clippy::unwrap_used,
     clippy::expect_used,
     clippy::panic,
@@ -16,12 +15,12 @@ mod support;
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::process::{Child, Command, ExitCode, Stdio};
 
-use orrery::kafka::cluster::{Cluster, Setup};
-use orrery::protocol::api::consumer_group::{
+use orrery_model::kafka::cluster::{Cluster, Setup};
+use orrery_model::protocol::api::consumer_group::{
     ConsumerGroupHeartbeat, ConsumerGroupHeartbeatResponse, LEAVE_EPOCH, TopicPartitions,
 };
-use orrery::protocol::api::{ErrorCode, Request, Response};
-use orrery::protocol::handler::RequestEnvelope;
+use orrery_model::protocol::api::{ErrorCode, Request, Response};
+use orrery_model::protocol::handler::RequestEnvelope;
 use serde_json::{Value, json};
 use support::{Contestants, Rounds, millis};
 

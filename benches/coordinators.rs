@@ -2,7 +2,6 @@
 //!
 //! `cargo bench --bench coordinators` prints it; `-- --json` prints one JSON object instead. Exit 1 if a limit is missed.
 #![allow(
-    missing_docs,
     clippy::unwrap_used,
     clippy::expect_used,
     clippy::indexing_slicing,
@@ -16,11 +15,12 @@ mod support;
 use std::process::ExitCode;
 use std::sync::Arc;
 
-use orrery::protocol::api::{
+use orrery_model::kaas::{cluster, command};
+use orrery_model::kafka;
+use orrery_model::protocol::api::{
     ErrorCode, Heartbeat, Identity, JoinGroup, Protocol, Request, Response,
 };
-use orrery::protocol::handler::{RequestEnvelope, ResponseEnvelope};
-use orrery::{cluster, command, kafka};
+use orrery_model::protocol::handler::{RequestEnvelope, ResponseEnvelope};
 use support::{Contestants, Rounds, millis};
 
 fn main() -> ExitCode {

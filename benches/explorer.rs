@@ -2,7 +2,6 @@
 //!
 //! `cargo bench --bench explorer` prints it; `-- --json` prints one JSON object instead. Exit 1 if a limit is missed.
 #![allow(
-    missing_docs,
     clippy::unwrap_used,
     clippy::expect_used,
     clippy::indexing_slicing,
@@ -18,8 +17,8 @@ mod support;
 use std::process::ExitCode;
 
 use checker::Checked;
-use orrery::protocol::rules::Rules;
-use orrery::verify::explore::{Bounds, Explorer, Model};
+use orrery_model::protocol::rules::Rules;
+use orrery_verify::explore::{Bounds, Explorer, Model};
 use support::{Contestants, Rounds, millis};
 
 fn main() -> ExitCode {

@@ -2,7 +2,6 @@
 //!
 //! `cargo bench --bench playback` prints it; `-- --json` prints one JSON object instead. Exit 1 if a limit is missed.
 #![allow(
-    missing_docs,
     clippy::unwrap_used,
     clippy::expect_used,
     clippy::indexing_slicing,
@@ -15,7 +14,8 @@ mod support;
 
 use std::process::ExitCode;
 
-use orrery::scenario::{self, Playback, Scenario};
+use orrery_scenario as scenario;
+use orrery_scenario::{Playback, Scenario};
 use support::{Contestants, Rounds, millis};
 
 fn main() -> ExitCode {

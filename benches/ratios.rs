@@ -5,7 +5,6 @@
 //! 1,000,000 group ids, 9 brokers, one dead; plans are made for some thousand groups. Each round runs every contestant once, in turn, so that a slow moment of
 //! the machine hits all of them; the ratio is the median of the ratios of the rounds, noise is their middle half.
 #![allow(
-    missing_docs,
     clippy::unwrap_used,
     clippy::expect_used,
     clippy::indexing_slicing,
@@ -21,11 +20,13 @@ use std::num::NonZeroU32;
 use std::process::ExitCode;
 use std::sync::Arc;
 
-use orrery::assignment::{Assignment, BrokerRow, GroupEntry, Health};
-use orrery::hash::{FNV_BASIS, FNV_PRIME, fnv1a_32};
-use orrery::kaas::placement::{Entries, Placement, coordinators_of, coordinators_of_lines};
-use orrery::plan::{BrokerSelection, Change, Plan, PlanOptions, PlanStart, ShutdownMode, plan};
-use orrery::routing::Brokers;
+use orrery_analysis::plan::{
+    BrokerSelection, Change, Plan, PlanOptions, PlanStart, ShutdownMode, plan,
+};
+use orrery_model::base::hash::{FNV_BASIS, FNV_PRIME, fnv1a_32};
+use orrery_model::kaas::assignment::{Assignment, BrokerRow, GroupEntry, Health};
+use orrery_model::kaas::placement::{Entries, Placement, coordinators_of, coordinators_of_lines};
+use orrery_model::kaas::routing::Brokers;
 use support::{Contestants, Rounds, millis};
 
 fn main() -> ExitCode {

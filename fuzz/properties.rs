@@ -1,13 +1,13 @@
 //! Properties that hold for any input. The fuzz targets search for violations; a test replays the corpus.
 
-use orrery::analysis::redact::Redaction;
-use orrery::base::json;
-use orrery::diagnose;
-use orrery::input::archive::Limits;
-use orrery::input::{Opened, open_file};
-use orrery::lab::{Lab, Options, Output, Source};
-use orrery::scenario::{self, Flavor, Outcome};
-use orrery::volume::{File, FileKind, Volume, report::analyze};
+use orrery_analysis::redact::Redaction;
+use orrery_analysis::volume::{File, FileKind, Volume, report::analyze};
+use orrery_diagnose as diagnose;
+use orrery_input::archive::Limits;
+use orrery_input::{Opened, open_file};
+use orrery_lab::{Lab, Options, Output, Source};
+use orrery_model::base::json;
+use orrery_scenario::{self as scenario, Flavor, Outcome};
 
 #[allow(dead_code, reason = "tests of the core use the rest")]
 #[path = "../src/model/tests/oracle.rs"]
@@ -73,7 +73,7 @@ pub fn log(bytes: &[u8]) {
     );
     for found in &whole.diagnoses {
         assert!(!found.evidence.is_empty() && !found.summary.text().contains("{$"));
-        assert!(!orrery::diagnose::incident::advice(found.cause, &found.facts).is_empty());
+        assert!(!diagnose::incident::advice(found.cause, &found.facts).is_empty());
     }
 }
 

@@ -1,11 +1,45 @@
-// The reference of the package. Only init(), readVolume(), analyzeVolume() and diagnoseFiles() are asynchronous.
+// The functions of the package and their arguments. results.d.ts has their results.
+// Only init(), readVolume(), analyzeVolume() and diagnoseFiles() are asynchronous.
 //
 // Results are plain objects, lists, strings, numbers, booleans and null; a field is null, never missing, unless its
 // type has a question mark. Offsets, producer ids and other 64-bit values are decimal strings. Names of groups,
 // brokers and topics are never keys of objects. An invalid argument throws OrreryError; analyze() reports a damaged
 // file of a volume as a finding instead.
 
+import type {
+  Answer,
+  Assigned,
+  AssignedDifference,
+  Assignor,
+  Claim,
+  Decision,
+  DeploymentComparison,
+  DesignReview,
+  DiagnosisReport,
+  Diff,
+  Drill,
+  Explanation,
+  Explored,
+  Flavor,
+  Gate,
+  Health,
+  Impact,
+  KaasDrill,
+  KaasReport,
+  KafkaReport,
+  MessageArgs,
+  Plan,
+  Report,
+  Restore,
+  Route,
+  RuleId,
+  RunbookEntry,
+  SystemComparison,
+  Tier,
+} from "./results.js";
 import type { Scenario, Step as ScenarioStep } from "./scenario.js";
+
+export type * from "./results.js";
 
 /** A scenario file and its steps. These types are generated from scenario.schema.json. */
 export type { Scenario, ScenarioStep };
@@ -23,7 +57,7 @@ export type ClusterOptions = ScenarioHead & {
   failover?: "auto" | "manual";
 };
 
-/** A kaas {@link Cluster} on the files of {@link readVolume}. Each running broker has its pinned groups in memory; the step `addGroups` adds others. */
+/** A kaas {@link Cluster} on the files of {@link readVolume}. Its brokers have the groups in memory that {@link plan} assumes to be active; the step `addGroups` adds others. */
 export type VolumeClusterOptions = Omit<ClusterOptions, "volume"> & { volume: readonly VolumeFile[] };
 
 /** A step that starts, stops, crashes or pauses a simulated consumer, such as `{client: "crash", id: "c-1"}`. */
@@ -38,140 +72,10 @@ export type RequestStep = Extract<ScenarioStep, { request: string }>;
 /** Makes the module ready. Needed once in browsers, where earlier calls throw `not-initialized`; returns at once in Node and for `kaas-orrery/inline`. */
 export function init(): Promise<void>;
 
-// ---------------------------------------------------------------------------------------------- answers
-
-/** What a result means, in the words of the command and the page. Sentences may be reworded, so decide by the other fields. */
-export interface Answer {
-  /** `error`: consumers are or will be harmed, or a gate has failed. `warning`: they may be, or the input does not tell. `neutral` does not judge. */
-  tone: "error" | "warning" | "neutral" | "ok";
-  /** Whether to act, in words such as "Act now". Without a gate, an analysis, a diagnosis and a diff that lost offsets or coordinators have it. */
-  urgency?: string;
-  /** The command's first line, without the urgency and the name of its input. */
-  conclusion: string;
-  /** The command's second line, which has the action of step 1 if the steps begin with a repair. */
-  firstAction?: string | null;
-  reason: string | null;
-  /** Every kind of harm in a real cluster or a plan, by urgency and then in the order of repair. It is empty for a simulation, whose harms are its `costs`. */
-  harms?: Harm[];
-  /**
-   * The side of a comparison on which consumers fare worse; null if the result is no comparison.
-   * `unknown` means that the input does not tell. {@link diff} asks only whether `after` is worse, and says `neither` only if `"worse"` is a condition.
-   */
-  worse: Side | "neither" | "unknown" | null;
-  /** Without `columns`, each row has one value. Which rows there are depends on the result; a missing one does not mean 0. `caption` says what they cover. */
-  costs: {
-    columns: { side: Side; label: string }[];
-    rows: Cost[];
-    caption?: string;
-    /** True if these are the costs of ignoring the steps. */
-    isAvoidable?: boolean;
-  };
-  /** What to do, in order. */
-  steps: AnswerStep[];
-  /** Explains the shell variables in the commands. */
-  variables: string | null;
-  /** What was assumed or not checked, if it could change the conclusion. */
-  limits: string[];
-  /** What the command adds with `--all`. */
-  notes: string[];
-  /** Whether backticks in the sentences mark code. Otherwise they are part of a name. */
-  marksCode: boolean;
-}
-
 export interface AnswerOptions {
   /** The language of the result's {@link Answer}. The result's other fields stay in English. Default: `en`. */
   lang?: "en" | "zh";
 }
-
-/** A system of {@link twins}, a run of {@link compareDeployment}, the second snapshot of {@link diff}, or a run of a {@link Replay}. */
-export type Side = "kaas" | "kafka" | "after" | "original" | "fixed" | `${DeploymentOutcome["protocol"]}${"" | "-static"}`;
-
-/** One kind of harm in an {@link Answer}. */
-export interface Harm {
-  /** The kinds of its findings, the codes of its problems, or its cause in a log. Later versions add names. */
-  kinds: string[];
-  tone: Answer["tone"];
-  /** In words such as "Act now". A repair that a restore must wait for is as urgent as the restore. */
-  urgency?: string;
-  /** A few words, such as "Offset lost". */
-  label: string;
-  /** What its steps achieve, such as "Bring the brokers back". */
-  repair?: string;
-  /** What is affected, by name or with a count. */
-  facts: string[];
-  /** Whether the conclusion and the reason already say all of this. The command omits a list that has no other harm. */
-  isDescribed: boolean;
-}
-
-export interface AnswerStep {
-  /** From 1. Null for an alternative, and for a lone step. */
-  number: number | null;
-  /** Its number as text, or its letter in an alternative that has several steps. */
-  marker?: string | null;
-  /** The `warning`, the `action` and the `note` as one paragraph. */
-  text: string;
-  /** What to know before the action, such as what it can lose. */
-  warning?: string | null;
-  /** One sentence. */
-  action?: string;
-  /** How to do it, and what follows from it. */
-  note?: string | null;
-  /** For bash or zsh, on one or more lines. A step that accepts a problem has only the `--ignore` options to add. */
-  command: string | null;
-  /** Whether it is another way than the steps before it. */
-  isAlternative: boolean;
-  /** Whether a program that shows less may leave it out, because the steps before it are safe without it. */
-  isFurther?: boolean;
-  /** Whether the command prints it only with `--all`. */
-  isDetail?: boolean;
-  /** Whether it is such a detail because it repairs a less urgent problem. */
-  isDeferred?: boolean;
-  /** A sentence on each shell variable in `command`. */
-  variables?: string[];
-  /** What it achieves together with its neighbours, such as the repair of one harm. */
-  heading?: string;
-  /** When to skip this step and the later ones under its heading. */
-  caveat?: string | null;
-  /** All groups that it acts on. */
-  groups?: string[];
-  /** Whether `text` names all of `groups`. Otherwise it counts them. */
-  namesGroups?: boolean;
-}
-
-/** One figure of an {@link Answer}, with a value for each column. */
-export interface Cost {
-  metric: Metric;
-  unit: "ms" | "partition-seconds" | "count";
-  label: string;
-  /** False if the command prints no row for it, because the conclusion states it or it adds nothing. */
-  isShown: boolean;
-  values: {
-    /** The number, or the low end of a range. Null if it is not known, which does not mean 0. */
-    number: number | null;
-    /** The high end of a range. */
-    upTo: number | null;
-    isLowerBound: boolean;
-    /** As the command prints it, which may be rounded. */
-    text: string;
-  }[];
-}
-
-/** What a {@link Cost} counts. Later releases may add more. */
-export type Metric =
-  /** In ms: a partition's longest pause, the average partition's total pause, and a group's longest time without a coordinator or until it is Stable. */
-  | "longest-pause" | "mean-pause" | "longest-outage" | "longest-recovery"
-  /** In partition-seconds: without an owner, its range over several runs, with an owner that processes nothing, and with two owners. */
-  | "unconsumed" | "unconsumed-range" | "stalled" | "two-owners"
-  /** Records. */
-  | "repeated" | "skipped"
-  /** Over the whole run or plan. `moves` counts changes of coordinator, and `moved-groups` the groups that have any. */
-  | "rebalances" | "revoked-partitions" | "moved-partitions" | "moves" | "moved-groups" | "failed-requests" | "groups-with-lost-offsets"
-  /** At the end of a run, in the second snapshot, or after a plan's worst step. An unserved group has no running coordinator. */
-  | "unserved-groups" | "unconsumed-partitions" | "lag" | "arrived-records" | "consumed-records" | "failed-consumers"
-  /** Committed offsets, one per group and partition. */
-  | "lost-offsets" | "reset-offsets" | "lost-or-reset-offsets"
-  /** In a log: one consumer's partitions, the consumers without such a row, and the starts without a committed offset. */
-  | "assignment" | "other-consumers" | "uncommitted-starts";
 
 // ---------------------------------------------------------------------------------------------- hash and routing
 
@@ -193,20 +97,6 @@ export function partitionFor(groupId: string, partitions?: number): number;
  * An entry in assignment.json would come first: see {@link explain}.
  */
 export function coordinatorFor(key: string, brokers: BrokerSet): Route;
-
-/** Where a key goes by the hash. */
-export interface Route {
-  /** Broker that coordinates it; null: nobody is alive. */
-  coordinator: string | null;
-  /** FNV-1a 32 of the key. */
-  hash: number;
-  /** Hash modulo the number of rows: an index into the sorted broker ids. Null without rows. */
-  slot: number | null;
-  /** Broker of that slot, alive or not. Null without rows. */
-  preferred: string | null;
-  /** Index into the sorted alive brokers where another serves in its place (slot modulo their number), else null. */
-  alternateIndex: number | null;
-}
 
 /** Brokers in any order. A repeated id counts twice in the divisor; an id that is not alive is down; unknown ids in `alive` are ignored. */
 export interface BrokerSet {
@@ -250,10 +140,10 @@ export interface VolumeFile {
   /** Modification time in Unix milliseconds, if the snapshot has one. */
   modifiedMs?: number;
   /** Effects of copying that `readVolume` undid. Those of an archive are on its first file. */
-  repairs?: ("utf16" | "utf32" | "byte-order-mark" | "notice" | "unsafe-paths")[];
+  repairs?: ("utf16" | "byte-order-mark" | "notice" | "unsafe-paths")[];
 }
 
-/** What stands for a volume: its files, or the one assignment.json as JSON text or as an object. */
+/** A snapshot: the files of a volume, its assignment.json as JSON text or as an object, or {@link KafkaTables}. */
 export type Volume = readonly VolumeFile[] | string | Assignment | object;
 
 /**
@@ -279,17 +169,21 @@ export interface VolumeLimits {
   unpackedBytes?: number;
 }
 
-/** Checks an Apache Kafka cluster. A line that cannot be read is named in `verdict.unchecked`; if none can, it throws. */
-export function analyze(tables: KafkaTables, options: GateOptions & { flavor: "kafka"; redact?: boolean }): KafkaReport;
 /**
- * The report on a kaas volume: every group, every transaction, every finding. Never throws for what a file holds.
+ * Says what is wrong in a snapshot. Damage in a file is a finding, and not an error.
  *
- * @param options `redact`: words such as `group-1` in place of all names, the same for one name wherever it stands; who
- *   coordinates what stays true. So for `diff`, `explain`, `plan` and `assign`.
+ * @throws OrreryError for Kafka's tables of which no line can be read.
  */
-export function analyze(files: Volume, options: AnalysisOptions & GateOptions & { flavor: "kaas"; redact?: boolean }): KaasReport;
-/** The report on either system, as the content decides. Test `system` before using a field that only one has. */
-export function analyze(files: Volume, options?: AnalysisOptions & GateOptions & { redact?: boolean; flavor?: "kaas" }): KaasReport | DetectedKafkaReport;
+export function analyze<System extends Flavor = Flavor>(files: Volume, options?: AnalyzeOptions & { flavor?: System }): Of<Report, System>;
+
+/** The result for one system if the option `flavor` names it. Otherwise the content decides, so test `system`. */
+export type Of<Result, System extends Flavor> = Extract<Result, { system: System }>;
+
+/** See {@link analyze}. */
+export interface AnalyzeOptions extends AnalysisOptions, GateOptions {
+  /** Replaces each name with a word such as `group-1`. Which broker coordinates which group stays true. */
+  redact?: boolean;
+}
 
 /** A list of strings: an array, any other iterable, or one string. */
 export type List = string | Iterable<string>;
@@ -304,13 +198,6 @@ export interface GateOptions extends AnswerOptions {
   ignore?: List;
 }
 
-/** What one entry of `ignore` has exempted. */
-export interface Ignored {
-  entry: string;
-  /** Each as the entry that names it exactly. An entry without a match may be mistyped. */
-  matches: string[];
-}
-
 /** The options of every comparison. */
 export interface DiffOptions extends AnswerOptions {
   redact?: boolean;
@@ -318,90 +205,15 @@ export interface DiffOptions extends AnswerOptions {
   ignore?: List;
   /** A snapshot from before the first, of the same kind. It shows `"worse"` and `restore` the pace of each group, and what was stopped or lost already. */
   earlier?: Volume | KafkaTables;
-  /** When the second volume was copied, so that `"worse"` notices if no broker writes. Tables have their own times. */
+  /** When the last volume was copied, so that `"worse"` notices if no broker writes. Tables have their own times. */
   now?: Date | string;
-  /** The paths of the two snapshots and then of any earlier one, for the commands of the answer. */
+  /** The paths of the snapshots and then of any earlier one, for the commands of the answer. */
   paths?: List;
-  /** Adds {@link OffsetComparison.restore}. The steps then expect its files in this directory; the library writes none. */
-  restore?: string;
+  /** `"worse"`, the default, or `"lost"`, `"reset"`, `"none"` and, for tables, `"stalled"` and `"slow"`. */
+  failOn?: List;
+  /** The time between two sets of tables that do not show it. */
+  intervalMs?: number;
 }
-
-/** What restores the groups with lost or lower offsets. */
-export interface Restore {
-  /** A CSV for `--from-file` with all of each group's offsets from before the loss, and then `restore.sh`, which has no group. */
-  files: { name: string; groupId: string | null; text: string }[];
-  /** Like `files`, in the directory `not-cleared`, for the running groups of kaas whose move fell between distant snapshots. They may have lost nothing. */
-  notCleared?: Restore["files"];
-  /** What is not restored. For kaas, a CSV keeps the second snapshot's offset of such a partition, which a reset could erase. */
-  leftOut: { groupId: string; topic: string; partition: number; reason: "topic-deleted" | "topic-recreated" | "not-in-first-copy" | "group-unknown" | "ignored" }[];
-}
-
-/** Something that the condition `"worse"` has found. */
-export interface StepProblem {
-  /** `unknown`: the snapshots do not show whether it got worse. `known`: the first snapshot had it too, so it stops nothing. */
-  status: "worse" | "unknown" | "known";
-  code: string;
-  text: string;
-  /** The entries of `ignore` that accept it. Empty with `redact`. */
-  ignore: string[];
-}
-
-/** The result of checking {@link GateOptions}. */
-export interface Gate {
-  /** `unknown`: the input is damaged, or lacks what a given condition needs. */
-  status: "passed" | "failed" | "unknown";
-  /** What the command exits with. */
-  exitCode: 0 | 1 | 2;
-  /** The lowest severity that fails; null for `"none"`, and in a plan or a diff. */
-  severity: "error" | "warning" | "info" | null;
-  /** Why it has not passed. */
-  reasons: string[];
-  coverage: Coverage;
-}
-
-/** What a verdict rests on. It passes only if something was read and nothing is missing. */
-export interface Coverage {
-  read: string[];
-  /** What the verdict needs, but is absent or was not understood. */
-  missing: string[];
-  /** What was taken as given, or lies outside the verdict. */
-  assumed: string[];
-}
-
-/** See {@link analyze}. */
-export interface KaasReport extends Report {
-  answer: Answer;
-  system: "kaas";
-  gate: Gate;
-  /** Present with the option `ignore`. */
-  ignored?: Ignored[];
-  groups: KaasGroupReport[];
-}
-
-export interface KaasGroupReport extends GroupReport {
-  /** The broker that the rules name, whatever its health; null if there is none. */
-  coordinator: string | null;
-  /** False if its offsets file is unreadable or missing from a partial snapshot. `offsets` is then empty although it may have some. */
-  offsetsKnown: boolean;
-  /** Like `oddities`, but with the `kind` of each finding. */
-  kinds?: string[];
-}
-
-/**
- * A {@link KafkaReport} from a call without `flavor`. It also has every field of a {@link Report}, so that a program
- * written for volumes runs. `offsets` has the tables' committed offsets, and `tier` is `hash`. The fields about
- * assignment.json, files and transactions are null, 0, false or empty, because Kafka has no such files.
- *
- * If the tables do not show them, `served` and a broker's `health`, `groups` and `partitions` are null, and
- * `totals.unserved` and `totals.offsets` are NaN instead of 0 (null in JSON). Above 0, they can be lower bounds.
- * So test for the good value: `health === "alive"`, `unserved === 0`.
- */
-export type DetectedKafkaReport = Omit<KafkaReport, "groups" | "brokers" | "findings"> &
-  Omit<Report, "groups" | "brokers" | "findings"> & {
-    groups: (KafkaGroupReport & GroupReport & Partial<Pick<KaasGroupReport, "offsetsKnown" | "kinds">>)[];
-    brokers: (KafkaReport["brokers"][number] & BrokerReport)[];
-    findings: (Omit<KafkaFinding, "code"> & { code: any })[];
-  };
 
 /**
  * The output of `kafka-topics --describe --topic __consumer_offsets` and of `kafka-consumer-groups --list` and
@@ -409,91 +221,6 @@ export type DetectedKafkaReport = Omit<KafkaReport, "groups" | "brokers" | "find
  * their content; `flavor: "kafka"` selects the result's type and makes any other input an error.
  */
 export type KafkaTables = string | readonly VolumeFile[];
-
-/** The report on an Apache Kafka cluster. A value is null if the tables do not show it. */
-export interface KafkaReport {
-  answer: Answer;
-  /** Present with the option `ignore`. */
-  ignored?: Ignored[];
-  system: "kafka";
-  verdict: Report["verdict"];
-  gate: Gate;
-  totals: { groups: number; errors: number; warnings: number; infos: number };
-  /** Where the lag is. */
-  lag: Lag | null;
-  /** The files that were read. */
-  files: string[];
-  /** All counts but `groups` are of offsets partitions. */
-  brokers: ({ id: string } & Record<"groups" | "leaders" | "preferred" | "replicas" | "inSync", number | null>)[];
-  groups: KafkaGroupReport[];
-  /** Worst first. */
-  findings: KafkaFinding[];
-}
-
-/** Lag in records. Each list has the 20 largest lags above 0, largest first; `partitions` counts those with a lag. */
-export interface Lag {
-  total: number;
-  /** Whether partitions without a committed offset, or rows that could not be read, may add to it. */
-  isLowerBound: boolean;
-  topics: { groupId: string; topic: string; partitions: number; lag: number }[];
-  partitions: { groupId: string; topic: string; partition: number; memberId: string | null; lag: number }[];
-  members: { groupId: string; memberId: string; partitions: number; lag: number }[];
-}
-
-export interface KafkaGroupReport {
-  groupId: string;
-  /** Its partition of `__consumer_offsets`. */
-  partition: number | null;
-  /** The broker id, such as `"2"`. */
-  coordinator: string | null;
-  /** Whether the partition has a leader and enough in-sync replicas. */
-  served: boolean | null;
-  /** `Classic` or `Consumer`. */
-  type: string | null;
-  /** Kafka's name of the state, or `Rebalancing` if the tool says no more. */
-  state: string | null;
-  assignor: string | null;
-  members: number | null;
-  /** In records, over all partitions. */
-  lag: number | null;
-  /** If there are any, `lag` is a lower bound. */
-  partitionsWithoutLag: number;
-  /** Whether some of its rows could not be read, which also makes `lag` a lower bound. */
-  isPartial: boolean;
-}
-
-export interface KafkaFinding extends Omit<Finding, "code"> {
-  code:
-    | "offsets-partition-offline" | "offsets-below-min-isr" | "offsets-under-replicated" | "offsets-no-redundancy"
-    | "coordinators-skewed" | "coordinator-mismatch" | "group-rebalancing" | "partitions-unassigned" | "idle-members"
-    | "empty-group-lag" | "lag-skewed" | "offset-beyond-end" | "under-replicated"
-    | "partition-offline" | "below-min-isr" | "too-few-replicas" | "offsets-below-min-isr-too-few-replicas"
-    | "empty-group-lag-small" | "coordinators-skewed-hot-partition" | "offset-before-start" | "quorum-lost"
-    | "controller-behind" | "reassignment-running" | "dangerous-setting";
-  /** The affected partitions of `__consumer_offsets`. */
-  partitions: number[];
-}
-
-export interface KafkaExplanation extends Pick<KafkaGroupReport, "groupId" | "coordinator" | "served"> {
-  system: "kafka";
-  headline: string;
-  /** What consumers get if `served` is false. */
-  error: "COORDINATOR_NOT_AVAILABLE" | null;
-  /** Java's `hashCode` of the id. */
-  hash: number;
-  partition: number;
-  partitions: number;
-  /** Null if no table names the group. */
-  group: KafkaGroupReport | null;
-  lag: Lag | null;
-  steps: { text: string }[];
-  findings: KafkaFinding[];
-  notes: string[];
-  /** What was assumed, ignored or could not be read. */
-  unchecked: string[];
-  /** Shows the partition's current leader. It uses `$BOOTSTRAP`. */
-  command: string;
-}
 
 /**
  * A described group as input for {@link assign}, with its own assignor and what was assumed.
@@ -509,32 +236,14 @@ export interface AnalysisOptions {
   transactionSlots?: number;
 }
 
-/** The overall result of {@link analyze}. */
-export interface VolumeVerdict {
-  /**
-   * `incomplete`: the snapshot is damaged, or nothing was found but some checks could not run.
-   * `degraded`: a broker is not alive, but there is no error or warning.
-   * `inconclusive`: there is no error or warning, but a broker may be frozen or restarting, or a group in Kafka's tables lags.
-   */
-  status: "healthy" | "inconclusive" | "degraded" | "incomplete" | "warnings" | "errors";
-  headline: string;
-  /** The state of brokers, groups and the assignment. */
-  summary: string[];
-  /** What this snapshot of the volume does not allow to be judged. */
-  unchecked: string[];
-  /** The worst severity that the checks in `unchecked` can report; null if all checks ran. */
-  uncheckedSeverity: "error" | "warning" | null;
-}
-
 /**
- * The same for a volume on disk, as `readVolume` finds it, in a fraction of the time and the memory: its files are never
- * held, and its groups are made when they are asked for. Node only.
- *
- * @example
- * const { totals, groups } = await analyzeVolume("/data");
- * for (const { groupId, coordinator } of groups) console.log(groupId, coordinator);
+ * Like {@link analyze}, for a path as {@link readVolume} takes it. It needs a fraction of the time and the memory, because it
+ * never holds the files, and makes the groups when they are read. Node only.
  */
-export function analyzeVolume(path: string, options?: AnalysisOptions & GateOptions & { limits?: VolumeLimits; redact?: boolean }): Promise<KaasVolumeReport | DetectedKafkaVolumeReport>;
+export function analyzeVolume(path: string, options?: AnalyzeOptions & { limits?: VolumeLimits }): Promise<Lazy<KaasReport> | Lazy<KafkaReport>>;
+
+/** A report whose groups are made when they are read. `JSON.stringify` writes them. */
+export type Lazy<Own extends Report> = Omit<Own, "groups"> & { groups: Groups<Own["groups"][number]> };
 
 /**
  * Finds why consumer groups fail. Each input is a log, a settings file, admin tables or an archive, as text or
@@ -558,402 +267,21 @@ export function diagnoseFiles(
 /** An object has `text` or `bytes`. Its `name` or `path` appears in the evidence. */
 export type DiagnosisInput = string | Uint8Array | { name?: string; path?: string; text?: string; bytes?: Uint8Array };
 
-export interface DiagnosisReport {
-  answer: Answer;
-  /** Only `healthy` means that the input has no known fault; an empty list of diagnoses does not. */
-  status: "diagnosed" | "healthy" | "inconclusive" | "unrecognized";
-  /** The command's exit code: 0 to go on, 1 for a cause or an answer that says to act, and 2 if the input does not tell. */
-  exitCode: 0 | 1 | 2;
-  headline: string;
-  /** Most important first. */
-  diagnoses: Diagnosis[];
-  /** Symptoms without a cause, and warnings and errors of Kafka clients that no rule explains. */
-  unexplained: LogRemark[];
-  /**
-   * The 20 commonest templates among the lines of Kafka's clients and coordinators that no rule knows (`unknown-line`).
-   * They rule out `healthy`. The program's 20 commonest other warnings and errors follow (`unknown-other-line`), which do not.
-   */
-  unknownLines: LogRemark[];
-  coverage: Coverage;
-  /** Lines that look alarming but are normal. */
-  harmless: LogRemark[];
-  /** Limits that were reached, and the state of volumes and tables. */
-  notes: string[];
-  groups: string[];
-  files: {
-    name: string;
-    kind: "log" | "settings" | "table" | "volume" | "unknown";
-    lines: number;
-    recognized: number;
-    /** Errors that have nothing to do with Kafka's clients. They are not judged. */
-    otherErrors: number;
-    /** Lines of Kafka's clients and coordinators that no rule knows. */
-    unknown: number;
-    /** Why the file was not read completely. It rules out the status `healthy`. */
-    problem: string | null;
-  }[];
-  /** At most 500 events of all files in order of time. `count` includes an event's immediate repeats. */
-  timeline: (LogLine & {
-    groupId: string | null;
-    role: "cause" | "consequence" | "unexplained" | "harmless" | "context";
-    count: number;
-    /** The consumer that it is about: empty if the line does not name it, and null for a broker. */
-    consumer: string | null;
-    /** The generation or epoch that a consumer has joined, or that a broker has completed. */
-    generation: number | null;
-  })[];
-}
-
-/** One cause in one group. */
-export interface Diagnosis {
-  answer: Answer;
-  /** Null if the lines name no group. */
-  groupId: string | null;
-  cause: CauseId;
-  /** The member id, instance id or client id that the evidence names most often. */
-  member: string | null;
-  /** `high`: a line states the cause. `medium`: it follows from several. `low`: it is the commonest for the symptom. */
-  confidence: "high" | "medium" | "low";
-  title: string;
-  /** What the evidence shows. */
-  summary: string;
-  /** The group's coordinator according to a volume or table. */
-  coordinator: string | null;
-  /** The number of lines that show the cause, of which `evidence` is a selection. */
-  occurrences: number;
-  evidence: LogLine[];
-  consequences: LogLine[];
-  /** Which log would confirm the cause. Null at high confidence. */
-  fetch: string | null;
-  /** `action` and `alternatives` as one paragraph. */
-  advice: string;
-  /** What to do first. */
-  action: string;
-  /** What else may help, and what to mind. */
-  alternatives: string[];
-  /** A scenario with the same symptom, for {@link runScenario}. If null, `replaySummary` says why. */
-  scenario: object | null;
-  replay: (Replay & { answer: Answer }) | null;
-  replaySummary: string;
-  /** The first sentence of `replaySummary`. */
-  replayVerdict: string;
-  /** What the replay assumed. */
-  assumptions: string[];
-}
-
-export interface LogLine {
-  file: string;
-  line: number;
-  /** `2026-03-09 09:14:02.117`, in UTC if the line has a zone, and without the date if it has none. */
-  time: string | null;
-  /**
-   * The logged message, with `[hidden]` for secrets and payloads. With `redact`, only its recognized part.
-   * Of a line that neither Kafka nor a client wrote, only the logger, `[hidden]` and the recognized part.
-   */
-  text: string;
-}
-
-/** A statement about `count` similar lines. */
-export interface LogRemark {
-  groupId: string | null;
-  code: string;
-  text: string;
-  count: number;
-  example: LogLine;
-  /** The protocol error that unexplained lines name, such as `OFFSET_METADATA_TOO_LARGE`. */
-  error: string | null;
-  /** The earliest and the latest time of the lines, if they differ. */
-  span: [string, string] | null;
-}
-
-/** See {@link analyzeVolume}. `JSON.stringify` writes it like a {@link Report}. */
-export interface VolumeReport extends Omit<Report, "groups"> {
-  groups: Groups;
-}
-
-export interface KaasVolumeReport extends Omit<KaasReport, "groups"> {
-  groups: Groups<KaasGroupReport>;
-}
-
-/** See {@link DetectedKafkaReport}. Its groups are a plain array. */
-export interface DetectedKafkaVolumeReport extends Omit<DetectedKafkaReport, "groups"> {
-  groups: DetectedKafkaReport["groups"] & Pick<Groups, "toJSON">;
-}
-
 /** Groups, sorted by the bytes of their ids; each time they are asked for they are made anew. */
-export interface Groups<Group = GroupReport> extends Iterable<Group> {
+export interface Groups<Group> extends Iterable<Group> {
   readonly length: number;
   /** As for an array. */
   slice(start?: number, end?: number): Group[];
   toJSON(): Group[];
 }
 
-/** The fields of a {@link KaasReport} that every release has. */
-export interface Report {
-  verdict: VolumeVerdict;
-  /** The option `now`, or else the time of the last write, in RFC 3339; null if unknown. */
-  snapshotTime: string | null;
-  /** The given or inferred number of transaction slots; null if the volume does not show it. */
-  transactionSlots: number | null;
-  /** Whether brokers accept assignment.json. If not, nobody coordinates anything. */
-  assignmentAccepted: boolean;
-  /** Its version; a decimal string beyond 2^53. */
-  assignmentVersion: number | string | null;
-  /** Lease transitions so far; a decimal string beyond 2^53. */
-  controllerEpoch: number | string | null;
-  /** Broker that wrote it. */
-  controller: string | null;
-  /** RFC 3339 time, as it stands in the file. */
-  generatedAt: string | null;
-  /** Broker rows in slot order, repeated ones included. */
-  brokers: BrokerReport[];
-  /** Every group that has an entry or a file, sorted by the bytes of its id. */
-  groups: GroupReport[];
-  /** Every transaction in a slot that kaas reads, sorted by the bytes of its id. */
-  transactions: TransactionReport[];
-  /** Worst first: errors, warnings and notes, each in the order of their harm. Those of one code are sorted by file and line. */
-  findings: Finding[];
-  totals: Totals;
-}
+/** Says whether anything has got worse between two snapshots, which offsets were lost, and which groups have moved. */
+export function diff<System extends Flavor = Flavor, Directory extends string | undefined = undefined>(before: Volume, after: Volume, options?: DiffOptions & { flavor?: System; restore?: Directory }): Of<Diff, System> & Restored<Directory>;
+/** The same for snapshots in the order of time. `moved` then lists every move between neighbours. */
+export function diff<System extends Flavor = Flavor, Directory extends string | undefined = undefined>(snapshots: readonly (readonly VolumeFile[] | string)[], options?: DiffOptions & { flavor?: System; restore?: Directory }): Of<Diff, System> & Restored<Directory>;
 
-/** A broker row. */
-export interface BrokerReport {
-  id: string;
-  /** Index among the sorted rows. */
-  slot: number;
-  health: Health;
-  /** RFC 3339 time, as it stands in the file. kaas never consults it. */
-  lastSeen: string;
-  /** Groups that it coordinates. */
-  groups: number;
-  /** Those of them with an entry. */
-  explicit: number;
-  /** Transactions that it coordinates. */
-  transactions: number;
-  /** Partitions that it leads. */
-  partitions: number;
-}
-
-/** A group of a volume. */
-export interface GroupReport {
-  groupId: string;
-  /** Whether its coordinator has a row and is alive or draining. */
-  served: boolean;
-  tier: Tier;
-  /** Entries of the group in assignment.json; readers take the first. */
-  entries: number;
-  /** What the hash alone says; null: nobody is alive. */
-  hashAnswer: string | null;
-  /** Where the hash points when everybody is alive. */
-  homeBroker: string | null;
-  /** Its offsets file; null if it has none. */
-  file: { loads: boolean; keysInFile: number; reachableOffsets: number } | null;
-  /**
-   * Committed offsets that OffsetFetch finds, sorted by the bytes of `topic/partition`.
-   * An empty list means "no offsets" only if {@link KaasGroupReport.offsetsKnown} is true.
-   */
-  offsets: CommittedOffset[];
-  /** The `code` of each finding of the report that names this group, sorted, each once. It includes notes that need no action. */
-  oddities: FindingCode[];
-}
-
-/** A committed offset. */
-export interface CommittedOffset {
-  topic: string;
-  partition: number;
-  /** 64 bits, decimal. */
-  offset: string;
-  metadata: string | null;
-}
-
-/** A transaction of a slot file. */
-export interface TransactionReport {
-  transactionalId: string;
-  /** Broker that the hash names; transactions have no entries. */
-  coordinator: string | null;
-  /** Number of the slot file that stores it, from 0. */
-  slot: number;
-  /** Kafka's name, e.g. `Ongoing`. */
-  state: string;
-  /** 64 bits, decimal. */
-  producerId: string;
-  epoch: number;
-  /** Groups whose offsets are part of it. */
-  groups: string[];
-}
-
-/** Something wrong or odd at one place. */
-export interface Finding {
-  /** The name that the command prints, and that `--explain` and `ignore` take. Later versions add names. */
-  code: FindingCode;
-  /** The same as `code`. */
-  kind?: string;
-  severity: "error" | "warning" | "info";
-  /** File, relative to `__cluster`. */
-  file: string;
-  /** JSON path of the value, e.g. `$.consumerGroups[3].broker`. */
-  path: string | null;
-  /** From 1. */
-  line: number | null;
-  /** In characters, from 1. */
-  column: number | null;
-  /** What it is, in English. */
-  message: string;
-  /** What to do about it, in English. */
-  advice: string;
-  /** The bash command that the advice refers to. It can use `$RELEASE`, `$STATE` and `$BOOTSTRAP`; see FINDINGS.md. */
-  command: string | null;
-  /** The affected groups. */
-  groups: string[];
-  /** What the sentences name. */
-  args: MessageArgs;
-}
-
-/** Named values of a sentence; the names are the model's own. */
-export type MessageArgs = Record<string, string | number>;
-
-/** Counts of a report. */
-export interface Totals {
-  groups: number;
-  explicit: number;
-  hash: number;
-  /** Groups without a working coordinator. NaN if Kafka's tables do not show it; see {@link DetectedKafkaReport}. */
-  unserved: number;
-  /** Entries in assignment.json, repeated ones included. */
-  entries: number;
-  /** Groups with an offsets file. */
-  files: number;
-  /** Offsets that OffsetFetch finds. */
-  offsets: number;
-  transactions: number;
-  errors: number;
-  warnings: number;
-  infos: number;
-}
-
-/**
- * How the lag of each group has changed between two sets of tables, and which coordinators have moved.
- * @param options `intervalMs` is the time between them. Default: from the times above or before the tables, if any.
- */
-export function diff(before: KafkaTables, after: KafkaTables, options: DiffOptions & { flavor: "kafka"; intervalMs?: number; failOn?: undefined }): KafkaDiff;
-/** With `failOn: "worse"`, the default, `gate` says whether a step has made anything worse. `"lost"` and `"reset"` check only committed offsets. */
-export function diff(before: Volume, after: Volume, options: DiffOptions & { flavor: "kaas"; failOn: List }): KaasDiff & { gate: Gate };
-/** Tables also take `"stalled"` and `"slow"`. */
-export function diff(before: KafkaTables, after: KafkaTables, options: DiffOptions & { flavor: "kafka"; intervalMs?: number; failOn: List }): KafkaDiff & { gate: Gate };
-/** With `restore`, the result has the files that restore lost offsets. */
-export function diff(before: Volume, after: Volume, options: DiffOptions & { flavor?: "kaas"; intervalMs?: number; failOn?: undefined; restore: string }): (KaasDiff | KafkaDiff) & { restore: Restore };
-/** A gate and a restore together. */
-export function diff(before: Volume, after: Volume, options: DiffOptions & { intervalMs?: number; failOn: List; restore: string }): DetectedDiff & { restore: Restore };
-/** The same gate for either system, as the content decides: `diff(before, after, { failOn: "worse" })`. */
-export function diff(before: Volume, after: Volume, options: DiffOptions & { flavor?: "kafka"; intervalMs?: number; failOn: List }): DetectedDiff;
-/** Which offsets were lost or moved back, and which groups have another coordinator. A group that only one side knows is asked for on both. */
-export function diff(before: Volume, after: Volume, options?: DiffOptions & { flavor?: "kaas"; intervalMs?: number }): KaasDiff | KafkaDiff;
-
-/** The committed offsets that the second snapshot has lost or set back. Each list is sorted by group, and empty if `reversed`. */
-export interface OffsetComparison {
-  /** Offsets that the second snapshot no longer has, also because their group or topic was deleted. */
-  lostOffsets: OffsetChange[];
-  /** Offsets that are lower in the second snapshot. */
-  resetOffsets: OffsetChange[];
-  /** Groups whose offsets a snapshot lacks or that cannot be read. They may have lost some too, so test `gate` and not only the lists. */
-  groupsNotCompared: string[];
-  /** Present with the option `restore`. */
-  restore?: Restore;
-  /** Present with the condition `"worse"`, worst first. */
-  problems?: StepProblem[];
-  /** Present with the condition `"worse"`: what is new, but stops nothing. */
-  changes?: (Omit<StepProblem, "status"> & { status: "changed" })[];
-  /** Present with the option `ignore`. */
-  ignored?: Ignored[];
-}
-
-/** One partition's committed offset in both snapshots, as decimal strings. */
-export interface OffsetChange {
-  groupId: string;
-  topic: string;
-  partition: number;
-  before: string;
-  /** Null if it was lost. */
-  after: string | null;
-}
-
-/** The comparison of two volumes. */
-export interface KaasDiff extends Diff, OffsetComparison {
-  answer: Answer;
-  system: "kaas";
-  /** What has become of the committed offsets, in one line. */
-  offsetsSummary: string;
-  /** What to do about the changed offsets, and which groups were not compared. */
-  offsetsAdvice: string[];
-  /** Absent with `failOn: "none"`, and if only a `restore` was asked for and succeeded. */
-  gate?: Gate;
-}
-
-/** The comparison of either system's snapshots, with its gate. For volumes, `groups` is empty, because they show no lag. */
-export interface DetectedDiff extends Omit<KafkaDiff, "system"> {
-  /** `"kaas"` or `"kafka"`. A union would break programs that assign the result to a {@link KafkaDiff}. */
-  system: any;
-  gate: Gate;
-}
-
-/** A group is in `moved` or counts as `stayed` only if both sides show its coordinator. */
-export interface KafkaDiff extends Diff, OffsetComparison {
-  answer: Answer;
-  system: "kafka";
-  headline: string;
-  /** Worst trend and largest lag first. Empty if `reversed`. */
-  groups: GroupTrend[];
-  /** The time between the tables, and what limits the comparison. */
-  notes: string[];
-  /** Absent with `failOn: "none"`, and if only a `restore` was asked for and succeeded. */
-  gate?: Gate;
-}
-
-/** Counts are in records, over the partitions with a committed offset in both tables; null if there are none. */
-export interface GroupTrend {
-  groupId: string;
-  /** `stalled`: the group, or a partition with a lag, has committed nothing, or its members have left. `slow`: it commits, but the lag does not shrink. */
-  trend: "stalled" | "slow" | "reset" | "catching-up" | "unknown" | "caught-up";
-  text: string;
-  lagBefore: number | null;
-  lagAfter: number | null;
-  consumed: number | null;
-  produced: number | null;
-  intervalMs: number | null;
-  /** From the second table until the lag is gone, if both rates stay the same. */
-  secondsLeft: number | null;
-  partitionsNotCompared: number;
-}
-
-/** See {@link diff}. */
-export interface Diff {
-  /** Groups with another coordinator, sorted by the bytes of their ids. */
-  moved: Move[];
-  /** Groups that only the first volume knows. */
-  onlyBefore: string[];
-  /** Groups that only the second volume knows. */
-  onlyAfter: string[];
-  totals: { groups: number; moved: number; stayed: number; onlyBefore: number; onlyAfter: number };
-  /** What each snapshot lacks, in English. A group that is absent from such a snapshot may still exist. */
-  gaps: { before: string[]; after: string[] };
-  /** Whether the second volume is older than the first. */
-  reversed: boolean;
-}
-
-/** A group whose coordinator is another one than before. */
-export interface Move {
-  groupId: string;
-  /** Coordinator before; null: nobody. */
-  from: string | null;
-  /** Coordinator after; null: nobody. */
-  to: string | null;
-  /** Why, in English. */
-  reason: string;
-  /** Stable code of the reason. */
-  code: string;
-  args: MessageArgs;
-  rule: RuleId;
-}
+/** The option `restore` adds the files that restore lost offsets. The steps expect them in that directory, and the library writes none. */
+export type Restored<Directory> = Directory extends string ? { restore: Restore } : unknown;
 
 /**
  * Predicts which groups move at each step of a broker change, and estimates the impact on consumers.
@@ -961,23 +289,19 @@ export interface Move {
  * @param changes One change or several, in order. Brokers can be named by id or by pod.
  * @throws OrreryError if brokers would reject assignment.json, or a change or option is invalid.
  */
-export function plan(files: Volume, changes: PlanChange | ProposedChange | readonly (PlanChange | ProposedChange)[], options: PlanOptions & { failOn: string | readonly [string, ...string[]] }): Plan & { gate: Gate };
-/** The same, with the default conditions. */
-export function plan(files: Volume, changes: PlanChange | ProposedChange | readonly (PlanChange | ProposedChange)[], options?: PlanOptions): Plan;
+export function plan<System extends Flavor = Flavor>(files: Volume, changes: PlanChange | ProposedChange | readonly (PlanChange | ProposedChange)[], options?: PlanOptions & { flavor?: System }): Of<Plan, System>;
 
 /** See {@link plan}. */
 export interface PlanOptions extends AnswerOptions {
   /** The groups with consumers. Default: those that are pinned or committed under the last two assignment versions. */
   active?: "entries" | "all" | (Iterable<string> & object);
   consumers?: PlanConsumers;
-  /** Limits such as `"moved>100"`, with a metric of {@link PlanGate}. The plan also fails unless it may begin at once (`"no-go"`); `"none"` turns that off. */
+  /** Limits such as `"moved>100"`, on `moved`, `touched`, `unserved`, `unowned` or `recovery`. The plan also fails unless it may begin at once (`"no-go"`); `"none"` turns that off. */
   failOn?: List;
   /** See {@link GateOptions.ignore}. An exempt group is not counted. */
   ignore?: List;
   /** The path of the snapshot, for the commands of the answer. */
   paths?: List;
-  /** With `"kafka"`, `files` must be {@link KafkaTables}. */
-  flavor?: "kaas" | "kafka";
   rules?: DesignRules;
   redact?: boolean;
 }
@@ -994,19 +318,6 @@ export interface PlanConsumers {
   maxPollIntervalMs?: number;
   /** The partitions of a group without committed offsets. Default: unknown. */
   partitions?: number;
-}
-
-/** The result of checking one limit of `failOn`. */
-export interface PlanGate {
-  metric: "moved" | "touched" | "unserved" | "unowned" | "recovery";
-  limit: number;
-  /** The value for the data that is known. */
-  value: number;
-  /** "unknown": missing data could exceed the limit. */
-  status: "passed" | "failed" | "unknown";
-  /** The result as an English sentence, which names any missing data. */
-  text: string;
-  coverage: Coverage;
 }
 
 /** A {@link BrokerChange} that takes its brokers as a {@link List}. Except for `restart`, each is then a step of its own. */
@@ -1041,111 +352,6 @@ export type BrokerChange =
 /** A step of a plan in which every broker adopts a proposed change. */
 export type ProposedChange = { [Rule in keyof ProposedRules]-?: { rule: Rule; variant: NonNullable<ProposedRules[Rule]> } }[keyof ProposedRules];
 
-/** See {@link plan}. */
-export interface Plan {
-  answer: Answer;
-  /** Present with the option `ignore`. */
-  ignored?: Ignored[];
-  /** The decision. `answer` has its reasons, and what the plan assumes. */
-  verdict: {
-    /** Whether to go ahead; null without a restart step. `unknown` is not a go, and a `go` can have a condition, so test `gate`. */
-    decision: "go" | "no-go" | "unknown" | null;
-    /** The decision and its reason in one sentence. */
-    decisionText: string | null;
-  };
-  /** Whether the plan may begin at once, and is within its limits. Absent if it has no limit, and is a proposal or has `failOn: "none"`. */
-  gate?: Gate;
-  /** One result for each limit of `failOn`. */
-  gates: PlanGate[];
-  /** Groups looked at. */
-  groups: number;
-  /** Groups that have another coordinator at the end than at the start. */
-  moved: Move[];
-  steps: PlanStep[];
-  /** Moves of all steps together: a group that goes and returns counts twice. */
-  moves: number;
-  /** Groups that move in at least one step. */
-  touched: number;
-  /** Groups per broker before the first step. */
-  load: Load[];
-  /** The impact of all steps on the consumers: rebalances, error responses and unconsumed time. */
-  bill: PlanBill;
-  /** How that is estimated, in English. */
-  consumers: string;
-  /** The same changes under each wrong variant of a rule. */
-  wrong: WrongPlan[];
-  /** null unless the first change restarts several batches, and where too many groups fare differently to play them all. */
-  order: PlanOrder | null;
-}
-
-/** The impact on consumers: one simulated group for each kind of failover, multiplied. */
-export interface PlanBill {
-  /** Groups with members that join a new coordinator. */
-  rebalances: number;
-  /** Requests answered with an error, by Kafka's names; "DISCONNECTED" for a connection that broke. */
-  refusals: { error: string; count: number }[];
-  /** Partition-seconds unconsumed. A lower bound unless `unmeasuredRebalances` is 0. */
-  unownedSeconds: number;
-  /** Rebalances of groups whose partitions are unknown. */
-  unmeasuredRebalances: number;
-  /** The longest time from a broker change until a group is Stable again. */
-  recoverySeconds: number;
-}
-
-/** The same changes under a wrong variant of one rule. */
-export interface WrongPlan {
-  rule: keyof RuleVariants;
-  variant: string;
-  /** Moves of all steps together; null: too many groups fare differently to play them all. */
-  moves: number | null;
-  /** Most groups that nobody serves after any step; null as above. */
-  unserved: number | null;
-  /** The same as a sentence, in English. */
-  text: string;
-}
-
-/** The order of a restart that moves least. */
-export interface PlanOrder {
-  /** In the order of the plan itself if no other moves less. */
-  brokers: string[];
-  /** Moves of all steps together. */
-  moves: number;
-  /** Whether it is the best of all orders, not only of a few simple ones. */
-  exhaustive: boolean;
-  /** The same as a sentence, in English. */
-  text: string;
-}
-
-/** One step of a plan. */
-export interface PlanStep {
-  code: "plan-down" | "plan-drain" | "plan-back" | "plan-add" | "plan-remove" | "plan-rule";
-  /** What is done, in English. */
-  action: string;
-  /** To which brokers; none where a rule changes. */
-  brokers: string[];
-  /** Assignment version after it; a decimal string beyond 2^53. */
-  version: number | string | null;
-  /** Groups that move, sorted by the bytes of their ids. */
-  moved: Move[];
-  /** Groups that nobody serves after it. */
-  unserved: number;
-  /** In Apache Kafka, the described partitions that it leaves in a worse state. One is `lost` if all its replicas are removed. */
-  unavailable?: { topic: string; partition: number; state: "below-min-isr" | "offline" | "lost" }[];
-  /** Groups per broker after it. */
-  load: Load[];
-  /** The impact of this step on the consumers: rebalances, error responses and unconsumed time. */
-  bill: PlanBill;
-}
-
-/** How many groups a broker coordinates. */
-export interface Load {
-  broker: string;
-  /** By an entry. */
-  entries: number;
-  /** By the hash. */
-  hash: number;
-}
-
 // ---------------------------------------------------------------------------------------------- assignments
 
 /** `assignment.json`. Unknown fields are kept. A number beyond 2^53 is a string of digits in results, and is refused in arguments: pass the text. */
@@ -1160,97 +366,23 @@ export interface Assignment {
   consumerGroups?: { groupId: string; broker: string; epoch: number }[];
 }
 
-/** Health of a broker row. Only `alive` counts as alive for the hash; a draining broker still serves. */
-export type Health = "alive" | "draining" | "dead";
-
-/** What decided a coordinator: a pin in assignment.json, the hash of the group id, or neither. */
-export type Tier = "explicit" | "hash" | "none";
-
 /**
- * The offsets partition of a group in Apache Kafka and, given tables, its coordinator.
- * @param options `partitions` is `offsets.topic.num.partitions` (default 50). A description of the topic overrides it.
- */
-export function explain(groupId: string, tables: KafkaTables | null, options: { flavor: "kafka"; partitions?: number; redact?: false }): KafkaExplanation;
-/** With pseudonyms, and without the hash, which would confirm a guessed id. */
-export function explain(groupId: string, tables: KafkaTables | null, options: { flavor: "kafka"; partitions?: number; redact?: boolean }): Omit<KafkaExplanation, "hash"> & { hash: number | null };
-export function explain(groupId: string, assignment: Volume, options: AnalysisOptions & { rules?: DesignRules; flavor?: "kaas"; redact: boolean | undefined }): Omit<Explanation, "hash"> & { hash: number | null };
-/**
- * Who coordinates a group, every step of the answer with its numbers, and all minimal changes that would give another.
+ * Says which broker coordinates a group, and why. Further calls with the same files do not read them again.
  *
- * @param assignment A volume, or assignment.json as text or object.
- * @throws OrreryError where brokers refuse the assignment, with path, line and column.
+ * @param files With `flavor: "kafka"`, null gives only the group's partition of `__consumer_offsets`.
+ * @throws OrreryError if the brokers of kaas would reject assignment.json.
  */
-export function explain(groupId: string, assignment: Volume, options: AnalysisOptions & { rules?: DesignRules; flavor: "kaas" }): Explanation;
-/** The answer for either system, as the content decides. Test `system` before using a field that only one has. */
-export function explain(groupId: string, tables: KafkaTables, options?: AnalysisOptions & { rules?: DesignRules; flavor?: "kaas" }): DetectedExplanation;
-export function explain(groupId: string, assignment: Volume, options?: AnalysisOptions & { rules?: DesignRules; flavor?: "kaas" }): Explanation;
-
-/**
- * The answer for content that may be of either system. For tables, it has the fields of a {@link KafkaExplanation} too,
- * and those about assignment.json are null or empty: test `system` first. With a `flavor`, the type is exact.
- */
-export type DetectedExplanation = Omit<Explanation, "system"> &
-  Partial<Omit<KafkaExplanation, keyof Explanation>> & {
-    /** `"kaas"` or `"kafka"`. A union would break programs that assign the answer to an {@link Explanation}. */
-    system: any;
-  };
+export function explain<System extends Flavor = Flavor>(groupId: string, files: Volume | null, options?: ExplainOptions & { flavor?: System }): Of<Explanation, System>;
 
 /** See {@link explain}. */
-export interface Explanation {
-  /** The system that the answer is for. For tables, see {@link DetectedExplanation}. */
-  system: "kaas";
-  /** The findings of {@link analyze} that affect the group, worst first. They ignore the option `rules`. */
-  findings: Finding[];
-  /** Whether the volume knows the group, and when OffsetFetch answers -1 although offsets are stored. */
-  notes: string[];
-  /** What this snapshot of the volume does not allow to be judged. */
-  unchecked: string[];
-  groupId: string;
-  tier: Tier;
-  /** Broker that the rules name, whatever its health; null: nobody. */
-  coordinator: string | null;
-  /** Whether that broker is alive or draining. */
-  served: boolean;
-  /** Its health; null without a row, or if Kafka's tables do not show it. */
-  health: Health | null;
-  /** What the hash alone says. */
-  hashCoordinator: string | null;
-  /** Whether both tiers name the same broker, so that losing the entry would move nothing. */
-  agrees: boolean;
-  /** FNV-1a 32 of the id. */
-  hash: number;
-  /** Index among the sorted rows; null without rows, and with `placement: "rendezvous"`. */
-  slot: number | null;
-  /** Where the hash points when everybody is alive. */
-  homeBroker: string | null;
-  /** A decimal string beyond 2^53. */
-  assignmentVersion: number | string;
-  steps: { code: string; args: MessageArgs; text: string; rule: RuleId }[];
-  /** All minimal changes that would give another coordinator, each verified by computing it: single ones, then pairs. */
-  counterfactual: Counterfactual[];
-  /** False above 64 brokers: then there are too many to search. */
-  counterfactualSearched: boolean;
+export interface ExplainOptions extends AnalysisOptions, AnswerOptions {
+  /** A design of kaas. The findings are always those of kaas itself. */
+  rules?: DesignRules;
+  /** Kafka's `offsets.topic.num.partitions`, unless the tables show it. Default: 50. */
+  partitions?: number;
+  /** See {@link AnalyzeOptions.redact}. It also hides the hash. */
+  redact?: boolean;
 }
-
-/** Changes that together would give another coordinator. */
-export interface Counterfactual {
-  changes: (
-    | { kind: "health"; broker: string; health: Health }
-    | { kind: "drop-entry" }
-    | { kind: "add-entry"; broker: string }
-    | { kind: "retarget-entry"; broker: string }
-  )[];
-  /** Coordinator then; null: nobody. */
-  coordinator: string | null;
-  /** In English. */
-  text: string;
-}
-
-/** Kafka's assignors: the first four run in the client that leads the group, the others in the broker (new protocol). */
-export type Assignor = "range" | "roundrobin" | "sticky" | "cooperative-sticky" | "uniform" | "server-range";
-
-/** Why a partition went where it did. `withheld`: nobody reads it in this round, as its old member must give it up first. */
-export type AssignedWhy = "kept" | "share" | "extra" | "rack" | "balanced" | "moved" | "withheld";
 
 /** With pseudonyms for members and topics. They would be assigned differently, so there is no `next`. */
 export function assign(assignor: Assignor, group: AssignGroup | string, options: { redact?: boolean }): Assigned & { next: AssignGroup | null };
@@ -1270,7 +402,7 @@ export function compareAssignors(left: Assignor, right: Assignor, group: AssignG
   left: Assigned;
   right: Assigned;
   /** Partitions that go to different members. */
-  differs: { topic: string; partition: number; left: string | null; right: string | null }[];
+  differs: AssignedDifference[];
 };
 
 /** What an assignor knows of a group. */
@@ -1296,18 +428,6 @@ export interface AssignGroup {
   partitionRacks?: Record<string, readonly (readonly (string | null)[])[]>;
   /** Kafka's ids of the topics, 22 characters each; `uniform` depends on them. */
   topicIds?: Record<string, string>;
-}
-
-/** One round of a rebalance. */
-export interface Assigned {
-  assignor: Assignor;
-  /** Kafka's own code throws this here, and nobody gets anything. */
-  exception: "IllegalStateException" | "NullPointerException" | "PartitionAssignorException" | null;
-  members: { memberId: string; count: number; kept: number; lost: number; topics: { topic: string; partitions: number[] }[] }[];
-  /** By topic and number. `to`: who gets it, if it is withheld in the next round; `from`: who had it. */
-  partitions: { topic: string; partition: number; to: string; from: string | null; why: AssignedWhy }[];
-  /** `least` and `most`: the smallest and the largest share. */
-  totals: { partitions: number; kept: number; moved: number; withheld: number; least: number; most: number };
 }
 
 /**
@@ -1340,26 +460,6 @@ export interface Recompute {
   /** One for each group that has or had an entry or is reported, sorted by group id. */
   decisions: Decision[];
 }
-
-/** What became of one group's entry. */
-export interface Decision {
-  groupId: string;
-  decision: Verdict;
-  /** Broker of the previous entry. */
-  from: string | null;
-  /** Broker of the new entry; the empty text if one is written although nobody is alive. */
-  to: string | null;
-  /** Epoch of the new entry. */
-  epoch: number | null;
-  /** Whether any report names the group. */
-  reported: boolean;
-  /** Health of the previous entry's broker in the new rows; null without entry or row. */
-  health: Health | null;
-  rule: RuleId;
-}
-
-/** `minted`: no entry, reported. `kept`: broker alive, reported. `carried-over`: broker alive, not reported. `re-picked`: broker not alive, reported. `retired`: dropped. */
-export type Verdict = "minted" | "kept" | "carried-over" | "re-picked" | "retired";
 
 /** Variants of the design rules; the first of each is the real one and the default, the others show what a broken rule does. */
 export interface RuleVariants {
@@ -1398,147 +498,6 @@ export interface ProposedRules {
 /** A design of kaas. Any combination is valid. */
 export interface DesignRules extends RuleVariants, ProposedRules {}
 
-/** The rule behind a move, a decision, an event or a step of an explanation. */
-export type RuleId =
-  | "outside"
-  | "explicit-entry-wins"
-  | "divisor"
-  | "alternate"
-  | "listed-brokers"
-  | "first-entry"
-  | "retire-entry"
-  | "ownership-check"
-  | "sweep"
-  | "read-filter"
-  | "bootstrap"
-  | "acceptance"
-  | "report"
-  | "lease"
-  | "connection"
-  | "group-id"
-  | "leads-partition"
-  | "loading"
-  | "group-exists"
-  | "session-bounds"
-  | "max-size"
-  | "common-protocol"
-  | "member-id-required"
-  | "pending-member"
-  | "new-member"
-  | "identity"
-  | "generation"
-  | "rejoin"
-  | "static-replacement"
-  | "initial-delay"
-  | "rebalance"
-  | "join-phase"
-  | "vote"
-  | "leader"
-  | "sync"
-  | "sync-deadline"
-  | "heartbeat"
-  | "session"
-  | "leave"
-  | "heartbeat-fields"
-  | "consumer-heartbeat"
-  | "member-epoch"
-  | "group-epoch"
-  | "target-assignment"
-  | "reconciliation"
-  | "rebalance-timeout"
-  | "instance-release"
-  | "regex"
-  | "commit-epoch"
-  | "upgrade"
-  | "classic-member"
-  | "downgrade"
-  | "commit"
-  | "metadata-size"
-  | "known-partition"
-  | "transaction"
-  | "fetch"
-  | "expiry"
-  | "delete"
-  | "topic-deleted"
-  | "describe"
-  | "find"
-  | "unload"
-  | "load"
-  | "fenced-write"
-  | "min-isr"
-  | "election"
-  | "preferred-leader"
-  | "closed-connection"
-  | "api-version"
-  | "coordinates"
-  | "find-coordinator"
-  | "no-address"
-  | "lazy-creation"
-  | "join-group"
-  | "any-member-id"
-  | "first-life"
-  | "round"
-  | "counted-twice"
-  | "eviction"
-  | "empty-timer"
-  | "no-common-protocol"
-  | "stranger-leads"
-  | "known-member"
-  | "present-generation"
-  | "assign"
-  | "beat"
-  | "session-timeout"
-  | "session-while-waiting"
-  | "followers-wait"
-  | "forgotten-sync"
-  | "leave-group"
-  | "stranger-leaves"
-  | "no-instances"
-  | "relinquish"
-  | "show"
-  | "delete-group"
-  | "wire-code-67"
-  | "unseen-file"
-  | "commit-unchecked"
-  | "offset-fence"
-  | "write-error"
-  | "cold-cache"
-  | "load-offsets"
-  | "offset-delete"
-  | "topic-purge"
-  | "coordinates-transaction"
-  | "unreadable-slot"
-  | "producer"
-  | "next-epoch"
-  | "inherited-transaction"
-  | "transaction-add"
-  | "wire-code-50"
-  | "transaction-end"
-  | "markers"
-  | "staged-offsets"
-  | "staged-elsewhere"
-  | "reaper"
-  | "stuck-transaction"
-  | "client-joins"
-  | "client-rejoins"
-  | "client-waits"
-  | "client-no-offset"
-  | "client-sees-topics"
-  | "client-unknown-member"
-  | "client-illegal-generation"
-  | "client-rediscovers"
-  | "client-retries"
-  | "client-fatal"
-  | "client-patience"
-  | "client-session-timeout"
-  | "client-rejects-assignment"
-  | "client-invalid-settings"
-  | "client-reconciles"
-  | "client-loses-partitions"
-  | "client-transacts"
-  | "client-closes"
-  | "client-leaves";
-
 // ---------------------------------------------------------------------------------------------- scenarios and clusters
 
 /**
@@ -1575,29 +534,8 @@ export interface WalkthroughExport {
 export function twins(scenario: string | Scenario | object, options: AnswerOptions | undefined): Twins;
 export function twins(scenario: string | Scenario | object): Twins;
 
-/** See {@link twins}. */
-export interface Twins {
-  /** It is simulated when it is first read. */
-  answer: Answer;
-  /** The system of the scenario, and the other one. */
-  flavors: ["kaas", "kafka"] | ["kafka", "kaas"];
-  heard: {
-    /** Kafka's name of the request; empty where a connection ended. */
-    request: string;
-    /** Kafka's name of the error; `NONE`: it was done, `DISCONNECTED`: the connection ended. */
-    error: string;
-    /** How often, in the order of `flavors`. */
-    times: [number, number];
-    /** What to think of a difference; null: there is none. */
-    differs: "by-design" | "defect" | null;
-    /** Ids of the rules that decided where it happened more often. */
-    rules: RuleId[];
-  }[];
-  /** Steps, from 0, for which the other system has no word. */
-  leftOut: number[];
-  /** The scenario in the other system, as text. */
-  scenario: string;
-}
+/** Its `answer` is simulated when it is first read. */
+export type Twins = SystemComparison & { answer: Answer };
 
 /**
  * Tries every order of events in a small kaas cluster and tells what always holds, and the shortest way to break the rest.
@@ -1607,38 +545,6 @@ export interface Twins {
  *   `rules`: changes on top of those of `head`.
  */
 export function explore(head?: string | ScenarioHead | object, options?: { brokers?: number; groups?: number; depth?: number; rules?: DesignRules }): Explored;
-
-/** See {@link explore}. */
-export interface Explored {
-  brokers: number;
-  groups: number;
-  /** Different states that the events lead to. */
-  states: number;
-  /** Steps from one state to the next. */
-  changes: number;
-  /** New states after each number of events, from none on. The search ends early at 5,000,000 states: there are fewer numbers then. */
-  levels: number[];
-  /** No further events lead to any other state: what holds, holds for ever. */
-  isComplete: boolean;
-  verdicts: {
-    /** Id of the invariant. */
-    invariant: string;
-    /** What it states. */
-    sentence: string;
-    /** The events of the shortest way to break it; empty if it holds in all these states. */
-    steps: string[];
-    /** A scenario that plays them and fails; null where it holds, or shows for microseconds only. */
-    scenario: string | null;
-    /** If it holds in these states: the number of events that break it with one group on at most two brokers, or null. */
-    brokenAfter: number | null;
-  }[];
-  /** The same for the guarantees about offsets. That search always has one group on two brokers, and ends early at 50,000 states. */
-  offsets?: Explored;
-  /** One sentence for each given rule that has no effect on the searches. */
-  remarks?: string[];
-  /** With changed rules: the ids of the invariants that only they keep, and of those that only kaas keeps. */
-  againstKaas?: { conclusion: string; repaired: string[]; broken: string[] };
-}
 
 /**
  * Compares a design with kaas on one cluster: in five events, in its guarantees, and during the upgrade.
@@ -1659,120 +565,12 @@ export interface DesignOptions extends AnswerOptions {
   failOn?: List;
 }
 
-/** See {@link compareDesign}. */
-export interface DesignReview extends DesignComparison {
-  answer: Answer;
-  /** The most important one comes first. */
-  differences: {
-    /** `offsets`, `guarantee`, `upgrade`, `extra-reads`, `refused-commits`, or the `measure` of an event's row. */
-    code: string;
-    /** The id of its situation, guarantee or event, if it has one. */
-    subject: string | null;
-    /** `same`: a fault that the design leaves. `unknown`: a known cost whose size was not compared. */
-    side: "better" | "worse" | "same" | "unknown";
-    /** If the design has several changes: the rules that cause it alone. */
-    causes: string[];
-    text: string;
-  }[];
-  /** What happens to stored offsets under kaas, under each repair, and under the design. */
-  situations: {
-    heading: string;
-    /** `realRuns`: how many failovers of real brokers with this design lost offsets, if it was tried. */
-    designs: { name: string; rules: Record<string, string>; isChosen: boolean; realRuns: string | null }[];
-    /** Each row has a cell for each design. Its `text` adds the condition of a loss. */
-    rows: { situation: string; text: string; cells: { outcome: "kept" | "erased" | "rewound"; text: string }[] }[];
-    realRuns: { label: string; details: string };
-  };
-  /** Only with the option `failOn`. */
-  gate?: Gate;
-}
-
 /** The timers of a scenario's `config` that belong to a design. Each is 0 to 60,000 ms. */
 export interface DesignTimers {
   statusMs?: number;
   aliveCheckMs?: number;
   filePollMs?: number;
   reaperMs?: number;
-}
-
-/** See {@link compareDesign}. */
-export interface DesignComparison {
-  /** What got better and what got worse. */
-  conclusion: string;
-  tone: Answer["tone"];
-  /** The design and the cluster in one sentence. */
-  scope: string;
-  /** How the design differs from kaas. */
-  changes: { rule: string; value: string; name: string }[];
-  /** The changes that have no effect. */
-  remarks: string[];
-  events: DesignEvent[];
-  /** What the percentages are; null if there are none. */
-  legend: string | null;
-  /** Those that differ come first, and then those that both designs break. */
-  guarantees: DesignGuarantee[];
-  /** How far the guarantees were searched. */
-  searched: string;
-  /** The cluster's groups on which a broker with the old rules and one with the new disagree; null without a change. */
-  upgrade: { disputedGroups: number; text: string } | null;
-  /** What was not simulated. */
-  limits: string[];
-}
-
-/** What one event costs under kaas and under the design. */
-export interface DesignEvent {
-  /** `crash`, `second-crash`, `rolling-restart`, `add-broker` or `remove-broker`. */
-  event: string;
-  title: string;
-  rows: (DesignDifference & {
-    /** Such as `offsets-at-risk` or `moves`. Lower is better. */
-    measure: string;
-    label: string;
-    kaas: DesignValue;
-    design: DesignValue;
-    /** `trend` in words. */
-    verdict: string;
-    /** Whether the page shows it. The others are the same in both designs, or repeat another row. */
-    isShown: boolean;
-  })[];
-  /** Why the event could not be simulated. It then has no rows. */
-  problem: string | null;
-}
-
-export interface DesignValue {
-  /** A count, or a time in milliseconds. */
-  number: number;
-  /** The same for 2,000 generated groups, as a percentage of their number. It decides the trend. A snapshot has none. */
-  percent: number | null;
-  text: string;
-}
-
-/** One guarantee under kaas and under the design. */
-export interface DesignGuarantee extends DesignDifference {
-  /** Its id, as in {@link explore}. */
-  guarantee: string;
-  sentence: string;
-  kaas: DesignVerdict;
-  design: DesignVerdict;
-}
-
-export interface DesignVerdict {
-  /** Whether no searched order of events breaks the guarantee. */
-  holds: boolean;
-  text: string;
-  /** The events of the shortest counterexample. */
-  steps: string[];
-  /** A scenario that plays them and fails, or null. */
-  scenario: string | null;
-}
-
-export interface DesignDifference {
-  /** How the design compares with kaas. */
-  trend: "better" | "same" | "worse";
-  /** If the design has several changes: the rules that cause this trend alone. */
-  causes: string[];
-  /** `causes` in words. */
-  cause: string | null;
 }
 
 /**
@@ -1800,37 +598,6 @@ export interface RunReport {
   trace: string[];
 }
 
-/**
- * The impact on simulated consumers, from the start of the run. Records are counted only in a group all of whose consumers
- * were started with the same `producedPerSecond`. Give them `recordsPerSecond` and `autoCommitIntervalMs` too.
- */
-export interface Impact extends ImpactTotals {
-  /**
-   * Null unless these groups' coordinators are down and will not be replaced without a further step. Their consumers then
-   * keep their partitions but cannot commit or rebalance, so the numbers can be 0. `message` names the remedy.
-   */
-  noFailover: { groups: string[]; message: string } | null;
-  /**
-   * The virtual ms up to which the impact is counted: the end of a run, but at least one minute after a last step that is
-   * not an expectation. Consumers that have not taken over by then have repeated nothing yet.
-   */
-  countedUntilMs: number;
-  /** The same for each group that has had a consumer, sorted by id. */
-  groups: (ImpactTotals & { groupId: string })[];
-}
-
-/** See {@link Impact}. Each number is summed over all partitions. */
-export interface ImpactTotals {
-  /** Records that were processed again, once for each repetition. Null if a group's records are not counted, or after a very long run. */
-  repeatedRecords: number | null;
-  /** Records that the group passed without processing them. Null likewise. */
-  skippedRecords: number | null;
-  /** About how many more may be skipped, because a KIP-848 consumer with auto-commit crashed within a batch. Null likewise. */
-  recordsAtRisk: number | null;
-  /** Virtual ms without a consumer. One that is paused, or cannot reach its coordinator, still counts as a consumer. */
-  unconsumedMs: number;
-}
-
 /** Simulates one rolling deployment of consumers under the eager, cooperative and consumer (KIP-848) protocols. */
 export function compareDeployment(options?: DeploymentOptions): DeploymentComparison;
 
@@ -1842,8 +609,8 @@ export function figure(subject: FigureSubject, style?: FigureStyle): string;
 
 /** What to draw. The fields are the arguments of the function that computes it. */
 export type FigureSubject =
-  | { kind: "explain"; group: string; files: Volume | KafkaTables | null; options?: AnalysisOptions & { rules?: DesignRules; flavor?: "kaas" | "kafka"; partitions?: number } }
-  | { kind: "plan"; files: Volume; changes: PlanChange | readonly PlanChange[]; options?: Parameters<typeof plan>[2] }
+  | { kind: "explain"; group: string; files: Volume | KafkaTables | null; options?: Omit<ExplainOptions, "redact" | "lang"> & { flavor?: Flavor } }
+  | { kind: "plan"; files: Volume; changes: PlanChange | readonly PlanChange[]; options?: PlanOptions & { flavor?: Flavor } }
   | { kind: "deploy"; options?: DeploymentOptions }
   | { kind: "run"; scenario: string | Scenario | object; options?: { seed?: number; snapshot?: Volume } };
 
@@ -1910,51 +677,6 @@ export interface DeploymentOptions extends AnswerOptions {
   producedPerSecond?: number;
   /** The records that a consumer can process per second in each partition. Default: 30. */
   processedPerSecond?: number;
-}
-
-/** See {@link compareDeployment}. */
-export interface DeploymentComparison {
-  answer: Answer;
-  /** Names the protocols with the least unconsumed time, of those that recover. Overlapping ranges are a tie. It also states the turn. */
-  headline: string;
-  /** One for each protocol under which the group does not recover. */
-  warnings: string[];
-  assumptions: string[];
-  /** Eager, cooperative and consumer, in this order. */
-  outcomes: DeploymentOutcome[];
-  /**
-   * From about `assignMs` to take over a partition, the protocol `above` has a lower median than `below`, the best one
-   * if that is free. Null if the lead does not change up to 1,000 ms, and with `compareStatic`.
-   */
-  turn: { assignMs: number; below: DeploymentOutcome["protocol"]; above: DeploymentOutcome["protocol"] } | null;
-}
-
-/** The impact under one protocol from the first stop on: of several runs, the median one or one that did not recover. */
-export interface DeploymentOutcome {
-  protocol: "eager" | "cooperative" | "consumer";
-  staticMembers: boolean;
-  /** Whether all consumers end up stable, with one owner for each partition. If not, the numbers are lower bounds. */
-  recovered: boolean;
-  /** The error that terminated a consumer. */
-  error: string | null;
-  /** Time without a consumer, summed over all partitions. */
-  unconsumedMs: number;
-  /** The least `unconsumedMs` of all runs. */
-  minUnconsumedMs: number;
-  /** The greatest `unconsumedMs` of all runs. */
-  maxUnconsumedMs: number;
-  /** The largest share of one partition in `unconsumedMs`. */
-  worstPartitionMs: number;
-  /** New generations or target assignments. */
-  rebalances: number;
-  /** Partitions revoked by consumers that kept running. */
-  revoked: number;
-  /** How often a partition was assigned to a different consumer. */
-  moved: number;
-  /** The text of the scenario that was run. */
-  scenario: string;
-  /** Records processed twice if that run is repeated with auto-commit. `null` on an empty topic, without recovery, and in a very large run. */
-  repeatedRecords: number | null;
 }
 
 /** The impact of failovers and rebalances on one group from its first consumer's start to the end of the run. {@link Impact} can count a minute more. */
@@ -2059,7 +781,7 @@ export interface ClusterAnswer {
   /** Virtual ms at which the broker answered. */
   at: number;
   /** Kafka's own field names for the request's version; error codes are names. */
-  response: Record<string, any>;
+  response: Record<string, unknown>;
   /** The first error code in the response, such as that of a refused commit. It is absent if there is none. */
   error?: string;
   /** The rule that decided; docs/RULES.md has its source. */
@@ -2383,102 +1105,8 @@ export interface ClusterState {
 
 // ---------------------------------------------------------------------------------- runbook and drills
 
-/** The root cause of an incident. */
-export type CauseId =
-  | "poll-timeout"
-  | "session-timeout"
-  | "member-churn"
-  | "coordinator-moved"
-  | "coordinator-unavailable"
-  | "rebalance-timeout"
-  | "coordinator-loading"
-  | "metadata-changed"
-  | "offsets-expired"
-  | "duplicate-instance-id"
-  | "protocol-mismatch"
-  | "not-authorized"
-  | "invalid-session-timeout"
-  | "conflicting-settings"
-  | "sync-timeout"
-  | "group-full"
-  | "duplicate-member-id"
-  | "offset-out-of-range"
-  | "offsets-deleted"
-  | "unstable-offsets"
-  | "unclean-shutdown"
-  | "commit-during-rebalance"
-  | "rebalance-loop"
-  | "poison-record"
-  | "processing-stalled"
-  | "topic-missing"
-  | "broker-unreachable"
-  | "assignor-failed"
-  | "group-id-shared"
-  | "producer-fenced";
-
-/** The impact of a simulated incident, from the beginning of its fault. */
-export interface ReplayMeasures {
-  rebalances: number;
-  revokedPartitions: number;
-  /** Time without an owner, summed over all partitions. */
-  unconsumedMs: number;
-  /** Time with several owners, summed over all partitions. */
-  duplicatedMs: number;
-  /** Consumers that are not stable members at the end. */
-  failedConsumers: number;
-  lostOffsets: number;
-  /** Failed requests by error code. */
-  errors: Record<string, number>;
-}
-
-/** A simulation of a diagnosed incident. */
-export interface Replay {
-  /** The simulated fault, and the values that the input did not supply. */
-  assumptions: string[];
-  /** Whether the simulation shows what the log shows. If not, `verdict` says what differs. */
-  reproduced: boolean;
-  verdict: string;
-  measures: ReplayMeasures;
-  /** Null if no setting prevents the incident, or the symptom did not appear. */
-  fixed: FixedReplay | null;
-}
-
-/** The same incident after one change. */
-export interface FixedReplay {
-  /** In a diagnosis, it has a value only if the input determines one. `scenario` has the simulated value. */
-  change: string;
-  /** Accepted by {@link runScenario}. */
-  scenario: object;
-  /** Whether the symptom is gone in the simulation and all consumers work. */
-  resolved: boolean;
-  /** Whether that outcome depends on assumed durations or settings. */
-  assumed: boolean;
-  measures: ReplayMeasures;
-  difference: string;
-}
-
 /** The runbook entries for an id, error text, log line or question, best match first. Without a query, all entries. */
 export function runbook(query?: string, options?: { lang?: "en" | "zh" }): RunbookEntry[];
-
-/** One cause or symptom. Its texts mark code with backticks. */
-export interface RunbookEntry {
-  /** A {@link CauseId}, the name of a lesson or a protocol error, or the id of a kaas alert. */
-  id: string;
-  title: string;
-  /** Where it occurs, in words. */
-  systems: string;
-  /** What logs, exceptions and admin tools show. */
-  errors: string[];
-  explanation: string;
-  remedies: string[];
-  checks: string[];
-  /** The number of a lesson that demonstrates it. */
-  lesson: number | null;
-  /** Set on all results if even the first has only some words of the question. */
-  isGuess?: true;
-  /** The `remedies` that a program must keep if it shows only some: the usual one for each system, and the cautions. */
-  essentialRemedies?: string[];
-}
 
 /** One of five incidents that real kaas has had. `fix` has up to 10 ids of `fixes`, which the model runs in that order. */
 export function drill(
@@ -2488,51 +1116,6 @@ export function drill(
 /** Simulates the incident of a seed from 0 to 2^32-1. `cause` and `fix` are ids from the drill's choices. */
 export function drill(seed: number, options?: { cause?: string; fix?: string; lang?: "en" | "zh" }): Drill;
 
-/** An incident with a hidden cause, and the result of an attempt to solve it. */
-export interface Drill {
-  seed: number;
-  briefing: string;
-  /** What admin tools and logs show. */
-  observations: { id: string; title: string; columns: string[]; rows: string[][] }[];
-  causes: { id: CauseId; text: string }[];
-  fixes: { id: string; text: string }[];
-  /** Whether the named cause is right. Null if none was named. */
-  correct: boolean | null;
-  /** The incident with the chosen fix. Null if none was chosen. */
-  fixed: FixedReplay | null;
-  /** Null until the cause is right or the fix works. */
-  solution: {
-    cause: CauseId;
-    explanation: string[];
-    advice: string[];
-    /** Says that no fix brings the skipped records back. Null if none were skipped. */
-    unrecovered?: string | null;
-    scenario: object;
-  } | null;
-}
-
-/** An incident of kaas with a hidden cause, and the result of an attempt to solve it. */
-export interface KaasDrill extends Pick<Drill, "seed" | "briefing" | "observations" | "fixes" | "correct"> {
-  flavor: "kaas";
-  /** Each id is that of an entry of the runbook. */
-  causes: { id: string; text: string }[];
-  /** What the evidence shows if the named cause is the right one. Null if none was named. */
-  sign: string | null;
-  /** The incident with the chosen actions. Null if none were given. */
-  outcome: {
-    /** Whether the group commits, no record stays skipped, and the controller stays. */
-    resolved: boolean;
-    verdict: string;
-    /** On actions that did nothing, or that the model cannot run. */
-    remarks: string[];
-    skipped: number;
-    repeated: number;
-    scenario: object;
-  } | null;
-  /** What the product answers about the evidence, with its steps. Null until the actions resolve the incident. */
-  solution: { cause: string; answer: Answer } | null;
-}
-
 // ---------------------------------------------------------------------------------------------- claims
 
 /** What two documents say about coordination, each claim with what speaks for and against it. Node only. */
@@ -2540,32 +1123,6 @@ export function claims(): Claim[];
 
 /** Asks the model anew: the evidence of a claim that it no longer shows, so none if all is well. Node only; takes up to a second. */
 export function recheck(claim: Claim): Evidence[];
-
-/** Something that a document says and that can be checked. */
-export interface Claim {
-  /** Stable, in kebab-case. */
-  id: string;
-  /** kaas: its chapter on consumer groups. kafka: an overview of Kafka's GroupCoordinator. */
-  document: "kaas" | "kafka";
-  /**
-   * The sentences that say it. `paragraph` counts the lines of the document that are not empty, from 1; `hash` has the first 12
-   * digits of the SHA-256 of the sentence in UTF-8, from its first letter, digit or underscore on.
-   */
-  sentences: { paragraph: number; hash: string }[];
-  /** What they say, in other words. */
-  says: Translated;
-  /** Follows from the evidence: all for it, for and against it, all against it, or none. */
-  verdict: "holds" | "conditional" | "false" | "not-modelled";
-  /** Why, and what is true instead. */
-  why: Translated;
-  evidence: Evidence[];
-}
-
-/** A text in English and in Simplified Chinese. */
-export interface Translated {
-  en: string;
-  zh: string;
-}
 
 /** What the model shows for a claim (`supports`) or against it. */
 export type Evidence = { supports: boolean } & (
@@ -2610,93 +1167,3 @@ export class OrreryError extends Error {
   /** All that is wrong, where the core refused a text; the first one also stands above. */
   readonly problems?: readonly { code: string; message: string; path?: string; line?: number; column?: number }[];
 }
-
-/** Codes of findings. */
-export type FindingCode =
-  | "assignment-ignored"
-  | "assignment-went-back"
-  | "broker-listed-dead"
-  | "broker-on-old-assignment"
-  | "broker-without-heartbeats"
-  | "broker-not-ready"
-  | "groups-stopped-committing"
-  | "assignment-leftover"
-  | "assignment-missing"
-  | "assignment-refused"
-  | "assignment-unknown-field"
-  | "assignment-unreadable"
-  | "broker-row-twice"
-  | "broker-stopped-committing"
-  | "broker-without-recent-commits"
-  | "directory-named-like-group"
-  | "dot-file-group"
-  | "entry-away-from-home"
-  | "entry-differs-from-hash"
-  | "entry-for-empty-group-id"
-  | "entry-names-dead-broker"
-  | "entry-names-draining-broker"
-  | "entry-names-unknown-broker"
-  | "entry-without-offsets-file"
-  | "fence-in-camel-case"
-  | "fence-key-not-a-number"
-  | "fence-newer-than-assignment"
-  | "fences-in-all"
-  | "fences-of-unknown-broker"
-  | "fences-refused"
-  | "file-unreadable"
-  | "folder-unreadable"
-  | "group-has-equal-entries"
-  | "group-has-two-entries"
-  | "group-id-at-length-limit"
-  | "group-id-ends-in-blank"
-  | "group-id-ends-in-json"
-  | "group-id-is-a-path"
-  | "group-id-too-long"
-  | "group-in-subdirectory"
-  | "groups-by-hash"
-  | "groups-differ-in-case"
-  | "groups-in-all"
-  | "groups-look-alike"
-  | "groups-on-fallback"
-  | "leftover-temporary-file"
-  | "load-by-broker"
-  | "marker-empty"
-  | "marker-for-down-broker"
-  | "marker-for-unknown-broker"
-  | "marker-refused"
-  | "marker-superseded"
-  | "metadata-without-offset"
-  | "nfs-tombstone"
-  | "no-broker-alive"
-  | "not-a-group-file"
-  | "offset-below-zero"
-  | "offset-beyond-53-bits"
-  | "offset-key-twice"
-  | "offset-key-unlikely"
-  | "offset-key-unreachable"
-  | "offset-of-unknown-partition"
-  | "offsets-by-position"
-  | "offsets-file-refused"
-  | "offsets-file-without-offsets"
-  | "offsets-in-old-shape"
-  | "offsets-unknown-field"
-  | "offsets-white-space"
-  | "offsets-without-fence"
-  | "paths-outside"
-  | "producer-epoch-at-limit"
-  | "producer-id-beyond-block"
-  | "producer-id-shared"
-  | "producer-ids-missing"
-  | "producer-ids-refused"
-  | "producer-ids-uneven"
-  | "returning-broker-stays-light"
-  | "slot-empty"
-  | "slot-never-read"
-  | "slot-refused"
-  | "transaction-group-elsewhere"
-  | "transaction-in-wrong-slot"
-  | "transaction-ongoing"
-  | "transaction-overdue"
-  | "transaction-owes-markers"
-  | "transaction-stuck-prepared"
-  | "transaction-without-timeout";

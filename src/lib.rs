@@ -1,4 +1,4 @@
-//! An exact model of consumer-group coordination in Apache Kafka and kaas.
+//! An exact model of consumer-group coordination in Apache Kafka and kaas, and the checks of the command `kaas-orrery`.
 //!
 //! ```
 //! use orrery::Simulation;
@@ -14,54 +14,64 @@
 //! # Ok::<(), orrery::error::ModelError>(())
 //! ```
 //!
-//! # How kaas coordinates
-//!
-//! | Mechanism | What it decides | Code |
-//! |---|---|---|
-//! | Routing | A hash of the group id selects a broker from the full broker set. If that one is down, another is its fallback. | [`routing`] |
-//! | The two tiers | A pin in `assignment.json` overrides the hash. | [`ownership`] |
-//! | The state machine | Joins, syncs and removals move a group between four states. | [`kaas::group::State`] |
-//! | The sweep | A broker that loads an assignment drops the groups that it no longer coordinates. | [`kaas::takeover`] |
-//!
-//! # Entry points
-//!
 //! | To | Use |
 //! |---|---|
-//! | run a cluster of either system, with or without consumers | [`Simulation`] |
-//! | undo, redo, seek and branch | [`History`] |
-//! | edit and play a scenario in one system or both, as the page does | [`session`] |
-//! | serve a cluster to real clients over Kafka's wire protocol | [`lab`] |
-//! | parse, run and record scenario files | [`scenario`] |
-//! | find a group's coordinator, and the reason | [`hash`], [`routing`], [`ownership`], [`explain`] |
-//! | read `assignment.json` or check a volume | [`assignment`], [`volume`] |
-//! | predict a rollout | [`plan`] |
-//! | assign partitions to members | [`assignor`] |
-//! | draw a cluster, a group, a deployment or a plan as SVG | [`figure`] |
-//! | show or export the captioned steps of a scenario | [`walkthrough`] |
+//! | read a snapshot of either system | [`Snapshot`] |
+//! | say what is wrong in it | [`analyze`] |
+//! | find a group's coordinator, and the reason | [`explain`] |
+//! | compare snapshots | [`diff`] |
+//! | predict a change of brokers | [`plan`] |
+//! | find the cause of an incident in logs | [`diagnose`] |
+//! | run a cluster of either system, with or without consumers | [`Simulation`], and [`History`] to undo and branch |
 //!
-//! The crate has no clock, randomness or I/O. Time is an argument, and every state change is an
-//! event that names its cause and its rule. docs/ARCHITECTURE.md describes the layers.
+//! Each result serializes to the JSON of the command. The crate has no clock, randomness or I/O. docs/RUST.md says what is promised.
+#![warn(missing_docs)]
 
 pub mod messages;
 
-pub use orrery_figure::walkthrough;
-#[cfg(feature = "lab")]
-pub use orrery_lab as lab;
-pub use orrery_model::{assignor, base, client, kaas, kafka, protocol, sim};
-pub use orrery_session::view;
-pub use {
-    orrery_content as content, orrery_diagnose as diagnose, orrery_figure as figure,
-    orrery_input as input, orrery_scenario as scenario, orrery_session as session,
-    orrery_verify as verify,
+pub use orrery_analysis::answer::Tone;
+pub use orrery_analysis::ignore::Ignore;
+pub use orrery_analysis::judge::{Gate, GateStatus};
+pub use orrery_analysis::plan::{
+    Active, AllKeyword, BrokerSelection, Change, Consumers, Limit, Metric,
+    PlanOptions as PlanAssumptions, ShutdownMode,
 };
+pub use orrery_analysis::problem::Finding;
+pub use orrery_analysis::registry::Severity;
+pub use orrery_analysis::tables::{Trend, TrendConditions as DiffConditions};
+pub use orrery_analysis::verdict::{Conditions as AnalyzeConditions, Status};
+pub use orrery_diagnose::Inputs as DiagnosisInputs;
+pub use orrery_diagnose::incident::Cause;
+pub use orrery_input::volume::File;
+pub use orrery_model::base::hash::{fnv1a_32, java_hash_code};
+pub use orrery_model::base::list::List;
+pub use orrery_model::base::messages::{Locale, Message};
+pub use orrery_model::base::time::WallTime;
+pub use orrery_model::kaas::assignment::Health;
+pub use orrery_model::kaas::ownership::Tier;
+pub use orrery_model::kaas::routing::partition_for;
+pub use orrery_model::protocol::rules::Rules;
+pub use orrery_model::sim::{History, Simulation};
+pub use orrery_results::analyze::{AnalyzeOptions, KaasReport, KafkaReport, Report, analyze};
+pub use orrery_results::diagnose::{DiagnoseOptions, Diagnosis, DiagnosisReport, diagnose};
+pub use orrery_results::diff::{Diff, DiffOptions, KaasDiff, KafkaDiff, diff};
+pub use orrery_results::explain::{
+    ExplainOptions, Explanation, KaasExplanation, KafkaExplanation, explain,
+};
+pub use orrery_results::plan::{Changes, KaasPlan, KafkaPlan, Plan, PlanOptions, plan};
+pub use orrery_results::{Answer, Error, Snapshot};
 
-/// Questions about a cluster or a volume.
-pub mod analysis {
-    pub use orrery_analysis::*;
-    pub use orrery_diagnose::{self as diagnose, incident};
+/// What a [`Simulation`] of kaas starts from, and what it can be told to do.
+pub mod command {
+    pub use orrery_model::kaas::command::{Command, Setup};
 }
 
-pub use analysis::{explain, plan, volume};
-pub use base::{error, hash};
-pub use kaas::{assignment, cluster, command, ownership, routing};
-pub use sim::{History, Simulation};
+/// The same for either system.
+pub mod sim {
+    pub use orrery_model::sim::{Command, Setup};
+}
+
+/// Why a [`Simulation`] refuses a setup or a command.
+pub mod error {
+    pub use orrery_model::base::error::ModelError;
+}

@@ -22,8 +22,7 @@ pub fn format(
         orrery_session::keys::translations,
         orrery_content::keys::translations,
         orrery_figure::keys::translations,
-        #[cfg(feature = "lab")]
-        orrery_lab::keys::translations,
+        orrery_results::keys::translations,
     ];
     let mut parts = crates.into_iter().filter_map(|part| part(catalogue));
     parts.find_map(|part| part.format(id, locale, args))

@@ -1,9 +1,9 @@
 // Writes documents as text or Markdown, and results as JSON. All yield pieces, as the whole may not fit in memory.
-import { escapeMarkup } from "../lib/internal.js";
+import type { Blocks } from "../lib/core-glue.js";
 import { LazyList } from "../lib/lazy-list.js";
 import type { Block } from "./document.ts";
 import { paint, type Tone, wrap } from "./terminal.ts";
-import { columnNames, textTable } from "./text-table.ts";
+import { textTable } from "./text-table.ts";
 import { safe, width } from "./words.js";
 
 const TEXT_LENGTH_MAX = 2000;
@@ -30,7 +30,7 @@ export function* asText(document: Iterable<Block>): Generator<string> {
         for (const [marker, text] of marked(block)) yield paragraph(`  ${marker} `, text);
         break;
       case "step": {
-        const prefix = `  ${markerOf(block)}`;
+        const prefix = block.number === null ? "  " : `  ${block.number}. `;
         yield paragraph(prefix, block.text);
         for (const names of inRows(block.groups)) yield paragraph(" ".repeat(prefix.length + 2), names);
         if (block.note !== null) yield paragraph(" ".repeat(prefix.length), block.note);
@@ -51,46 +51,8 @@ export function* asText(document: Iterable<Block>): Generator<string> {
   }
 }
 
-export function* asMarkdown(document: Iterable<Block>): Generator<string> {
-  for (const block of document) {
-    if (block.kind !== "title" && block.kind !== "gap") yield "\n";
-    switch (block.kind) {
-      case "title":
-      case "heading":
-        yield `${block.kind === "title" ? "#" : "##"} ${escapeInline(block.text)}\n`;
-        break;
-      case "prose":
-        yield `${escapeAroundCode(block.text)}\n`;
-        break;
-      case "line":
-        yield `${escapeBlock(block.text)}\n`;
-        break;
-      case "items":
-        for (const [marker, text] of marked(block)) yield `${marker} ${escapeBlock(text)}\n`;
-        break;
-      case "step": {
-        const marker = markerOf(block);
-        const escaped = block.marksCode ? escapeAroundCode : escapeBlock;
-        yield `${marker}${escaped(block.text)}\n`;
-        for (const names of inRows(block.groups)) yield `${" ".repeat(marker.length)}${escapeBlock(names)}\n`;
-        if (block.note !== null) yield `${" ".repeat(marker.length)}${escaped(block.note)}\n`;
-        const fenced = block.command === null ? [] : ["```sh", ...block.command.split("\n").map(safe), "```"];
-        yield* fenced.map((line) => `${" ".repeat(marker.length)}${line}\n`);
-        break;
-      }
-      case "facts":
-        for (const { label, texts } of block.rows)
-          yield `- **${escapeInline(label)}**: ${texts.map(escapeInline).join(" ")}\n`;
-        break;
-      case "table":
-        yield `| ${columnNames(block).map(escapeInline).join(" | ")} |\n`;
-        yield `|${block.columns.map((column) => (column.startsWith(">") ? "---:" : "---")).join("|")}|\n`;
-        for (const row of block.rows) yield `| ${row.map(escapeInline).join(" | ")} |\n`;
-        break;
-      case "commands":
-        yield ["```sh", ...block.lines.map(safe), "```\n"].join("\n");
-    }
-  }
+export function* asMarkdown(blocks: Blocks): Generator<string> {
+  for (let piece = blocks.nextMarkdown(); piece !== ""; piece = blocks.nextMarkdown()) yield piece;
 }
 
 /** Writes each element of a top-level list on its own line. */
@@ -119,10 +81,6 @@ function* marked({ texts, numbered }: Extract<Block, { kind: "items" }>): Genera
   for (const text of texts) yield [numbered ? `${++number}.` : "-", text];
 }
 
-function markerOf({ marker }: Extract<Block, { kind: "step" }>): string {
-  return marker === null ? "" : `${marker}. `;
-}
-
 /** The texts are aligned beside the labels. If that would leave them too little room, they stand below. */
 function* alignedFacts({ rows }: Extract<Block, { kind: "facts" }>): Generator<string> {
   const indent = Math.max(...rows.map(({ label }) => width(displayed(label)))) + 4;
@@ -142,7 +100,7 @@ function* inRows(names: string[]): Generator<string> {
   }
 }
 
-function paragraph(prefix: string, text: string, tone?: Tone): string {
+function paragraph(prefix: string, text: string, tone?: Tone | null): string {
   const lines = wrap(displayed(text), prefix.length);
   return `${prefix}${paint(lines.join(`\n${" ".repeat(prefix.length)}`), tone)}\n`;
 }
@@ -150,21 +108,4 @@ function paragraph(prefix: string, text: string, tone?: Tone): string {
 function displayed(text: string): string {
   const clean = safe(text);
   return clean.length <= TEXT_LENGTH_MAX ? clean : `${[...clean].slice(0, TEXT_LENGTH_MAX).join("")}…`;
-}
-
-function escapeInline(text: string): string {
-  return escapeMarkup(displayed(text));
-}
-
-/** A backtick in a name can only shift the code spans, and their content is never markup. */
-function escapeAroundCode(text: string): string {
-  const [first, ...rest] = text.split(/(?<!`)(`[^`]+`)(?!`)/);
-  return escapeBlock(first) + rest.map((part, index) => (index % 2 === 0 ? safe(part) : escapeInline(part))).join("");
-}
-
-/** Also escapes what would start a list, a quote, a rule or a code block. */
-function escapeBlock(text: string): string {
-  return escapeInline(text)
-    .replace(/^[-+=>]|(?<=^\d+)[.)](?= |$)/, "\\$&")
-    .replace(/^ /, "&#32;");
 }

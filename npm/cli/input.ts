@@ -2,13 +2,14 @@
 import { stat } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { core } from "../lib/core.js";
+import type { Snapshot } from "../lib/core-glue.js";
 import { ask, refuse } from "../lib/error.js";
 import { openInput, STDIN } from "../lib/input.js";
 import { parseGroupIds } from "../lib/internal.js";
 import { consume, readTables } from "../lib/kafka-tables.js";
 import { sentence } from "../lib/messages.js";
 import { withLoaded } from "../lib/report.js";
-import { tableFiles } from "../lib/table-files.js";
+import { readInputs, tableFiles } from "../lib/table-files.js";
 import { type Run, walkthroughWithRun } from "../lib/walkthrough.js";
 import type { VolumeFile } from "../types.d.ts";
 import { type LoadedVolume, type OpenedVolume, orrery, type ScenarioContext, scenarios, volumes } from "./library.ts";
@@ -70,6 +71,11 @@ export async function loadVolume(path: string, redact = false): Promise<LoadedVo
 /** Reads one volume into the Wasm module, or any number of paths with Kafka's tables. The caller reports what a copy lacks. */
 export function openCluster(paths: string[]): Promise<OpenedVolume> {
   return readCluster(paths, (path) => volumes.openTree(path, undefined, readingProgress(path)));
+}
+
+/** Parses the tables, if it has any. */
+export function snapshotOf({ tables, volume }: OpenedVolume): Snapshot {
+  return tables ? readInputs(tables) : volume;
 }
 
 /** Reads each path, and merges the tables. */

@@ -20,7 +20,7 @@ export interface LoadedVolume {
 /** A volume that was read straight into the Wasm module. */
 export interface OpenedVolume extends Omit<LoadedVolume, "files" | "tables"> {
   tables?: TableInput[];
-  volume: Glue.LoadedVolume;
+  volume: Glue.Snapshot;
 }
 
 /** What a scenario needs from the place where it is stored. */
@@ -51,7 +51,7 @@ interface Scenarios {
   answer(
     text: string,
     options: ScenarioContext & { file: string; seed?: number; lang: string },
-  ): { report: RunReport; answer: Api.Answer; phases: [time: string, text: string][] };
+  ): { report: RunReport; output: Glue.Output; phases: [time: string, text: string][] };
   record(text: string, all: boolean, context: ScenarioContext): string;
   refuseWrong(text: string): void;
   snapshotOf(text: string): string | undefined;

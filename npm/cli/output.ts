@@ -1,9 +1,12 @@
 // Results go to stdout, diagnostics to stderr.
 import { fstatSync, writeFileSync } from "node:fs";
 
+import { core } from "../lib/core.js";
+import type { Blocks } from "../lib/core-glue.js";
 import { language, sentence } from "../lib/messages.js";
+import type { Opened } from "../lib/output.js";
 import type { AnswerOptions, Gate, OrreryError } from "../types.d.ts";
-import type { Block } from "./document.ts";
+import { type Block, read } from "./document.ts";
 import { withEnding } from "./ending.ts";
 import { asJson, asMarkdown, asText } from "./formats.ts";
 import type { OpenedVolume } from "./library.ts";
@@ -56,15 +59,20 @@ export function escapeLines(text: string): string {
 export async function printResult(
   options: OutputOptions,
   result: object,
-  document: (all: boolean) => Iterable<Block>,
+  document: (all: boolean, isReport: boolean) => Blocks | Iterable<Block>,
   next?: string[],
 ): Promise<void> {
-  const render = options.format === "md" ? asMarkdown : asText;
-  const report = () => document(options.all ?? false);
-  const blocks = () => (next && options.format !== "md" ? withEnding(report(), next) : report());
+  const pieces = () => {
+    if (options.format === "json") return asJson(result);
+    const own = document(options.all ?? false, options.format === "md");
+    const isListing = Symbol.iterator in own;
+    if (options.format === "md") return asMarkdown(isListing ? new (core().Blocks)(JSON.stringify([...own])) : own);
+    const blocks = isListing ? own : read(own);
+    return asText(next ? withEnding(blocks, next) : blocks);
+  };
   let chunk = "";
   let written = 0;
-  for (const piece of options.format === "json" ? asJson(result) : render(blocks())) {
+  for (const piece of pieces()) {
     chunk += piece;
     if (chunk.length < CHUNK_LENGTH) continue;
     written += chunk.length;
@@ -76,6 +84,16 @@ export async function printResult(
     chunk = "";
   }
   print(chunk);
+}
+
+/** Prints a result of the core. `names` are those of its inputs. */
+export function printOpened(
+  options: OutputOptions,
+  { result, output }: Opened<object>,
+  names: string[],
+  next?: string[],
+) {
+  return printResult(options, result, (all, isReport) => output.document(all, isReport, names), next);
 }
 
 /** Reports repairs and damage on stderr. A damaged copy makes the command exit with 2. */

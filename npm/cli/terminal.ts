@@ -18,8 +18,8 @@ let visibleProgress: { key: string; at: number } | undefined;
 export const statusLine = { isHidden: false };
 
 /** Colours text for stdout. NO_COLOR takes precedence over FORCE_COLOR. */
-export function paint(text: string, tone?: Tone): string {
-  if (tone === undefined) return text;
+export function paint(text: string, tone?: Tone | null): string {
+  if (!tone) return text;
   const { NO_COLOR, FORCE_COLOR } = process.env;
   const wanted = FORCE_COLOR ? !["0", "false"].includes(FORCE_COLOR) : isTerminal(process.stdout);
   return wanted && !NO_COLOR ? styleText(STYLES[tone], text) : text;

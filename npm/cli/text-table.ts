@@ -9,7 +9,7 @@ export type Table = Extract<Block, { kind: "table" }>;
 const GAP = "  ";
 const CONTINUATION = " ".repeat(6);
 
-export function columnNames({ columns }: Table): string[] {
+function columnNames({ columns }: Table): string[] {
   return columns.map((column) => column.replace(/^>/, ""));
 }
 

@@ -1,12 +1,9 @@
 // @ts-check
-// The `answer` of a result, as src/answer.rs writes it.
+// The `answer` of a result.
 import * as check from "./arguments.js";
 import { language } from "./modules.js";
 
-/** @import { Answer, AnswerOptions, Finding, KafkaFinding } from "./types.js" */
-
-/** @typedef {Pick<Answer, "steps" | "variables">} Remedy */
-/** @typedef {(Finding | KafkaFinding) & { remedy: Remedy }} ShownFinding */
+/** @import { Answer, AnswerOptions } from "./types.js" */
 
 /**
  * The language that the options select for the answer.
@@ -38,5 +35,3 @@ export function withLazyAnswer(result, compute) {
   };
   return Object.assign(lazy, result);
 }
-
-/** @typedef {"lag" | "brokers" | "groups" | "transactions"} Table A table of an analysis. */

@@ -3,12 +3,8 @@ import { answerLanguage, withLazyAnswer } from "./answer.js";
 import * as check from "./arguments.js";
 import { brokerIds } from "./bulk.js";
 import { core } from "./core.js";
-import { detectedDiff } from "./detected.js";
 import { ask, OrreryError, refuse } from "./error.js";
-import { collectFindings } from "./findings.js";
-import { analyzeTables, diffTables, explainInTables, findTables } from "./kafka-tables.js";
-import { LazyList } from "./lazy-list.js";
-import { ANALYSIS_OPTIONS, DIFF_OPTIONS, explainGroup, GATE_OPTIONS, judgedFiles, openDiff, openReport, withLoaded } from "./report.js";
+import { opened, whole } from "./output.js";
 import { answer, answerTwins, filesOf, play, record } from "./scenarios.js";
 
 export { drill, runbook } from "./learn.js";
@@ -17,6 +13,9 @@ export { diagnose } from "./diagnose.js";
 export { compareDeployment } from "./deployment.js";
 export { compareDesign, explore } from "./design.js";
 export { figure } from "./figure.js";
+export { analyze } from "./report.js";
+export { diff } from "./diff.js";
+export { explain } from "./explain.js";
 export { plan } from "./plan.js";
 export { exportWalkthrough } from "./walkthrough.js";
 export { coordinatorsFor, Placement } from "./bulk.js";
@@ -41,16 +40,6 @@ export function coordinatorFor(key, brokers) {
   return ask(() => core().coordinatorFor(key, ...brokerIds(brokers)));
 }
 
-export function explain(groupId, assignment, settings) {
-  check.text(groupId, "groupId");
-  const tables = findTables(assignment, settings);
-  if (tables) return explainInTables(tables, groupId, settings);
-  const options = check.options(settings, "options", ["rules", ...ANALYSIS_OPTIONS, "flavor", "redact"]);
-  const { files, written } = check.volume(assignment, "assignment");
-  const rules = check.optionalJson(options.rules, "rules");
-  return ask(() => withLoaded(files, (volume) => explainGroup(volume, groupId, options, rules.text)), { assignment: written, rules: rules.written });
-}
-
 export function recompute(previous, inputs, rules) {
   const texts = {
     previous: check.optionalJson(previous, "previous"),
@@ -62,28 +51,6 @@ export function recompute(previous, inputs, rules) {
   return { assignment: JSON.parse(json), text, decisions };
 }
 
-export function analyze(files, settings) {
-  const tables = findTables(files, settings);
-  if (tables) return analyzeTables(tables, settings);
-  const options = check.options(settings, "options", ["redact", ...ANALYSIS_OPTIONS, "flavor", ...GATE_OPTIONS]);
-  const { report, free } = withLoaded(judgedFiles(files, "files"), (volume) => openReport(volume, options));
-  const whole = { ...report, groups: [...report.groups], findings: collectFindings(report.findings) };
-  free();
-  return whole;
-}
-
-export function diff(before, after, settings) {
-  const tables = diffTables(before, after, settings);
-  if (tables) return tables;
-  const { flavor, ...options } = check.options(settings, "options", ["redact", "flavor", ...DIFF_OPTIONS]);
-  const [left, right] = [judgedFiles(before, "before"), judgedFiles(after, "after")];
-  const loadEarlier = options.earlier === undefined ? undefined : () => new (core().LoadedVolume)(judgedFiles(options.earlier, "earlier"));
-  const { diff, free } = withLoaded(left, (first) => withLoaded(right, (second) => openDiff(first, second, options, loadEarlier)));
-  const whole = Object.entries(diff).map(([name, value]) => [name, value instanceof LazyList ? [...value] : value]);
-  free();
-  return options.failOn !== undefined && flavor === undefined ? detectedDiff(Object.fromEntries(whole)) : Object.fromEntries(whole);
-}
-
 export function runScenario(scenario, settings) {
   const options = check.options(settings, "options", ["seed", "snapshot", "lang"]);
   const lang = answerLanguage(options);
@@ -91,14 +58,14 @@ export function runScenario(scenario, settings) {
   // The caller may change its arguments before it reads the answer.
   const { text } = check.json(scenario, "scenario");
   const copied = { seed: options.seed, snapshot: filesOf(text, options.snapshot), lang };
-  return withLazyAnswer({ ...JSON.parse(json), trace: trace.split("\n").slice(0, -1) }, () => answer(text, copied).answer);
+  return withLazyAnswer({ ...JSON.parse(json), trace: trace.split("\n").slice(0, -1) }, () => whole(opened(answer(text, copied).output)));
 }
 
 export function twins(scenario, settings) {
   const { text, written } = check.json(scenario, "scenario");
   // `scenarios.map(twins)` passes an index.
   const lang = languageOf(typeof settings === "number" ? undefined : settings);
-  return withLazyAnswer(ask(() => core().twinsOf(text), { scenario: written }), () => answerTwins(text, lang));
+  return withLazyAnswer(ask(() => core().twinsOf(text), { scenario: written }), () => whole(opened(answerTwins(text, lang))));
 }
 
 export function recordScenario(scenario, settings) {

@@ -3,22 +3,23 @@ import { answerLanguage } from "./answer.js";
 import * as check from "./arguments.js";
 import { core } from "./core.js";
 import { ask } from "./error.js";
+import { opened, whole } from "./output.js";
 
 /** @typedef {(run: number, runs: number, isLong: boolean) => void} OnRun Called before each simulation. */
 
 /** @type {typeof import("./types.js").compareDeployment} */
 export function compareDeployment(options = {}) {
-  return compareByRun(options);
+  return whole(compareByRun(options));
 }
 
 /**
  * @param {import("./types.js").DeploymentOptions} options
  * @param {OnRun} [onRun]
- * @returns {ReturnType<typeof compareDeployment>}
+ * @returns {import("./output.js").Opened<ReturnType<typeof compareDeployment>>}
  */
 export function compareByRun(options, onRun) {
   const { text, written } = deploymentJson(options);
-  return ask(() => core().compareDeployment(text, answerLanguage(options), onRun), { options: written });
+  return opened(ask(() => core().compareDeployment(text, answerLanguage(options), onRun), { options: written }));
 }
 
 /**

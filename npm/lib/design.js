@@ -4,11 +4,12 @@ import { answerLanguage } from "./answer.js";
 import * as check from "./arguments.js";
 import { core } from "./core.js";
 import { ask } from "./error.js";
+import { opened, whole } from "./output.js";
 import { filesOf } from "./scenarios.js";
 
 /** @type {typeof import("./types.js").explore} */
 export function explore(head, options) {
-  return exploreWithProgress(head, options);
+  return exploreWithProgress(head, options)[0];
 }
 
 /**
@@ -16,15 +17,15 @@ export function explore(head, options) {
  * @param {Parameters<typeof compareDesignWithProgress>[1]} [options]
  */
 export function compareDesign(cluster, options) {
-  return compareDesignWithProgress(cluster, options);
+  return whole(compareDesignWithProgress(cluster, options));
 }
 
 /**
  * @param {Parameters<typeof explore>[0]} head
  * @param {Parameters<typeof explore>[1]} settings
  * @param {(states: number) => void} [onProgress]
- * @param {boolean} [draws] Whether the result has `svg`.
- * @returns {ReturnType<typeof explore> & { svg?: string }}
+ * @param {boolean} [draws] Whether to draw a figure.
+ * @returns {[ReturnType<typeof explore>, svg: string | null]}
  */
 export function exploreWithProgress(head = {}, settings = undefined, onProgress = undefined, draws = false) {
   const { text, written } = check.json(head, "head");
@@ -42,8 +43,8 @@ export function exploreWithProgress(head = {}, settings = undefined, onProgress 
  * @param {Parameters<typeof import("./types.js").compareDesign>[0]} cluster
  * @param {Parameters<typeof import("./types.js").compareDesign>[1]} settings
  * @param {(done: number, total: number) => void} [onProgress] Counts simulations and searches.
- * @param {boolean} [draws] Whether the result has `svg`.
- * @returns {import("./types.js").DesignReview & { svg?: string }}
+ * @param {boolean} [draws] Whether to draw a figure.
+ * @returns {import("./output.js").Opened<import("./types.js").DesignReview>}
  */
 export function compareDesignWithProgress(cluster, settings, onProgress, draws = false) {
   const options = check.options(settings, "options", ["rules", "snapshot", "failOn", "lang"]);
@@ -53,5 +54,5 @@ export function compareDesignWithProgress(cluster, settings, onProgress, draws =
   const scenario = Array.isArray(cluster) ? undefined : check.json(cluster, "cluster");
   const files = scenario ? filesOf(scenario.text, options.snapshot) : check.volume(cluster, "cluster").files;
   const compare = () => core().compareDesign(scenario?.text, files, rules.text, failOn, language, draws, onProgress);
-  return JSON.parse(ask(compare, { cluster: scenario?.written, rules: rules.written }));
+  return opened(ask(compare, { cluster: scenario?.written, rules: rules.written }));
 }

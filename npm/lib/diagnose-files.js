@@ -14,22 +14,9 @@ import { STDIN } from "./input.js";
 import { reducedFiles } from "./table-files.js";
 import { openTree } from "./volume.js";
 
-/** @import { Answer, Diagnosis, DiagnosisReport, LogRemark } from "./types.js" */
+/** @import { DiagnosisReport } from "./types.js" */
 
-/**
- * What the command prints, as src/diagnose.rs writes it. The first cause has the report's answer.
- * @typedef {object} Answers
- * @property {DiagnosisReport["exitCode"]} exitCode
- * @property {Answer} answer
- * @property {AnsweredCause[]} causes
- * @property {{ title: string, remarks: LogRemark[], explains: boolean, isDetail: boolean }[]} sections
- * @property {DiagnosisReport["timeline"]} timeline
- */
-
-/**
- * @typedef {"cause" | "confidence" | "groupId" | "member" | "coordinator" | "occurrences" | "evidence" | "consequences"} Fact
- * @typedef {Pick<Diagnosis, Fact> & { answer: Answer, replay: Answer | null, runbookEntry: string }} AnsweredCause
- */
+/** @typedef {[import("./core-glue.js").Blocks, exitCode: number, runbookEntry?: string]} Printed */
 
 /** @type {typeof import("./types.js").diagnoseFiles} */
 export function diagnoseFiles(paths, settings) {
@@ -41,7 +28,7 @@ export function diagnoseFiles(paths, settings) {
  * @template T
  * @param {Parameters<typeof diagnoseFiles>[0]} paths
  * @param {Parameters<typeof diagnoseFiles>[1]} settings
- * @param {(results: { report(): DiagnosisReport, answers(all: boolean, isShared: boolean): Answers }) => T} use
+ * @param {(results: { report(): DiagnosisReport, document(all: boolean, isReport: boolean): Printed }) => T} use
  * @returns {Promise<T>}
  */
 export async function withFiles(paths, settings, use) {
@@ -72,7 +59,7 @@ export async function withFiles(paths, settings, use) {
   }
   const report = () => reportOf(inputs, redact, language);
   return withHandle(inputs, () =>
-    use({ report, answers: (all, isShared) => JSON.parse(inputs.answers(redact, all, isShared)) }),
+    use({ report, document: (all, isReport) => /** @type {Printed} */ (inputs.document(redact, all, isReport)) }),
   );
 }
 

@@ -39,12 +39,7 @@ export function diagnose(input, settings) {
  * @returns {import("./types.js").DiagnosisReport}
  */
 export function reportOf(inputs, redact, language) {
-  const [report, answers, replays, exitCode] = JSON.parse(inputs.report(redact, language));
-  for (const [index, diagnosis] of report.diagnoses.entries()) {
-    diagnosis.answer = answers[index];
-    if (diagnosis.replay) diagnosis.replay.answer = replays[index];
-  }
-  return { ...report, exitCode };
+  return JSON.parse(inputs.report(redact, language));
 }
 
 /**

@@ -18,6 +18,7 @@ export function ask(call, written = {}) {
   try {
     return call();
   } catch (thrown) {
+    if (thrown instanceof OrreryError) throw thrown;
     if (!Array.isArray(thrown?.problems)) throw asFailure(thrown) ?? thrown;
     const subject = thrown.file ?? thrown.about;
     const problems = thrown.problems.map(({ code, message, path, line, column }) => ({

@@ -4,13 +4,12 @@ import * as check from "./arguments.js";
 import { core } from "./core.js";
 import { deploymentFigure } from "./deployment.js";
 import { ask } from "./error.js";
-import { consume, findTables } from "./kafka-tables.js";
-import { planWithFigure } from "./plan.js";
-import { ANALYSIS_OPTIONS, analysisArguments, withLoaded } from "./report.js";
+import { withLookup } from "./explain.js";
+import { withHandle } from "./failure.js";
+import { openPlan } from "./plan.js";
 import { filesOf } from "./scenarios.js";
 
-/** @import { KafkaTables, LoadedVolume } from "./core-glue.js" */
-/** @import { AnalysisOptions, FigureSubject } from "./types.js" */
+/** @import { FigureSubject } from "./types.js" */
 
 const FIELDS = new Map([
   ["explain", ["group", "files"]],
@@ -31,7 +30,10 @@ export function figure(subject, style = {}) {
     case "explain":
       return explainFigure(subject, text);
     case "plan":
-      return planWithFigure(subject.files, subject.changes, subject.options, text).svg;
+      return withHandle(
+        openPlan(subject.files, subject.changes, subject.options, text).output,
+        (own) => own.svg() ?? "",
+      );
     case "deploy":
       return deploymentFigure(subject.options ?? {}, text);
     case "run":
@@ -40,41 +42,14 @@ export function figure(subject, style = {}) {
 }
 
 /**
- * @param {LoadedVolume} volume
- * @param {string} group
- * @param {AnalysisOptions} options
- * @param {string} [rules] JSON text.
- */
-export function volumeFigure(volume, group, options, rules, style = "{}") {
-  return ask(() => core().volumeFigure(group, volume, rules, ...analysisArguments(options), style));
-}
-
-/**
- * Frees the tables.
- * @param {KafkaTables} tables
- * @param {string} group
- * @param {object} [settings]
- */
-export function tablesFigure(tables, group, settings, style = "{}") {
-  return consume(tables, () => {
-    const { partitions } = check.options(settings, "options", ["flavor", "partitions"]);
-    if (partitions !== undefined) check.integer(partitions, "partitions", 1, 2 ** 31 - 1);
-    return tables.figure(group, partitions, style);
-  });
-}
-
-/**
  * @param {Extract<FigureSubject, { kind: "explain" }>} subject
  * @param {string} style
  */
-function explainFigure({ group, files, options: settings }, style) {
+function explainFigure({ group, files, options }, style) {
   check.text(group, "group");
-  const tables = findTables(files, settings);
-  if (tables) return tablesFigure(tables, group, settings, style);
-  const options = check.options(settings, "options", ["rules", ...ANALYSIS_OPTIONS, "flavor"]);
-  const rules = check.optionalJson(options.rules, "rules").text;
-  const draw = (/** @type {LoadedVolume} */ volume) => volumeFigure(volume, group, options, rules, style);
-  return withLoaded(check.volume(files, "files").files, draw);
+  return withLookup(files, options, (lookup, snapshot) => core().lookupFigure(snapshot, group, lookup, style), [
+    "flavor",
+  ]);
 }
 
 /**

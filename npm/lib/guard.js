@@ -2,10 +2,10 @@
 // The decisions of `guard`, as src/guard.rs makes them. `nowMs` is the time of any monotonic clock.
 import { core } from "./core.js";
 import { ask } from "./error.js";
-import { readTablesDiff } from "./kafka-tables.js";
-import { readDiff } from "./report.js";
+import { opened } from "./output.js";
 
-/** @import { KafkaTables, LoadedVolume } from "./core-glue.js" */
+/** @import { Snapshot } from "./core-glue.js" */
+/** @import { Answer, Diff } from "./types.js" */
 
 /** @typedef {{ action: "copy", afterMs: number, waitingFor: string, deadlineMs: number, readsSettings: boolean } | { action: "run", afterMs: number } | { action: "end" }} Action */
 
@@ -34,12 +34,9 @@ export class Guard {
     this.#handle.compareCharts(shown, installed);
   }
 
-  addVolume(/** @type {LoadedVolume} */ volume, /** @type {number} */ nowMs) {
-    return next(() => this.#handle.addVolume(volume, whole(nowMs)));
-  }
-
-  addTables(/** @type {KafkaTables} */ tables, /** @type {number} */ nowMs) {
-    return next(() => this.#handle.addTables(tables, whole(nowMs)));
+  /** Frees the snapshot. */
+  add(/** @type {Snapshot} */ snapshot, /** @type {number} */ nowMs) {
+    return next(() => this.#handle.add(snapshot, whole(nowMs)));
   }
 
   copyFailed(/** @type {number} */ nowMs) {
@@ -60,19 +57,15 @@ export class Guard {
 
   /**
    * @param {string[]} paths Of all added copies.
-   * @param {{ lang?: "en" | "zh", restore?: string, commonOnly: boolean }} options
+   * @param {{ lang?: "en" | "zh", restore?: string }} options
    */
   result(paths, options) {
-    const [exitCode, answerJson, comparedJson, handle] = this.#handle.result(
-      options.lang ?? "en",
-      paths,
-      options.restore,
-    );
-    /** @type {import("./types.js").Answer} */
-    const answer = JSON.parse(answerJson);
-    /** @type {{ earlier: string, before: string, after: string } | null} */
-    const compared = JSON.parse(comparedJson);
-    const read = handle instanceof core().VolumeDiff ? readDiff : readTablesDiff;
-    return { exitCode, answer, compared, diff: handle === null ? null : read(handle, answer, options).diff };
+    const [exitCode, comparedJson, output] = this.#handle.result(options.lang ?? "en", paths, options.restore);
+    /** @type {string[] | null} */
+    const copies = JSON.parse(comparedJson);
+    const compared = copies && { earlier: copies[0], before: copies[1], after: copies[2] };
+    /** @type {import("./output.js").Opened<Partial<Diff> & { answer: Answer }>} */
+    const read = opened(output);
+    return { exitCode, compared, ...read };
   }
 }

@@ -23,18 +23,9 @@ export function lessons() {
   return core().lessons();
 }
 
-/** @returns {[string, string, number[]][]} The title, the length and the lesson numbers of each chapter. */
+/** @returns {[string, string, string[]][]} The title, the length and the names of the lessons of each chapter. */
 export function course() {
   return core().course();
-}
-
-/**
- * @param {string} lessonName
- * @param {"en" | "zh"} language
- * @returns {[string, import("./types.js").Answer][]} What the commands answer about its snapshots, each with its title.
- */
-export function lessonDiagnoses(lessonName, language) {
-  return core().lessonDiagnoses(lessonName, language === "zh");
 }
 
 /**
@@ -147,12 +138,4 @@ export function parseGroupIds(text, files) {
  */
 export function groupWarnings(group, redact = false) {
   return ask(() => core().groupWarnings(group, redact), { group: true });
-}
-
-/**
- * Escapes Markdown's markup and mentions in a text without control characters.
- * @param {string} text
- */
-export function escapeMarkup(text) {
-  return core().escapeMarkup(text);
 }

@@ -3,15 +3,15 @@ import { answerLanguage } from "./answer.js";
 import * as check from "./arguments.js";
 import { core } from "./core.js";
 import { ask, refuse } from "./error.js";
-import { consume, findTables } from "./kafka-tables.js";
+import { withHandle } from "./failure.js";
+import { findTables } from "./kafka-tables.js";
+import { whole } from "./output.js";
+import { loaded } from "./report.js";
 
-/** @import { Plan } from "./types.js" */
+/** @import { Move, Plan } from "./types.js" */
 
-/** @typedef {{ kind: "exact" | "atLeast", value: number } | { kind: "unknown" }} Amount How much a plan knows of a number. */
-
-// The core returns the gate that the first overload promises.
 export const plan = /** @type {typeof import("./types.js").plan} */ (
-  (files, changes, settings) => planWithFigure(files, changes, settings).plan
+  (files, changes, settings) => whole(openPlan(files, changes, settings))
 );
 
 /**
@@ -19,9 +19,9 @@ export const plan = /** @type {typeof import("./types.js").plan} */ (
  * @param {Parameters<typeof plan>[1]} changes
  * @param {Parameters<typeof plan>[2]} settings
  * @param {string} [style] The figure's options as JSON text. Without them there is no figure.
- * @returns {{ plan: Plan, svg: string, figures: Amount[][] }} `figures` has the cells of each step's row.
+ * @returns {import("./output.js").Opened<Plan>}
  */
-export function planWithFigure(files, changes, settings, style) {
+export function openPlan(files, changes, settings, style) {
   const options = check.options(settings, "options", [
     "active",
     "rules",
@@ -46,33 +46,23 @@ export function planWithFigure(files, changes, settings, style) {
   const paths = check.list(options.paths ?? [], "paths");
   const tables = findTables(files, options);
   if (tables && rules.text !== undefined) refuse("kafka-kaas-option", { name: "rules" });
-  const compute = () =>
-    tables
-      ? consume(tables, () => tables.plan(steps.text, groups, consumers.text, limits, ignore, redact, style, language))
-      : core().plan(
-          volume.files,
-          steps.text,
-          groups,
-          rules.text,
-          consumers.text,
-          limits,
-          ignore,
-          redact,
-          paths,
-          style,
-          language,
-        );
-  const encoded = JSON.parse(
-    ask(compute, {
-      files: volume.written,
-      changes: steps.written,
-      rules: rules.written,
-    }),
-  );
-  const { answer, gate, ignored } = encoded;
-  const plan = { answer, ...withMoves(encoded), ...(gate && { gate }), ...(ignored && { ignored }) };
-  for (const [index, partitions] of encoded.unavailable.entries()) plan.steps[index].unavailable = partitions;
-  return { plan, svg: encoded.svg ?? "", figures: encoded.figures };
+  const compute = (/** @type {import("./core-glue.js").Snapshot} */ snapshot) =>
+    core().plan(
+      snapshot,
+      steps.text,
+      groups,
+      rules.text,
+      consumers.text,
+      limits,
+      ignore,
+      redact,
+      paths,
+      style,
+      language,
+    );
+  const written = { files: volume.written, changes: steps.written, rules: rules.written };
+  const output = ask(() => withHandle(tables ?? loaded(volume.files), compute), written);
+  return { result: withMoves(JSON.parse(output.json())), output };
 }
 
 /**
@@ -98,15 +88,15 @@ function withLists(changes) {
 
 /**
  * Expands the tables of src/plan.rs.
- * @param {{ rollout: Omit<Plan, "answer">, groups: string[], handovers: Omit<Plan["moved"][0], "groupId">[], moves: number[][] }} encoded
+ * @param {{ plan: Plan, groups: string[], handovers: Move[], moves: number[][] }} encoded
  */
-function withMoves({ rollout, groups, handovers, moves }) {
-  for (const [index, { moved }] of [rollout, ...rollout.steps].entries()) {
+function withMoves({ plan, groups, handovers, moves }) {
+  for (const [index, { moved }] of [plan, ...plan.steps].entries()) {
     const pairs = moves[index];
     for (let next = 0; next < pairs.length; next += 2) {
       const handover = handovers[pairs[next + 1]];
-      moved.push({ groupId: groups[pairs[next]], ...handover, args: { ...handover.args } });
+      moved.push({ ...handover, groupId: groups[pairs[next]], args: { ...handover.args } });
     }
   }
-  return rollout;
+  return plan;
 }

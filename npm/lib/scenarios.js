@@ -22,7 +22,8 @@ export function play(scenario, { seed, snapshot, file, trace = false, lines = tr
 /** Plays a scenario: the report as text, the answer and the phases. */
 export function answer(text, { seed, snapshot, file, lang }) {
   const number = seed === undefined ? undefined : BigInt(seed);
-  return ask(() => core().answerScenario(text, number, filesOf(text, snapshot), file, lang), { scenario: true });
+  const [report, phases, output] = ask(() => core().answerScenario(text, number, filesOf(text, snapshot), file, lang), { scenario: true });
+  return { report, phases, output };
 }
 
 /** The answer to a comparison of both systems. */

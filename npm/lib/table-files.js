@@ -76,7 +76,7 @@ export function reducedFiles(found) {
  * @param {TableInput[]} found
  */
 export function readInputs(found) {
-  return ask(() => core().KafkaTables.ofInputs(found.map(({ input }) => input)), { tables: true });
+  return ask(() => core().Snapshot.ofInputs(found.map(({ input }) => input)), { tables: true });
 }
 
 /**

@@ -8,11 +8,10 @@ import { promisify } from "node:util";
 import { integer, options, text } from "./arguments.js";
 import { roomFor } from "./bulk.js";
 import { encodingProblem, isSecret, mayHoldCopy, mayOpen, ReadBudget, readPolicy, VolumeReader } from "./core-glue.js";
-import { withToJson } from "./detected.js";
+import { withHandle } from "./failure.js";
 import { ask, refuse } from "./error.js";
 import { collectFindings } from "./findings.js";
 import { openInput, STDIN } from "./input.js";
-import { analyzeTables } from "./kafka-tables.js";
 import { sentence } from "./messages.js";
 import { ANALYSIS_OPTIONS, GATE_OPTIONS, openReport } from "./report.js";
 import { readInputs, reducedFiles, tableFiles, tablesInFolder, tablesWithSubfolders } from "./table-files.js";
@@ -27,9 +26,8 @@ export async function readVolume(path, settings) {
 export async function analyzeVolume(path, settings) {
   const { limits, ...analysis } = options(settings, "options", ["limits", "redact", ...ANALYSIS_OPTIONS, ...GATE_OPTIONS]);
   const { tables, volume } = await openTree(path, limits);
-  if (tables) return withToJson(analyzeTables(readInputs(tables), analysis));
-  const { report } = openReport(volume, analysis);
-  return { ...report, findings: collectFindings(report.findings) };
+  const { result } = withHandle(tables ? readInputs(tables) : volume, (snapshot) => openReport(snapshot, analysis));
+  return { ...result, findings: collectFindings(result.findings) };
 }
 
 /** The files, and the folder that their paths start from; `single` is the file that was named in place of a folder. */

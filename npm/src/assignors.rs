@@ -1,8 +1,8 @@
 //! Partition assignors.
 
-use orrery::analysis::assignors::{parse_assignor, unknown_topics};
-use orrery::analysis::redact::{hide_names, redact_assignments};
-use orrery::assignor::{Difference, Report, differences, rebalance};
+use orrery_analysis::assignors::{parse_assignor, unknown_topics};
+use orrery_analysis::redact::{hide_names, redact_assignments};
+use orrery_model::assignor::{Difference, Report, differences, rebalance};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 

@@ -1,9 +1,9 @@
 //! Routing of many ids at once. Ids arrive in chunks of UTF-8, and only their hashes are kept.
 
 use js_sys::Uint32Array;
-use orrery::hash::fnv1a_32;
-use orrery::kaas::placement::{self, Placement, PlacementError};
-use orrery::routing::Brokers;
+use orrery_model::base::hash::fnv1a_32;
+use orrery_model::kaas::placement::{self, Placement, PlacementError};
+use orrery_model::kaas::routing::Brokers;
 use wasm_bindgen::prelude::*;
 
 use crate::error::ThrownError;

@@ -2,23 +2,25 @@
 
 use std::sync::Arc;
 
-use orrery::analysis::offset_rows::stored_offsets;
-use orrery::analysis::ownership::impact::RunImpact;
-use orrery::base::time::Millis;
-use orrery::cluster::{BrokerView, GroupView};
-use orrery::protocol::handler::Deadline;
-use orrery::scenario::Interpreter;
-use orrery::session::{ScenarioAnswer, interpret_volume};
-use orrery::volume::{File, Gap, Volume};
+use orrery_analysis::offset_rows::stored_offsets;
+use orrery_analysis::ownership::impact::RunImpact;
+use orrery_analysis::plan::PlanStart;
+use orrery_analysis::volume::{File, Gap, Volume};
+use orrery_model::base::time::Millis;
+use orrery_model::kaas::cluster::{BrokerView, GroupView};
+use orrery_model::protocol::handler::Deadline;
+use orrery_results::simulation::Impact;
+use orrery_scenario::Interpreter;
+use orrery_session::{ScenarioAnswer, interpret_volume};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
-use crate::answer::AnswerJson;
 use crate::convert::{to_js, to_json};
 use crate::error::in_argument;
 use crate::events::events_json;
 use crate::files::{JsFile, accepted_assignment};
-use crate::impact::{ImpactJson, NoFailoverJson};
+use crate::impact::no_failover;
+use crate::output::answer;
 
 /// A simulation that takes scenario steps one at a time.
 #[wasm_bindgen]
@@ -46,8 +48,11 @@ impl Cluster {
         let files = Vec::from_iter(files.into_iter().map(File::from));
         let volume = Volume::read(files.clone());
         accepted_assignment(&volume, "volume")?;
+        let active = PlanStart::of_volume(&volume)
+            .map(|start| start.active_groups())
+            .unwrap_or_default();
         let texts = Vec::from_iter(volume.texts(&files));
-        let interpreter = interpret_volume(head, &texts).map_err(in_argument("head"))?;
+        let interpreter = interpret_volume(head, &texts, active).map_err(in_argument("head"))?;
         Ok(Self {
             interpreter,
             gaps: volume.gaps(),
@@ -80,16 +85,16 @@ impl Cluster {
     /// The impact on the simulated consumers so far, as JSON.
     pub fn impact(&self) -> Result<String, JsValue> {
         let simulation = self.interpreter.simulation();
-        to_json(&ImpactJson {
-            no_failover: NoFailoverJson::of_cluster(simulation),
+        to_json(&Impact {
+            no_failover: no_failover(simulation, "cluster"),
             impact: RunImpact::of(simulation),
         })
     }
 
     /// The answer for the steps so far.
     pub fn answer(&self, language: &str) -> Result<JsValue, JsValue> {
-        to_js(&AnswerJson::new(
-            &ScenarioAnswer::of_steps(&self.interpreter, &self.gaps),
+        to_js(&answer(
+            ScenarioAnswer::of_steps(&self.interpreter, &self.gaps),
             language,
         ))
     }

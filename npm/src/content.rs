@@ -1,14 +1,16 @@
 //! Claims, lessons and the runbook.
 
-use orrery::base::messages::Locale;
-use orrery::content::{self, Chapter, Check, Evidence};
-use serde::Serialize;
+use orrery_content as content;
+use orrery_content::{Chapter, Check, Evidence};
+use orrery_model::base::doc::{as_section, section};
+use orrery_model::base::messages::Locale;
+use orrery_results::simulation::FoundEntry;
 use wasm_bindgen::prelude::*;
 
-use crate::answer::AnswerJson;
 use crate::convert::to_js;
 use crate::error::in_argument;
 use crate::messages::locale;
+use crate::output::{Blocks, layout};
 
 /// Returns all claims with their evidence.
 #[wasm_bindgen]
@@ -38,35 +40,29 @@ pub fn lessons() -> Result<JsValue, JsValue> {
     to_js(&content::lessons())
 }
 
-/// Returns the title, the length and the lesson numbers of each chapter of the course.
+/// Returns the title, the length and the names of the lessons of each chapter of the course.
 #[wasm_bindgen]
 pub fn course() -> Result<JsValue, JsValue> {
     to_js(&Chapter::all().map(|chapter| {
-        let numbers = Vec::from_iter(chapter.lessons.iter().map(|(number, _)| *number));
+        let names = Vec::from_iter(chapter.lessons.iter().map(|lesson| &lesson.name));
         (
             chapter.title().text_in(locale()),
             chapter.length().text_in(locale()),
-            numbers,
+            names,
         )
     }))
 }
 
-/// Returns what the commands answer about the snapshots of a lesson.
+/// What the commands answer about the snapshots of a lesson, each under its title.
 #[wasm_bindgen(js_name = lessonDiagnoses)]
-pub fn lesson_diagnoses(name: &str, is_chinese: bool) -> Result<JsValue, JsValue> {
-    let locale = if is_chinese {
-        Locale::Chinese
-    } else {
-        Locale::English
-    };
+#[must_use]
+pub fn lesson_diagnoses(name: &str) -> Blocks {
     let answers = content::lesson(name)
-        .map(|lesson| lesson.diagnoses(locale))
+        .map(|lesson| lesson.diagnoses(locale()))
         .unwrap_or_default();
-    to_js(&Vec::from_iter(
-        answers
-            .into_iter()
-            .map(|(title, answer)| (title, AnswerJson::from(answer))),
-    ))
+    Blocks::of(answers.into_iter().flat_map(|(title, answer)| {
+        section(title, as_section(answer.blocks(layout(false, false), None)))
+    }))
 }
 
 /// Returns the entries of the runbook that match a query.
@@ -75,21 +71,9 @@ pub fn runbook(query: &str, language: &str) -> Result<JsValue, JsValue> {
     let locale = Locale::from_tag(language);
     let found = content::search_runbook(query, locale);
     let (entries, is_guess) = (found.entries.into_iter(), found.is_guess);
-    to_js(&Vec::from_iter(entries.map(|entry| FoundEntry {
-        essential_remedies: entry.essential_remedies(locale),
-        entry,
-        is_guess,
-    })))
-}
-
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct FoundEntry {
-    #[serde(flatten)]
-    entry: content::RunbookEntry,
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    is_guess: bool,
-    essential_remedies: Vec<String>,
+    to_js(&Vec::from_iter(
+        entries.map(|entry| FoundEntry { entry, is_guess }),
+    ))
 }
 
 /// Simulates a lesson and returns the index of its correct answer.

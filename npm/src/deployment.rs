@@ -1,14 +1,13 @@
 //! A rolling deployment under three protocols.
 
 use js_sys::Function;
-use orrery::analysis::deployment::{self, DeploymentComparison};
-use orrery::sim::{Uninterrupted, complete};
+use orrery::Locale;
+use orrery_analysis::deployment::{self, DeploymentComparison};
+use orrery_model::sim::{Uninterrupted, complete};
 use wasm_bindgen::prelude::*;
 
-use crate::answer::{AnswerJson, Answered};
-use crate::convert::to_js;
 use crate::error::in_argument;
-use crate::localize::localized;
+use crate::output::Output;
 
 /// Simulates the deployment under each protocol.
 #[wasm_bindgen(js_name = compareDeployment)]
@@ -16,12 +15,12 @@ pub fn compare_deployment(
     options: &str,
     language: &str,
     on_run: Option<Function>,
-) -> Result<JsValue, JsValue> {
-    let comparison = compare(options, on_run.as_ref())?;
-    to_js(&Answered {
-        answer: AnswerJson::new(&comparison.answer(), language),
-        result: localized(comparison),
-    })
+) -> Result<Output, JsValue> {
+    let result = orrery_results::simulation::DeploymentComparison::new(
+        compare(options, on_run.as_ref())?,
+        Locale::from_tag(language),
+    );
+    Output::new(&result, &result.answer, Vec::new())
 }
 
 /// `on_run` gets the number of each simulation, the total, and whether they are long. It must not throw.

@@ -1,19 +1,15 @@
 //! Diagnoses logs that JavaScript passes in chunks.
 
-use orrery::analysis::answer::Answer;
-use orrery::base::messages::Message;
-use orrery::diagnose::incident::{Cause, Reproduction};
-use orrery::diagnose::{Confidence, DiagnosedCause, Inputs, Line, Options, Section, TimelineEntry};
-use orrery::input::detect::Format;
-use orrery::input::log;
-use serde::Serialize;
+use orrery::{DiagnoseOptions, Locale};
+use orrery_diagnose::{DiagnosedCause, Inputs, Options};
+use orrery_input::detect::Format;
+use orrery_input::log;
 use serde::de::IgnoredAny;
 use wasm_bindgen::prelude::*;
 
-use crate::answer::{AnswerJson, Answered};
 use crate::convert::to_json;
-use crate::localize::localized;
-use crate::volume::LoadedVolume;
+use crate::output::{Blocks, layout};
+use crate::snapshot::Snapshot;
 
 /// The files of one incident.
 #[wasm_bindgen]
@@ -40,110 +36,37 @@ impl DiagnosisInputs {
     }
 
     /// Adds a volume.
-    pub fn volume(&mut self, name: &str, volume: &LoadedVolume) {
-        self.0.add_copy(name, &volume.shared(), volume.extras());
+    pub fn volume(&mut self, name: &str, snapshot: &Snapshot) {
+        if let Some(volume) = snapshot.volume() {
+            self.0.add_copy(name, volume, snapshot.0.extras());
+        }
     }
 
-    /// A JSON array of the report, the answers of its diagnoses, those of their replays, and the exit code.
+    /// The report, as JSON.
     pub fn report(&mut self, redact: bool, language: &str) -> Result<String, JsValue> {
         self.0.end();
-        let investigation = self.0.investigate(Options { redact });
-        let causes = investigation.causes.iter();
-        let answers =
-            Vec::from_iter(causes.map(|found| AnswerJson::new(&found.answer(), language)));
-        let exit_code = investigation.exit_code();
-        let report = Answered {
-            answer: AnswerJson::new(&investigation.answer(), language),
-            result: localized(investigation.advised()),
-        };
-        let replays = report
-            .result
-            .diagnoses
-            .iter()
-            .map(|found| Some(AnswerJson::new(found.replay_answer.as_ref()?, language)));
-        to_json(&(&report, answers, Vec::from_iter(replays), exit_code))
+        to_json(&orrery::diagnose(
+            &self.0,
+            DiagnoseOptions {
+                redact,
+                lang: Locale::from_tag(language),
+            },
+        ))
     }
 
-    /// What the command prints, as JSON text. Only `all` runs the replays.
-    pub fn answers(&mut self, redact: bool, all: bool, is_shared: bool) -> Result<String, JsValue> {
+    /// What the command prints, its exit code, and the runbook's entry for the first cause. Only a whole document runs the replays.
+    pub fn document(&mut self, redact: bool, all: bool, is_report: bool) -> Vec<JsValue> {
         self.0.end();
-        let mut investigation = self.0.investigate(Options { redact });
-        if !is_shared {
-            investigation.quote_all_lines();
-        }
-        let overall = investigation.answer();
-        let causes = investigation
-            .causes
-            .iter()
-            .enumerate()
-            .map(|(rank, found)| {
-                let answer = match rank {
-                    0 => overall.clone(),
-                    _ => found.answer(),
-                };
-                AnsweredCause::new(found, answer, all.then(|| found.replay_at(rank)))
-            });
-        to_json(&Answers {
-            exit_code: investigation.exit_code(),
-            causes: causes.collect(),
-            answer: overall.into(),
-            sections: localized(investigation.sections()),
-            timeline: &investigation.timeline,
-        })
-    }
-}
-
-/// Its type is `Answers` in npm/lib/diagnose-files.js.
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct Answers<'a> {
-    exit_code: u8,
-    answer: AnswerJson,
-    causes: Vec<AnsweredCause<'a>>,
-    sections: Vec<Section>,
-    timeline: &'a [TimelineEntry],
-}
-
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct AnsweredCause<'a> {
-    answer: AnswerJson,
-    replay: Option<AnswerJson>,
-    cause: Cause,
-    runbook_entry: &'static str,
-    confidence: Confidence,
-    group_id: Option<&'a str>,
-    member: Option<&'a str>,
-    coordinator: Option<&'a str>,
-    occurrences: u64,
-    evidence: &'a [Line],
-    consequences: &'a [Line],
-}
-
-impl<'a> AnsweredCause<'a> {
-    fn new(
-        found: &'a DiagnosedCause,
-        mut answer: Answer,
-        replayed: Option<Result<Reproduction, Message>>,
-    ) -> Self {
-        let replayed = replayed.transpose().unwrap_or_else(|reason| {
-            answer.notes.push(reason);
-            None
-        });
-        let diagnosis = &found.diagnosis;
-        Self {
-            answer: answer.into(),
-            replay: replayed.map(|replay| replay.answer().into()),
-            cause: diagnosis.cause,
-            runbook_entry: found.runbook_entry(),
-            confidence: diagnosis.confidence,
-            group_id: diagnosis.group_id.as_deref(),
-            member: diagnosis.member.as_deref(),
-            coordinator: diagnosis.coordinator.as_deref(),
-            occurrences: diagnosis.occurrences,
-            evidence: &diagnosis.evidence,
-            consequences: &diagnosis.consequences,
-        }
+        let (found, layout) = (
+            self.0.investigate(Options { redact }),
+            layout(all, is_report),
+        );
+        let entry = found.causes.first().map(DiagnosedCause::runbook_entry);
+        vec![
+            Blocks::of(found.blocks(layout, layout.has_sections())).into(),
+            found.exit_code().into(),
+            entry.into(),
+        ]
     }
 }
 

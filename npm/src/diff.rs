@@ -1,146 +1,98 @@
-//! Comparisons of volumes that JavaScript reads in parts, as it does [reports](crate::report).
+//! Comparisons of snapshots.
 
-use std::sync::Arc;
-
-use orrery::analysis::difference::{ComparedVolumes, OffsetChange, OffsetDiff};
-use orrery::analysis::evidence::{Evidence, Snapshot};
-use orrery::base::messages::Locale;
-use serde_json::json;
+use orrery::{Diff, DiffOptions, Locale, WallTime};
+use orrery_analysis::difference::Request;
+use orrery_model::base::messages::Localize;
 use wasm_bindgen::prelude::*;
 
-use crate::answer::AnswerJson;
-use crate::convert::to_json;
 use crate::error::in_argument;
-use crate::gate::{DiffConditions, Gated};
-use crate::localize::{localized, texts};
 use crate::messages::locale;
-use crate::report::{json_lines, options};
-use crate::volume::LoadedVolume;
+use crate::output::{Lines, Output, thrown};
+use crate::report::parse_ignore;
+use crate::snapshot::Snapshot;
 
-/// A diff whose moves are computed on demand.
+/// The checked options of `diff`.
 #[wasm_bindgen]
-pub struct VolumeDiff(pub(crate) ComparedVolumes);
+pub struct Comparison(DiffOptions);
 
 #[wasm_bindgen]
-impl VolumeDiff {
-    /// Compares two volumes, and frees the earlier one.
+impl Comparison {
+    /// Throws if a condition or an entry is invalid.
     #[wasm_bindgen(constructor)]
+    #[expect(
+        clippy::too_many_arguments,
+        reason = "they are the options of the JavaScript function"
+    )]
     pub fn new(
-        before: &LoadedVolume,
-        after: &LoadedVolume,
+        fail_on: Vec<String>,
+        ignore: Vec<String>,
+        redact: bool,
+        paths: Vec<String>,
+        restore: Option<String>,
         now: Option<String>,
-        given: &DiffConditions,
-        earlier: Option<LoadedVolume>,
+        interval_ms: Option<u32>,
+        language: &str,
     ) -> Result<Self, JsValue> {
-        let ([old, new], extras) = (
-            [before.shared(), after.shared()],
-            [before.extras(), after.extras()],
-        );
-        let oldest = earlier.as_ref().map(|one| (one.shared(), one.extras()));
-        let evidence = Evidence {
-            earlier: oldest
-                .as_ref()
-                .map(|(volume, extras)| Snapshot::of_volume(volume, extras)),
-            ..Evidence::of(
-                Snapshot::of_volume(&old, before.extras()),
-                Snapshot::of_volume(&new, after.extras()).at(options(now, None).now),
-            )
-        };
-        evidence.require_one_cluster().map_err(in_argument(""))?;
-        Ok(Self(ComparedVolumes::of(
-            evidence,
-            [&old, &new],
-            given.request(&extras),
-        )))
-    }
-
-    /// Removes created and deleted groups from the moves.
-    #[wasm_bindgen(js_name = excludeCreatedAndDeleted)]
-    pub fn exclude_created_and_deleted(&mut self) {
-        self.0.diff.exclude_created_and_deleted();
-    }
-
-    /// The files that restore lost offsets, as JSON.
-    pub fn restore(&self, language: &str) -> Result<String, JsValue> {
-        let (restore, locale) = (&self.0.restore, Locale::from_tag(language));
-        let mut result = json!({"files": restore.files(locale), "leftOut": restore.left_out});
-        if let Some((fields, files)) = result.as_object_mut().zip(restore.uncleared_files(locale)) {
-            fields.insert("notCleared".to_owned(), json!(files));
-        }
-        to_json(&result)
-    }
-
-    /// The answer, as JSON.
-    pub fn answer(&self, language: &str) -> Result<String, JsValue> {
-        to_json(&AnswerJson::new(&self.0.answer(), language))
-    }
-
-    /// Everything but the long lists, and the lengths of those about offsets, as JSON.
-    pub fn summary(&self) -> Result<String, JsValue> {
-        let none = OffsetDiff::default();
-        let offsets = self.0.offsets.as_ref().unwrap_or(&none);
-        let gated = Gated::of_diff(self.0.judgement.as_ref(), &self.0.request);
-        to_json(&gated.after(json!({
-            "offsetsSummary": OffsetDiff::headline_of_volumes(self.0.offsets.as_ref()).text_in(locale()),
-            "offsetsAdvice": texts(&offsets.notes()),
-            "totals": self.0.diff.totals(),
-            "gaps": localized(self.0.diff.gaps.clone()),
-            "reversed": self.0.diff.reversed,
-            "groupsNotCompared": offsets.not_compared,
-            "lost": offsets.lost.len(),
-            "reset": offsets.reset.len(),
-        })))
-    }
-
-    /// Returns lost offsets `start..end`.
-    pub fn lost(&self, start: usize, end: usize) -> Result<String, JsValue> {
-        changes(
-            self.0
-                .offsets
-                .as_ref()
-                .and_then(|offsets| offsets.lost.get(start..end)),
-        )
-    }
-
-    /// Returns offsets `start..end` of those that moved back.
-    pub fn reset(&self, start: usize, end: usize) -> Result<String, JsValue> {
-        changes(
-            self.0
-                .offsets
-                .as_ref()
-                .and_then(|offsets| offsets.reset.get(start..end)),
-        )
-    }
-
-    /// Returns moves `start..end`.
-    pub fn moved(&self, start: usize, end: usize) -> Result<String, JsValue> {
-        let mut moves = self.0.diff.moves(start..end);
-        if let Some(redaction) = &self.0.redaction {
-            redaction.moves(&mut moves);
-        }
-        json_lines(localized(moves).into_iter())
-    }
-
-    /// Returns groups `start..end` of those that only the first volume has.
-    #[wasm_bindgen(js_name = onlyBefore)]
-    pub fn only_before(&self, start: usize, end: usize) -> Result<String, JsValue> {
-        self.ids(self.0.diff.only_before.get(start..end).unwrap_or_default())
-    }
-
-    /// Returns groups `start..end` of those that only the second volume has.
-    #[wasm_bindgen(js_name = onlyAfter)]
-    pub fn only_after(&self, start: usize, end: usize) -> Result<String, JsValue> {
-        self.ids(self.0.diff.only_after.get(start..end).unwrap_or_default())
-    }
-
-    fn ids(&self, ids: &[Arc<str>]) -> Result<String, JsValue> {
-        json_lines(ids.iter().map(|id| match &self.0.redaction {
-            Some(redaction) => redaction.pseudonym(id),
-            None => id.clone(),
+        let ignore = parse_ignore(&ignore, redact)?;
+        let request = Request::new(&fail_on, restore).map_err(in_argument("failOn"))?;
+        Ok(Self(DiffOptions {
+            fail_on: request.conditions,
+            ignore,
+            redact,
+            earlier: None,
+            now: now.as_deref().and_then(WallTime::parse),
+            interval_ms: interval_ms.map(u64::from),
+            paths,
+            restore: request.restore_directory,
+            lang: Locale::from_tag(language),
         }))
+    }
+
+    /// Whether `worse` is a condition.
+    #[wasm_bindgen(js_name = failsOnWorse)]
+    #[must_use]
+    pub fn fails_on_worse(&self) -> bool {
+        self.0
+            .fail_on
+            .as_ref()
+            .is_some_and(|conditions| conditions.fails_on_worse)
+    }
+
+    /// Frees the snapshots.
+    pub fn of(
+        &self,
+        snapshots: Vec<Snapshot>,
+        earlier: Option<Snapshot>,
+    ) -> Result<Output, JsValue> {
+        let snapshots = Vec::from_iter(snapshots.into_iter().map(|one| one.0));
+        let options = DiffOptions {
+            earlier: earlier.map(|one| one.0),
+            ..self.0.clone()
+        };
+        output(orrery::diff(&snapshots, &options).map_err(thrown)?)
     }
 }
 
-fn changes(changes: Option<&[OffsetChange]>) -> Result<String, JsValue> {
-    json_lines(changes.unwrap_or_default().iter())
+pub fn output(mut diff: Diff) -> Result<Output, JsValue> {
+    let (comparison, mut lists) = match &mut diff {
+        Diff::Kaas(own) => (
+            &mut own.comparison,
+            vec![("moved", Lines::take(&mut own.moved))],
+        ),
+        Diff::Kafka(own) => (
+            &mut own.comparison,
+            vec![
+                ("moved", Lines::take(&mut own.moved)),
+                ("groups", Lines::take(&mut own.groups)),
+            ],
+        ),
+    };
+    comparison.gate.localize(locale());
+    lists.extend([
+        ("lostOffsets", Lines::take(&mut comparison.lost_offsets)),
+        ("resetOffsets", Lines::take(&mut comparison.reset_offsets)),
+        ("onlyBefore", Lines::take(&mut comparison.only_before)),
+        ("onlyAfter", Lines::take(&mut comparison.only_after)),
+    ]);
+    Output::new(&diff, &diff.comparison().answer, lists)
 }

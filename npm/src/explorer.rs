@@ -1,18 +1,19 @@
 //! Exhaustive state exploration of a small cluster.
 
 use js_sys::Function;
-use orrery::base::messages::Message;
-use orrery::figure::review;
-use orrery::protocol::design::Design;
-use orrery::scenario::{self, overridden_rules};
-use orrery::session::TimedDesign;
-use orrery::session::review::Picture;
-use orrery::verify::counterexample::{Searched, Trade};
-use orrery::verify::explore::{Bounds, Report, TwoSearches};
-use orrery::verify::keys;
-use orrery::verify::offsets::OffsetsSearch;
-use orrery::verify::search::Subject;
-use serde::Serialize;
+use orrery_figure::review;
+use orrery_model::base::messages::Message;
+use orrery_model::protocol::rules::Rules;
+use orrery_results::simulation::{AgainstKaas, Explored};
+use orrery_scenario as scenario;
+use orrery_scenario::overridden_rules;
+use orrery_session::TimedDesign;
+use orrery_session::review::Picture;
+use orrery_verify::counterexample::{Searched, Trade};
+use orrery_verify::explore::{Bounds, TwoSearches};
+use orrery_verify::keys;
+use orrery_verify::offsets::OffsetsSearch;
+use orrery_verify::search::Subject;
 use wasm_bindgen::prelude::*;
 
 use crate::convert::to_json;
@@ -21,28 +22,9 @@ use crate::localize::localized;
 use crate::messages::locale;
 use crate::rules::choose;
 
-#[derive(Serialize)]
-struct Explored {
-    #[serde(flatten)]
-    ownership: Report,
-    offsets: Report,
-    remarks: Vec<String>,
-    #[serde(rename = "againstKaas", skip_serializing_if = "Option::is_none")]
-    against_kaas: Option<AgainstKaas>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    svg: Option<String>,
-}
-
-#[derive(Serialize)]
-struct AgainstKaas {
-    conclusion: String,
-    repaired: Vec<&'static str>,
-    broken: Vec<&'static str>,
-}
-
 /// Checks the guarantees under the rules of a scenario head, and then those in `rules`.
 /// `on_progress` gets the number of states so far. Changed rules are compared with kaas, which takes a second search.
-/// With `draws`, the result also has `svg`: a figure of each counterexample.
+/// It returns the JSON of `[result, svg]`. With `draws`, that is a figure of each counterexample.
 #[wasm_bindgen]
 pub fn explore(
     head: &str,
@@ -76,7 +58,7 @@ pub fn explore(
         states: STATES_MAX,
     };
     let own = search(design, bounds, on_progress.as_ref())?;
-    let kaas = (!design.is_kaas()).then(|| search(Design::default(), bounds, on_progress.as_ref()));
+    let kaas = (!design.is_kaas()).then(|| search(Rules::default(), bounds, on_progress.as_ref()));
     let kaas = kaas.transpose()?;
     let trade = Trade::of(&own, kaas.as_ref().unwrap_or(&own));
     let svg = draws.then(|| {
@@ -97,18 +79,21 @@ pub fn explore(
         broken: trade.broken(),
     });
     let [offsets, ownership] = own.map(|searched| localized(searched.report));
-    to_json(&Explored {
-        ownership,
-        offsets,
-        remarks: remarks.iter().map(|text| text.text_in(locale())).collect(),
-        against_kaas,
+    let remarks = remarks.iter().map(|text| text.text_in(locale())).collect();
+    to_json(&(
+        Explored {
+            ownership,
+            offsets,
+            remarks,
+            against_kaas,
+        },
         svg,
-    })
+    ))
 }
 
 /// The search for lost offsets, and that for ownership.
 fn search(
-    design: Design,
+    design: Rules,
     bounds: Bounds,
     on_progress: Option<&Function>,
 ) -> Result<[Searched; 2], JsValue> {
@@ -131,7 +116,7 @@ fn search(
 }
 
 /// Whether no search depends on a rule or timer.
-fn is_unnoticed(design: Design, rule: &str) -> bool {
+fn is_unnoticed(design: Rules, rule: &str) -> bool {
     let noticed = Subject::ALL.map(|subject| subject.noticed(design));
     !noticed
         .iter()

@@ -1,21 +1,21 @@
-//! Figures as SVG. Those of plans and of Kafka's tables are next to their results.
+//! Figures as SVG. That of a plan is next to its result.
 
-use orrery::base::messages::Message;
-use orrery::figure::{self, Options};
-use orrery::ownership::View;
-use orrery::scenario::{self, ParseOptions};
-use orrery::volume::report::Analysis;
-use orrery::walkthrough::export;
+use orrery_figure as figure;
+use orrery_figure::Options;
+use orrery_figure::walkthrough::export;
+use orrery_scenario as scenario;
+use orrery_scenario::ParseOptions;
 use wasm_bindgen::prelude::*;
 
 use crate::convert::to_js;
 use crate::error::in_argument;
-use crate::files::{JsFile, accepted_assignment, contents};
+use crate::files::{JsFile, contents};
 use crate::localize::texts;
 use crate::messages::locale;
-use crate::rules::parse_rules;
+use crate::output::thrown;
+use crate::report::Lookup;
 use crate::scenarios::RunResult;
-use crate::volume::LoadedVolume;
+use crate::snapshot::Snapshot;
 
 pub fn parse_options(text: &str) -> Result<Options, JsValue> {
     figure::parse_options(text, locale()).map_err(in_argument("style"))
@@ -33,36 +33,30 @@ pub fn deployment_figure(
     Ok(figure::of_deployment(&comparison, &style))
 }
 
-/// Draws a group's route through a volume's assignment, below what is wrong with the group.
-#[wasm_bindgen(js_name = volumeFigure)]
-pub fn volume_figure(
+/// Draws how a group's coordinator is selected, below what is wrong with the group.
+#[wasm_bindgen(js_name = lookupFigure)]
+pub fn lookup_figure(
+    snapshot: &Snapshot,
     group: &str,
-    volume: &LoadedVolume,
-    rules: Option<String>,
-    now: Option<String>,
-    slots: Option<u32>,
+    lookup: &Lookup,
     style: &str,
 ) -> Result<String, JsValue> {
-    let analysis = Analysis::of_copy(
-        &volume.shared(),
-        volume.extras(),
-        volume.options(now, slots),
-    );
-    let (volume, design, style) = (volume.shared(), parse_rules(rules)?, parse_options(style)?);
-    let view = View::under(accepted_assignment(&volume, "assignment")?, design);
-    let analyzed = analysis.finish(&volume);
-    let findings = analyzed
-        .group_findings(&volume, group)
-        .into_iter()
-        .map(|finding| finding.message);
-    let findings: Vec<Message> = findings
-        .chain(orrery::explain::notes(&volume, group))
-        .chain(analyzed.report.verdict.unchecked.iter().cloned())
-        .collect();
+    let (options, style) = (&lookup.0, parse_options(style)?);
+    let Some(volume) = snapshot.volume() else {
+        let lookup = orrery_analysis::tables::explain(
+            snapshot.tables()?,
+            snapshot.0.extras(),
+            group,
+            options.partitions,
+        );
+        return Ok(figure::of_kafka_lookup(&lookup, &style));
+    };
+    let (view, findings) =
+        orrery_results::explain::route(&snapshot.0, volume, group, options).map_err(thrown)?;
     Ok(figure::of_volume(
-        &volume,
+        volume,
         &view,
-        design.rules,
+        options.rules,
         group,
         &findings,
         &style,

@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use orrery::analysis::arguments::{ArgumentError, TopicId, read};
-use orrery::analysis::assignors::duplicate_member;
-use orrery::analysis::tables::assignor_input;
-use orrery::assignor::{Group, Member, Partition, Topic};
-use orrery::base::json::{self, Entries, Path};
-use orrery::base::limits;
-use orrery::input::tables::{Tables, is_table};
+use orrery_analysis::arguments::{ArgumentError, TopicId, read};
+use orrery_analysis::assignors::duplicate_member;
+use orrery_analysis::tables::assignor_input;
+use orrery_input::tables::{Tables, is_table};
+use orrery_model::assignor::{Group, Member, Partition, Topic};
+use orrery_model::base::json::{self, Entries, Path};
+use orrery_model::base::limits;
 use serde::Deserialize;
 
 /// Parses a group as JSON, or the output of `kafka-consumer-groups --describe`.

@@ -1,23 +1,20 @@
 //! The decisions of `guard`. Times are in milliseconds.
 
+use std::collections::BTreeMap;
 use std::num::NonZeroUsize;
 
-use orrery::analysis::difference::Compared;
-use orrery::analysis::guard::{Action, Contents, Guard};
-use orrery::input::copy::Extras;
+use orrery::{Diff, Locale};
+use orrery_analysis::guard::{Action, Guard};
 use serde_json::json;
 use wasm_bindgen::prelude::*;
 
-use crate::answer::AnswerJson;
 use crate::convert::to_json;
-use crate::diff::VolumeDiff;
 use crate::error::in_argument;
-use crate::gate::parse_ignore;
 use crate::localize::texts;
 use crate::messages::locale;
-use crate::table_results::TablesDiff;
-use crate::tables::KafkaTables;
-use crate::volume::LoadedVolume;
+use crate::output::{Output, answer};
+use crate::report::parse_ignore;
+use crate::snapshot::Snapshot;
 
 /// One guarded step. Each copy returns the next action as JSON.
 #[wasm_bindgen]
@@ -51,24 +48,14 @@ impl StepGuard {
         self.0.compare_charts(shown, installed);
     }
 
-    /// Frees the volume.
-    #[wasm_bindgen(js_name = addVolume)]
-    pub fn add_volume(&mut self, volume: LoadedVolume, now: u64) -> Result<String, JsValue> {
-        self.add(
-            volume.extras().clone(),
-            Contents::Volume(volume.shared()),
+    /// Frees the snapshot.
+    pub fn add(&mut self, snapshot: Snapshot, now: u64) -> Result<String, JsValue> {
+        let added = self.0.add(
+            snapshot.0.contents().clone(),
+            snapshot.0.extras().clone(),
             now,
-        )
-    }
-
-    /// Frees the tables.
-    #[wasm_bindgen(js_name = addTables)]
-    pub fn add_tables(&mut self, tables: KafkaTables, now: u64) -> Result<String, JsValue> {
-        self.add(
-            tables.extras().clone(),
-            Contents::Tables(tables.0.into()),
-            now,
-        )
+        );
+        action_json(added.map_err(in_argument(""))?, self.0.deadline_ms())
     }
 
     /// No copy could be taken.
@@ -93,7 +80,7 @@ impl StepGuard {
         texts(&self.0.take_notices())
     }
 
-    /// The exit code, the answer and the compared copies as JSON, and the comparison if there is one.
+    /// The exit code, the JSON of the compared copies, and the comparison or else only the answer.
     pub fn result(
         &self,
         language: &str,
@@ -104,27 +91,25 @@ impl StepGuard {
             .0
             .outcome(&paths, restore_directory)
             .ok_or("the guard has not ended")?;
-        let compared = outcome.copies.map(|indexes| {
-            let [earlier, before, after] = indexes.map(|index| paths.get(index));
-            json!({"earlier": earlier, "before": before, "after": after})
-        });
-        let answer = to_json(&AnswerJson::new(&outcome.answer, language))?;
-        let diff = match outcome.compared {
-            Some(Compared::Volumes(compared)) => VolumeDiff(*compared).into(),
-            Some(Compared::Tables(compared)) => TablesDiff(*compared).into(),
-            None => JsValue::NULL,
+        let compared = outcome
+            .copies
+            .map(|indexes| indexes.map(|index| paths.get(index)));
+        let output = match outcome.compared {
+            Some(compared) => crate::diff::output(Diff::of_guard(
+                compared,
+                outcome.answer,
+                Locale::from_tag(language),
+            ))?,
+            None => {
+                let answer = answer(outcome.answer, language);
+                Output::new(&BTreeMap::from([("answer", &answer)]), &answer, Vec::new())?
+            }
         };
         Ok(vec![
             outcome.exit_code.into(),
-            answer.into(),
             to_json(&compared)?.into(),
-            diff,
+            output.into(),
         ])
-    }
-
-    fn add(&mut self, extras: Extras, contents: Contents, now: u64) -> Result<String, JsValue> {
-        let action = self.0.add(contents, extras, now).map_err(in_argument(""))?;
-        action_json(action, self.0.deadline_ms())
     }
 }
 

@@ -2,10 +2,11 @@
 
 use std::io::{self, Read};
 
-use orrery::input::archive::{Limits, ReaderAt};
-use orrery::input::detect::Format;
-use orrery::input::{self, InputError, Opened};
-use orrery::volume::File;
+use orrery_analysis::volume::File;
+use orrery_input as input;
+use orrery_input::archive::{Limits, ReaderAt};
+use orrery_input::detect::Format;
+use orrery_input::{InputError, Opened};
 use serde_wasm_bindgen::from_value;
 use wasm_bindgen::prelude::*;
 
@@ -148,14 +149,14 @@ impl Read for Source<'_> {
 #[wasm_bindgen(js_name = besideBroker)]
 #[must_use]
 pub fn beside_broker() -> String {
-    orrery::analysis::answer::BESIDE_BROKER.to_owned()
+    orrery_analysis::answer::BESIDE_BROKER.to_owned()
 }
 
 /// The pattern of the lines that an error must not quote from a tool's output.
 #[wasm_bindgen(js_name = secretLines)]
 #[must_use]
 pub fn secret_lines() -> String {
-    orrery::analysis::answer::SECRET_LINES.to_owned()
+    orrery_analysis::answer::SECRET_LINES.to_owned()
 }
 
 /// Whether JSON text has a field that only `assignment.json` has.

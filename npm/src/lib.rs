@@ -4,26 +4,23 @@
 //! These exports are internal. The public API is in `npm/lib`, where arguments.js checks argument
 //! types and error.js turns what is thrown here into an `OrreryError`.
 
-mod analysis;
-mod answer;
 mod assignors;
 mod bulk;
 mod cluster;
 mod content;
 mod deployment;
-mod detected;
 mod diagnose;
 mod diff;
 mod drill;
 mod explorer;
 mod figure;
-mod gate;
 mod group;
 mod guard;
 mod impact;
 mod input;
 mod localize;
 mod names;
+mod output;
 mod plan;
 mod policy;
 mod recompute;
@@ -32,9 +29,8 @@ mod review;
 mod routing;
 mod rules;
 mod scenarios;
-mod table_results;
+mod snapshot;
 mod tables;
 mod vocabulary;
-mod volume;
 
 use orrery_shared::{convert, error, events, files, memory, messages};

@@ -1,6 +1,6 @@
 //! Gives results and messages the language of the command line.
 
-use orrery::base::messages::{Localize, Message};
+use orrery_model::base::messages::{Localize, Message};
 
 use crate::messages::locale;
 

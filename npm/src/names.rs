@@ -1,7 +1,7 @@
 //! Lists and broker names on the command line.
 
-use orrery::input::{brokers, list};
-use orrery::volume::report::group_ids;
+use orrery_analysis::volume::report::group_ids;
+use orrery_input::{brokers, list};
 use wasm_bindgen::prelude::*;
 
 use crate::convert::to_js;
@@ -40,11 +40,4 @@ pub fn parse_group_ids(text: &str, files: Vec<JsFile>) -> Result<JsValue, JsValu
     let list = list::parse_ids(text, &|id| known.binary_search(&id).is_ok())
         .map_err(in_argument("groups"))?;
     to_js(&(list.ids, texts(&list.notes)))
-}
-
-/// Escapes Markdown's markup and mentions.
-#[wasm_bindgen(js_name = escapeMarkup)]
-#[must_use]
-pub fn escape_markup(text: &str) -> String {
-    orrery::base::markdown::escape_markup(text)
 }

@@ -5,26 +5,26 @@ use std::collections::BTreeMap;
 use std::mem;
 use std::sync::Arc;
 
-use orrery::analysis::answer::{Command, Target};
-use orrery::analysis::arguments::ArgumentError;
-use orrery::analysis::ignore::{Ignore, Ignored};
-use orrery::analysis::judge::Gate;
-use orrery::analysis::redact::Redaction;
-use orrery::base::json;
-use orrery::kaas::movement::{Handover, Move};
-use orrery::plan::impact::Amount;
-use orrery::plan::{self, Consumers, PlanOptions, Rollout, StepError, WrittenStep};
+use orrery::{Changes, Locale, Plan};
+use orrery_analysis::answer::{Command, Target};
+use orrery_analysis::arguments::ArgumentError;
+use orrery_analysis::plan::{self, Consumers, PlanOptions, StepError, WrittenStep};
+use orrery_analysis::redact::Redaction;
+use orrery_model::base::json;
+use orrery_model::base::messages::Localize;
+use orrery_model::kaas::movement::{Handover, Move};
+use orrery_results::plan::plan_with;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
-use crate::answer::AnswerJson;
-use crate::convert::{to_js, to_json};
+use crate::convert::to_js;
 use crate::error::in_argument;
-use crate::files::{JsFile, accepted_assignment, read_copy, read_volume};
-use crate::gate::{ignored, parse_ignore};
-use crate::localize::localized;
+use crate::files::{JsFile, accepted_assignment, read_volume};
 use crate::messages::locale;
+use crate::output::{Output, thrown};
+use crate::report::parse_ignore;
 use crate::rules::parse_rules;
+use crate::snapshot::Snapshot;
 
 /// Computes which groups move in each step of the broker changes.
 #[wasm_bindgen]
@@ -33,7 +33,7 @@ use crate::rules::parse_rules;
     reason = "they are those of the JavaScript function"
 )]
 pub fn plan(
-    files: Vec<JsFile>,
+    snapshot: &Snapshot,
     changes: &str,
     active: Option<String>,
     rules: Option<String>,
@@ -44,38 +44,40 @@ pub fn plan(
     paths: Vec<String>,
     style: Option<String>,
     language: &str,
-) -> Result<String, JsValue> {
-    let ((volume, extras), design) = (read_copy(files), parse_rules(rules)?);
-    let assignment = accepted_assignment(&volume, "files")?;
-    let options = PlanOptions {
-        rules: design.rules,
-        ..parse_options(active, consumers, &limits)?
+) -> Result<Output, JsValue> {
+    let options = orrery::PlanOptions {
+        assumptions: PlanOptions {
+            rules: parse_rules(rules)?,
+            ..parse_options(active, consumers, &limits)?
+        },
+        ignore: parse_ignore(&ignore, redact)?,
+        redact,
+        paths,
+        lang: Locale::from_tag(language),
     };
-    let mut ignore = parse_ignore(&ignore, redact)?;
-    let options = options.ignoring(&mut ignore);
-    let mut redaction = redact.then(|| Redaction::of(&[&volume]));
-    let plan = plan::parse_changes(changes, &assignment).and_then(|changes| {
-        plan::answered_rollout(
-            &volume,
-            &extras,
-            &changes,
-            &options,
-            design.proposals,
-            &mut ignore,
-            redaction.as_mut(),
-        )
-    });
-    let plan = plan.map_err(|error| match &redaction {
-        Some(redaction) => redaction.refusal(error),
-        None => error,
-    });
-    encode(
-        plan.map_err(in_argument("changes"))?,
-        Target::new(&[&extras], paths, ignore.texts()).unless_redacted(redact),
-        &ignore,
-        style,
-        language,
-    )
+    let (style, mut svg) = (
+        style
+            .as_deref()
+            .map(crate::figure::parse_options)
+            .transpose()?,
+        None,
+    );
+    let plan = plan_with(
+        &snapshot.0,
+        &Changes::from_json(changes),
+        options,
+        |planned| {
+            svg = style.map(|style| {
+                orrery_figure::plan::image(
+                    &planned.rollout.plan,
+                    &planned.draining,
+                    &planned.answer,
+                    &style,
+                )
+            });
+        },
+    );
+    Ok(encode(plan.map_err(thrown)?)?.with_figure(svg))
 }
 
 /// The command that plans a rolling restart from these files.
@@ -89,7 +91,7 @@ pub fn plan_command(paths: Vec<String>) -> String {
 }
 
 /// Parses the options that apply to both systems.
-pub fn parse_options(
+fn parse_options(
     active: Option<String>,
     consumers: Option<String>,
     limits: &[String],
@@ -159,71 +161,60 @@ struct InvalidStep {
 }
 
 /// Serializes the plan with its moves in separate tables, which plan.js expands.
-/// With a `style`, it adds the figure.
-pub fn encode(
-    planned: plan::AnsweredRollout,
-    target: Target,
-    ignore: &Ignore,
-    style: Option<String>,
-    language: &str,
-) -> Result<String, JsValue> {
-    let (mut rollout, answer) = (planned.rollout, ignore.noted(planned.answer.at(target)));
-    let style = style
-        .as_deref()
-        .map(crate::figure::parse_options)
-        .transpose()?;
-    let svg = style.map(|style| {
-        orrery::figure::plan::image(&rollout.plan, &planned.draining, &answer, &style)
-    });
-    let plan = &mut rollout.plan;
-    let steps = plan.steps.iter();
-    let figures = Vec::from_iter(steps.map(|step| {
-        step.bill
-            .figures(step.moved.len() as u64, step.unserved, &answer.costs)
-    }));
-    let steps = plan.steps.iter_mut().map(|step| &mut step.moved);
-    let moves = std::iter::once(&mut plan.moved).chain(steps);
-    let moves: Vec<Vec<Move>> = moves.map(mem::take).collect();
-
-    let (mut groups, mut handovers) = (Interner::default(), Interner::default());
-    let mut indexes = Vec::new();
-    for moves in &moves {
-        let mut pairs = Vec::with_capacity(2 * moves.len());
-        for moved in moves {
-            pairs.push(groups.index(&moved.group_id));
-            pairs.push(handovers.index(&moved.handover));
-        }
-        indexes.push(pairs);
-    }
-    let encoded = EncodedPlan {
-        gate: planned.gate.map(localized),
-        ignored: ignored(ignore),
-        rollout: localized(rollout),
-        answer: AnswerJson::new(&answer, language),
-        groups: groups.values,
-        handovers: localized(handovers.values.into_iter().cloned().collect()),
-        moves: indexes,
-        figures,
-        unavailable: planned.unavailable,
-        svg,
+fn encode(mut plan: Plan) -> Result<Output, JsValue> {
+    let (forecast, steps): (_, Vec<_>) = match &mut plan {
+        Plan::Kaas(own) => (
+            &mut own.forecast,
+            own.steps
+                .iter_mut()
+                .map(|one| &mut one.step.moved)
+                .collect(),
+        ),
+        Plan::Kafka(own) => (
+            &mut own.forecast,
+            own.steps
+                .iter_mut()
+                .map(|one| &mut one.step.moved)
+                .collect(),
+        ),
     };
-    to_json(&encoded)
+    forecast.gate.localize(locale());
+    let moves = Vec::from_iter(
+        [&mut forecast.moved]
+            .into_iter()
+            .chain(steps)
+            .map(mem::take),
+    );
+    let (mut groups, mut handovers) = (Interner::default(), Interner::default());
+    let indexes = moves.iter().map(|moves| {
+        Vec::from_iter(moves.iter().flat_map(|moved| {
+            [
+                groups.index(&moved.group_id),
+                handovers.index(&moved.handover),
+            ]
+        }))
+    });
+    let indexes = Vec::from_iter(indexes);
+    let without_group = |handover: &Arc<Handover>| Move {
+        group_id: "".into(),
+        handover: handover.clone(),
+    };
+    let encoded = EncodedPlan {
+        plan: &plan,
+        groups: groups.values,
+        handovers: handovers.values.into_iter().map(without_group).collect(),
+        moves: indexes,
+    };
+    Output::new(&encoded, &plan.forecast().answer, Vec::new())
 }
 
 #[derive(Serialize)]
 struct EncodedPlan<'a> {
-    rollout: Rollout,
-    gate: Option<Gate>,
-    ignored: Option<Vec<Ignored>>,
-    answer: AnswerJson,
+    plan: &'a Plan,
     groups: Vec<&'a Arc<str>>,
-    handovers: Vec<Arc<Handover>>,
+    handovers: Vec<Move>,
     /// For the whole plan, then for each step: alternating indexes into `groups` and `handovers`.
     moves: Vec<Vec<usize>>,
-    /// For each step, for the command's table.
-    figures: Vec<[Amount; 5]>,
-    unavailable: Vec<Vec<plan::Unavailable>>,
-    svg: Option<String>,
 }
 
 /// Assigns an index to each distinct shared value.

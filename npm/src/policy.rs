@@ -1,8 +1,8 @@
 //! The core's read policy, for the readers in JavaScript.
 
-use orrery::input::policy::{self, Budget, Layout, Limits, Problem};
-use orrery::input::{copy, detect};
-use orrery::volume::File;
+use orrery_analysis::volume::File;
+use orrery_input::policy::{self, Budget, Layout, Limits, Problem};
+use orrery_input::{copy, detect};
 use serde::Serialize;
 use serde_wasm_bindgen::from_value;
 use wasm_bindgen::prelude::*;

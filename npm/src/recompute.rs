@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use orrery::analysis::arguments::{HealthName, read};
-use orrery::assignment::{Assignment, BrokerRow};
-use orrery::base::json;
-use orrery::kaas::controller::{self, Decision, Inputs};
-use orrery::scenario::for_javascript;
+use orrery_analysis::arguments::{HealthName, read};
+use orrery_model::base::json;
+use orrery_model::kaas::assignment::{Assignment, BrokerRow};
+use orrery_model::kaas::controller::{self, Decision, Inputs};
+use orrery_scenario::for_javascript;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::*;
 
@@ -26,7 +26,7 @@ pub fn recompute(
     let design = parse_rules(rules)?;
     let inputs = json::parse(inputs).map_err(in_argument("inputs"))?;
     let inputs = read(&inputs, |node| node.parse()).map_err(in_argument("inputs"))?;
-    let next = controller::recompute_under(completed(inputs, previous.as_ref()), design);
+    let next = controller::recompute(completed(inputs, previous.as_ref()), &design);
     to_js(&Recomputed {
         text: next.assignment.to_text(),
         json: for_javascript(&next.assignment.to_json()).to_text(),

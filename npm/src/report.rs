@@ -1,175 +1,29 @@
-//! Reports that JavaScript reads in parts. Lists are JSON arrays with one element per line.
+//! The questions about one snapshot.
 
-use std::collections::BTreeSet;
 use std::num::NonZeroU32;
-use std::rc::Rc;
 
-use orrery::analysis::answer::Target;
-use orrery::analysis::redact::Redaction;
-use orrery::analysis::registry::Kind;
-use orrery::analysis::verdict::{Judged, Redact};
-use orrery::base::time::WallTime;
-use orrery::volume::report::{GroupReport, LazyReport, Options};
-use orrery::volume::{KindSummary, Problem, Volume};
-use serde::Serialize;
-use serde_json::json;
+use orrery::{AnalyzeConditions, AnalyzeOptions, ExplainOptions, Ignore, Locale, Report, WallTime};
+use orrery_model::base::messages::Localize;
+use orrery_results::keys;
 use wasm_bindgen::prelude::*;
 
-use crate::answer::{AnalysisJson, ShownFinding};
-use crate::convert::to_json;
 use crate::error::in_argument;
-use crate::gate::{GateConditions, Gated};
-use crate::localize::localized;
-use crate::volume::LoadedVolume;
+use crate::files::{JsFile, read_volume};
+use crate::messages::locale;
+use crate::output::{Lines, Output, thrown};
+use crate::rules::parse_rules;
+use crate::snapshot::Snapshot;
 
-/// A report whose groups and findings are computed on demand.
-#[wasm_bindgen]
-pub struct VolumeReport {
-    volume: Rc<Volume>,
-    analyzed: LazyReport,
-    kinds: Vec<KindSummary>,
-    redaction: Option<Redaction>,
-    given: GateConditions,
-    judged: Judged,
-    target: Target,
-    /// The language of the answer.
-    language: String,
+/// Parses the values of `ignore`.
+pub fn parse_ignore(texts: &[String], redact: bool) -> Result<Ignore, JsValue> {
+    let ignore = Ignore::parse(texts).and_then(|ignore| ignore.unless_redacted(redact));
+    ignore.map_err(in_argument("ignore"))
 }
 
-#[wasm_bindgen]
-impl VolumeReport {
-    /// Analyzes a volume.
-    #[wasm_bindgen(constructor)]
-    pub fn new(
-        volume: &LoadedVolume,
-        given: &GateConditions,
-        now: Option<String>,
-        slots: Option<u32>,
-        language: String,
-    ) -> Result<Self, JsValue> {
-        let target = Target::of(volume.extras()).unless_redacted(given.is_redacted);
-        let options = volume.options(now, slots);
-        let (extras, volume, mut given) = (volume.extras(), volume.shared(), given.clone());
-        let mut analyzed = LazyReport::of_copy(&volume, extras, options, &mut given.ignore);
-        let mut redaction = given.is_redacted.then(|| Redaction::of(&[&*volume]));
-        if let Some(redaction) = &mut redaction {
-            redaction.lazy_report(&mut analyzed);
-        }
-
-        let hidden = redaction
-            .as_ref()
-            .map(|redaction| -> &dyn Redact { redaction });
-        Ok(Self {
-            judged: given
-                .conditions
-                .judge_volume(&volume, &analyzed, hidden)
-                .map_err(in_argument("failOn"))?,
-            kinds: analyzed.findings_by_kind(usize::MAX),
-            volume,
-            analyzed,
-            redaction,
-            given,
-            target,
-            language,
-        })
-    }
-
-    /// The report without its groups and findings.
-    pub fn json(&self) -> Result<String, JsValue> {
-        let report = localized(self.analyzed.report.clone());
-        to_json(&Gated::of_report(&self.judged.gate, &self.given.ignore).after(report))
-    }
-
-    /// The answer under the conditions, as JSON.
-    pub fn answer(&self) -> Result<String, JsValue> {
-        let (volume, analyzed) = (&self.volume, &self.analyzed);
-        let found = self.judged.found.clone();
-        let culprits = || self.judged.culprits(|| analyzed.problems(volume));
-        to_json(&AnalysisJson::new(
-            found,
-            &self.target,
-            &self.given,
-            &self.language,
-            culprits,
-        ))
-    }
-
-    /// Returns groups `start..end`.
-    pub fn groups(&self, start: usize, end: usize) -> Result<String, JsValue> {
-        let groups = self.analyzed.groups_with_kinds(&self.volume, start..end);
-        json_lines(groups.map(|(mut group, kinds)| {
-            let offsets_known = group.has_known_offsets(&self.volume);
-            if let Some(redaction) = &self.redaction {
-                redaction.group(&mut group);
-            }
-            Group {
-                group,
-                offsets_known,
-                kinds: kinds.iter().map(|kind| kind.name).collect(),
-            }
-        }))
-    }
-
-    /// Returns findings `start..end`, worst first.
-    pub fn findings(&self, start: usize, end: usize) -> Result<String, JsValue> {
-        let indexes = self.kinds.iter().flat_map(|kind| &kind.indexes);
-        json_lines(
-            self.findings_at(indexes.take(end).skip(start).copied())
-                .map(localized),
-        )
-    }
-
-    /// The kinds of findings in the report, worst first.
-    pub fn kinds(&self) -> Result<String, JsValue> {
-        json_lines(
-            self.kinds
-                .iter()
-                .map(|summary| kind_json(summary.kind, summary.indexes.len())),
-        )
-    }
-
-    /// Returns findings `start..end` of the kind at this index of [`Self::kinds`], with their steps.
-    #[wasm_bindgen(js_name = findingsOfKind)]
-    pub fn findings_of_kind(
-        &self,
-        kind: usize,
-        start: usize,
-        end: usize,
-    ) -> Result<String, JsValue> {
-        let indexes = self
-            .kinds
-            .get(kind)
-            .and_then(|kind| kind.indexes.get(start..end));
-        json_lines(
-            self.findings_at(indexes.unwrap_or_default().iter().copied())
-                .map(|finding| ShownFinding::new(finding, &self.target)),
-        )
-    }
-}
-
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct Group {
-    #[serde(flatten)]
-    group: GroupReport,
-    offsets_known: bool,
-    kinds: BTreeSet<&'static str>,
-}
-
-impl VolumeReport {
-    fn findings_at(&self, indexes: impl Iterator<Item = usize>) -> impl Iterator<Item = Problem> {
-        let findings = indexes.flat_map(|at| self.analyzed.findings(&self.volume, at..at + 1));
-        findings.map(|mut finding| {
-            if let Some(redaction) = &self.redaction {
-                redaction.finding(&mut finding);
-            }
-            finding
-        })
-    }
-}
-
-pub fn kind_json(kind: &Kind, count: usize) -> impl Serialize + use<> {
-    json!({ "name": kind.name, "severity": kind.severity, "isOverview": kind.is_overview(), "count": count })
+/// Throws if a line of the text is no entry of `ignore`.
+#[wasm_bindgen(js_name = checkIgnoreList)]
+pub fn check_ignore_list(text: &str) -> Result<(), JsValue> {
+    Ignore::parse([text]).map(drop).map_err(in_argument(""))
 }
 
 /// Whether the text is valid as the option `now`.
@@ -179,15 +33,101 @@ pub fn is_timestamp(text: &str) -> bool {
     WallTime::parse(text).is_some()
 }
 
-/// Converts the options that report.js has checked.
-pub fn options(now: Option<String>, slots: Option<u32>) -> Options {
-    Options {
-        now: now.as_deref().and_then(WallTime::parse),
-        transaction_slots: slots.and_then(NonZeroU32::new),
+/// The checked options of `analyze`.
+#[wasm_bindgen]
+pub struct Analysis(AnalyzeOptions);
+
+#[wasm_bindgen]
+impl Analysis {
+    /// Throws if a condition or an entry is invalid.
+    #[wasm_bindgen(constructor)]
+    pub fn new(
+        fail_on: Vec<String>,
+        require_healthy: bool,
+        ignore: Vec<String>,
+        redact: bool,
+        now: Option<String>,
+        slots: Option<u32>,
+        language: &str,
+    ) -> Result<Self, JsValue> {
+        Ok(Self(AnalyzeOptions {
+            fail_on: AnalyzeConditions::parse(&fail_on, require_healthy)
+                .map_err(in_argument("failOn"))?,
+            ignore: parse_ignore(&ignore, redact)?,
+            redact,
+            now: now.as_deref().and_then(WallTime::parse),
+            transaction_slots: slots.and_then(NonZeroU32::new),
+            lang: Locale::from_tag(language),
+        }))
+    }
+
+    pub fn of(&self, snapshot: &Snapshot) -> Result<Output, JsValue> {
+        let mut report = orrery::analyze(&snapshot.0, self.0.clone()).map_err(thrown)?;
+        let (assessment, groups) = match &mut report {
+            Report::Kaas(own) => (&mut own.assessment, Lines::take(&mut own.groups)),
+            Report::Kafka(own) => (&mut own.assessment, Lines::take(&mut own.groups)),
+        };
+        assessment.gate.localize(locale());
+        assessment.verdict.localize(locale());
+        let lists = vec![
+            ("groups", groups),
+            ("findings", Lines::take(&mut assessment.findings)),
+        ];
+        Output::new(&report, &report.assessment().answer, lists)
     }
 }
 
-pub fn json_lines(items: impl Iterator<Item = impl Serialize>) -> Result<String, JsValue> {
-    let lines: Vec<String> = items.map(|item| to_json(&item)).collect::<Result<_, _>>()?;
-    Ok(format!("[{}]", lines.join(",\n")))
+/// The checked options of `explain`.
+#[wasm_bindgen]
+pub struct Lookup(pub(crate) ExplainOptions);
+
+#[wasm_bindgen]
+impl Lookup {
+    /// Throws if a rule is invalid.
+    #[wasm_bindgen(constructor)]
+    pub fn new(
+        rules: Option<String>,
+        partitions: Option<u32>,
+        redact: bool,
+        now: Option<String>,
+        slots: Option<u32>,
+        language: &str,
+    ) -> Result<Self, JsValue> {
+        Ok(Self(ExplainOptions {
+            rules: parse_rules(rules)?,
+            partitions: partitions.and_then(NonZeroU32::new),
+            redact,
+            now: now.as_deref().and_then(WallTime::parse),
+            transaction_slots: slots.and_then(NonZeroU32::new),
+            limits: None,
+            lang: Locale::from_tag(language),
+        }))
+    }
+
+    /// The snapshot will be made from a list of brokers.
+    #[wasm_bindgen(js_name = withoutVolume)]
+    pub fn without_volume(&mut self, may_mean_kafka: bool) {
+        let other = may_mean_kafka.then_some(keys::KAFKA_ANSWER_DIFFERS);
+        self.0.limits = Some(
+            other
+                .into_iter()
+                .chain([keys::EXPLAIN_NO_VOLUME])
+                .map(Into::into)
+                .collect(),
+        );
+    }
+
+    pub fn of(&self, snapshot: &Snapshot, group: &str) -> Result<Output, JsValue> {
+        let explanation = orrery::explain(&snapshot.0, group, self.0.clone()).map_err(thrown)?;
+        Output::new(&explanation, explanation.answer(), Vec::new())
+    }
+}
+
+/// Returns the groups that have neither an entry in assignment.json nor an offsets file.
+#[wasm_bindgen(js_name = unknownGroups)]
+#[must_use]
+pub fn unknown_groups(files: Vec<JsFile>, mut groups: Vec<String>) -> Vec<String> {
+    let volume = read_volume(files);
+    groups.retain(|group| !volume.knows_group(group));
+    groups
 }

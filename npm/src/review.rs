@@ -1,30 +1,27 @@
-//! The comparison of a design with kaas. Its type is `DesignComparison` in npm/types.d.ts.
+//! The comparison of a design with kaas.
 
 use std::collections::BTreeSet;
 
 use js_sys::Function;
-use orrery::base::json::quoted;
-use orrery::base::messages::{Locale, Localize as _, Message};
-use orrery::figure::review;
-use orrery::scenario::{self, ParseOptions};
-use orrery::session::review::{Comparison, Picture, Review, Row};
-use orrery::session::{DesignChange, Session, SessionError, keys};
-use orrery::verify::explore::Verdict;
-use orrery::verify::offsets::situation::{Column, Situation, Table};
-use orrery::verify::sequence::design_name;
-use orrery::volume::is_secret;
-use serde_json::{Value, json};
+use orrery_analysis::volume::is_secret;
+use orrery_figure::review;
+use orrery_model::base::json::quoted;
+use orrery_model::base::messages::{Locale, Message};
+use orrery_results::review::DesignReview;
+use orrery_scenario as scenario;
+use orrery_scenario::ParseOptions;
+use orrery_session::review::{Picture, Review};
+use orrery_session::{Session, SessionError, keys};
 use wasm_bindgen::prelude::*;
 
-use crate::answer::AnswerJson;
-use crate::convert::to_json;
 use crate::error::in_argument;
 use crate::files::{JsFile, contents};
+use crate::output::Output;
 use crate::rules::choose;
 
 /// Compares a design with kaas on a scenario's cluster, or else on that of the files. `rules` changes the scenario's own.
 /// `on_progress` gets the number of simulations and searches that are done, and their total.
-/// With `draws`, the result also has `svg`: the table of offsets, and the order of events that says most about the design.
+/// With `draws`, it has a figure: the table of offsets, and the order of events that says most about the design.
 #[wasm_bindgen(js_name = compareDesign)]
 pub fn compare_design(
     text: Option<String>,
@@ -34,7 +31,7 @@ pub fn compare_design(
     language: &str,
     draws: bool,
     on_progress: Option<Function>,
-) -> Result<String, JsValue> {
+) -> Result<Output, JsValue> {
     let conditions = fail_on
         .as_ref()
         .map(|all| Vec::from_iter(BTreeSet::from_iter(all.iter().map(String::as_str))).join(","));
@@ -81,135 +78,24 @@ pub fn compare_design(
     }
     let mut comparison = review.comparison();
     comparison.remarks.splice(..0, remarks);
-    let (locale, table) = (Locale::from_tag(language), &comparison.table);
-    let mut result = encode(&comparison, locale);
-    let (answer, gate) = match fail_on {
-        Some(_) => (comparison.gated_answer(), Some(comparison.gate())),
-        None => (comparison.answer(), None),
-    };
-    let mut more = vec![
-        (
-            "answer",
-            json!(answer.map(|answer| AnswerJson::new(&answer, language))),
-        ),
-        ("situations", situations(table, locale)),
-    ];
-    more.extend(gate.map(|gate| ("gate", json!(gate.localized(locale)))));
-    if let Some(title) = comparison.conclusion.as_ref().filter(|_| draws) {
-        let events = table.main_outcome().and_then(Picture::of_outcome);
-        let pictures = Vec::from_iter([Picture::Repairs(table.clone())].into_iter().chain(events));
-        more.push(("svg", review::svg(title, &pictures, locale).into()));
-    }
-    if let Some(fields) = result.as_object_mut() {
-        fields.extend(
-            more.into_iter()
-                .map(|(name, value)| (name.to_owned(), value)),
-        );
-    }
-    to_json(&result)
-}
-
-fn situations(table: &Table, locale: Locale) -> Value {
-    let text = |message: Message| message.text_in(locale);
-    let column = |(index, column): (usize, &Column)| {
-        json!({
-            "name": text(design_name(column.design)),
-            "rules": Value::from_iter(column.design.changes()),
-            "isChosen": index == table.chosen,
-            "realRuns": column.real_runs().map(text),
-        })
-    };
-    let row = |situation: Situation| {
-        let outcomes = table
-            .columns
-            .iter()
-            .filter_map(|column| column.outcome(situation));
-        let cells =
-            outcomes.map(|own| json!({"outcome": own.code(), "text": text(own.qualified())}));
-        json!({"situation": <&str>::from(situation), "text": text(situation.clause()), "cells": Vec::from_iter(cells)})
-    };
-    let [heading, real] = Table::labels().map(text);
-    json!({
-        "heading": heading,
-        "designs": Vec::from_iter(table.columns.iter().enumerate().map(column)),
-        "rows": Situation::ALL.map(row),
-        "realRuns": {"label": real, "details": text(Table::real_details())},
-    })
-}
-
-fn encode(comparison: &Comparison, locale: Locale) -> Value {
-    let text = |message: &Message| message.text_in(locale);
-    let texts = |messages: &[Message]| Vec::from_iter(messages.iter().map(text));
-    let rules = |changes: &[DesignChange]| Vec::from_iter(changes.iter().map(|change| change.rule));
-    let row = |row: &Row| {
-        let [kaas, design] = row.values.each_ref().map(|value| {
-            json!({"number": value.amount.number, "percent": value.percent, "text": text(&value.text)})
+    let locale = Locale::from_tag(language);
+    let svg = comparison
+        .conclusion
+        .as_ref()
+        .filter(|_| draws)
+        .map(|title| {
+            let events = comparison
+                .table
+                .main_outcome()
+                .and_then(Picture::of_outcome);
+            let pictures = Vec::from_iter(
+                [Picture::Repairs(comparison.table.clone())]
+                    .into_iter()
+                    .chain(events),
+            );
+            review::svg(title, &pictures, locale)
         });
-        json!({
-            "measure": row.measure,
-            "label": text(&row.label),
-            "kaas": kaas,
-            "design": design,
-            "trend": row.trend,
-            "causes": rules(&row.causes),
-            "verdict": text(&row.verdict),
-            "cause": row.cause.as_ref().map(text),
-            "isShown": row.is_shown,
-        })
-    };
-    let events = comparison.events.iter().map(|event| {
-        json!({
-            "event": event.event,
-            "title": text(&event.title),
-            "rows": Vec::from_iter(event.rows.iter().map(row)),
-            "problem": event.problem.as_ref().map(text),
-        })
-    });
-    let side = |verdict: &Verdict, state| {
-        json!({
-            "holds": verdict.steps.is_empty(),
-            "text": text(state),
-            "steps": texts(&verdict.steps),
-            "scenario": verdict.scenario,
-        })
-    };
-    let guarantees = comparison.guarantees.iter().map(|row| {
-        let ([kaas, design], [kaas_state, design_state]) = (&row.verdicts, &row.states);
-        json!({
-            "guarantee": kaas.invariant,
-            "sentence": text(&kaas.sentence),
-            "kaas": side(kaas, kaas_state),
-            "design": side(design, design_state),
-            "trend": row.trend,
-            "causes": rules(&row.causes),
-            "cause": row.cause.as_ref().map(text),
-        })
-    });
-    let changes = comparison.changes.iter();
-    let changes = changes.map(
-        |change| json!({"rule": change.rule, "value": change.value, "name": text(&change.name())}),
-    );
-    let differences = comparison.differences.iter().map(|own| {
-        json!({
-            "code": own.code,
-            "subject": own.subject,
-            "side": own.side,
-            "causes": rules(&own.causes),
-            "text": text(&own.with_cause()),
-        })
-    });
-    json!({
-        "conclusion": comparison.conclusion.as_ref().map(text),
-        "tone": comparison.tone,
-        "scope": text(&comparison.scope),
-        "changes": Vec::from_iter(changes),
-        "differences": Vec::from_iter(differences),
-        "remarks": texts(&comparison.remarks),
-        "events": Vec::from_iter(events),
-        "legend": comparison.legend.as_ref().map(text),
-        "guarantees": Vec::from_iter(guarantees),
-        "searched": comparison.searched.as_ref().map(text),
-        "upgrade": comparison.upgrade.as_ref().map(|(groups, sentence)| json!({"disputedGroups": groups, "text": text(sentence)})),
-        "limits": texts(&comparison.limits),
-    })
+    let result = DesignReview::new(comparison, fail_on.is_some(), locale)
+        .ok_or("the review is unfinished")?;
+    Ok(Output::new(&result, &result.answer, Vec::new())?.with_figure(svg))
 }

@@ -1,8 +1,8 @@
 //! Hashing and routing of a single key.
 
-use orrery::hash;
-use orrery::routing::Brokers;
-use serde::Serialize;
+use orrery_model::base::hash;
+use orrery_model::kaas::routing::Brokers;
+use orrery_results::simulation::Route;
 use wasm_bindgen::prelude::*;
 
 use crate::convert::to_js;
@@ -25,7 +25,7 @@ pub fn java_hash_code(text: &str) -> i32 {
 #[wasm_bindgen(js_name = partitionFor)]
 #[must_use]
 pub fn partition_for(group: &str, partitions: u32) -> Option<u32> {
-    Some(orrery::routing::partition_for(
+    Some(orrery_model::kaas::routing::partition_for(
         group,
         partitions.try_into().ok()?,
     ))
@@ -41,20 +41,16 @@ pub fn coordinator_for(
     let brokers = Brokers::from_ids(&brokers, &alive);
     let route = brokers.route(key);
     to_js(&Route {
-        coordinator: route.coordinator.and_then(|index| brokers.id(index)),
+        coordinator: route
+            .coordinator
+            .and_then(|index| brokers.id(index))
+            .map(str::to_owned),
         hash: route.hash,
         slot: route.slot,
-        preferred: route.preferred.and_then(|index| brokers.id(index)),
+        preferred: route
+            .preferred
+            .and_then(|index| brokers.id(index))
+            .map(str::to_owned),
         alternate_index: route.alternate,
     })
-}
-
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct Route<'a> {
-    coordinator: Option<&'a str>,
-    hash: u32,
-    slot: Option<u32>,
-    preferred: Option<&'a str>,
-    alternate_index: Option<u32>,
 }

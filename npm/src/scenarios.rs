@@ -1,20 +1,22 @@
 //! Running, recording and translating scenarios.
 
-use orrery::analysis::ownership::impact::RunImpact;
-use orrery::base::duration::Clock;
-use orrery::base::json;
-use orrery::scenario::value::object;
-use orrery::scenario::{self, Outcome, ParseOptions, RunReport, Scenario};
-use orrery::session::ScenarioAnswer;
+use orrery_analysis::ownership::impact::RunImpact;
+use orrery_model::base::duration::Clock;
+use orrery_model::base::json;
+use orrery_results::simulation::Impact;
+use orrery_scenario as scenario;
+use orrery_scenario::value::object;
+use orrery_scenario::{Outcome, ParseOptions, RunReport, Scenario};
+use orrery_session::ScenarioAnswer;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
-use crate::answer::{AnswerJson, Answered};
 use crate::convert::{to_js, to_json};
 use crate::error::in_argument;
 use crate::files::{JsFile, contents};
-use crate::impact::{ImpactJson, NoFailoverJson};
+use crate::impact::no_failover;
 use crate::messages::locale;
+use crate::output::{Output, answer};
 
 /// Runs a scenario on top of the files of its snapshot.
 ///
@@ -41,13 +43,13 @@ pub fn play_scenario(
     let continues =
         (with_trace || with_lines) && answer_language.is_some() && report.stopped.is_none();
     let traced = last.as_ref().filter(|_| continues).cloned();
-    let no_failover = last.as_ref().and_then(NoFailoverJson::of_scenario);
+    let no_failover = last.as_ref().and_then(|last| no_failover(last, "scenario"));
     let impact = match &mut last {
         Some(last) if with_impact && report.stopped.is_none() => RunImpact::of_run(&scenario, last),
         Some(last) => RunImpact::of(last),
         None => RunImpact::default(),
     };
-    let impact = ImpactJson {
+    let impact = Impact {
         no_failover,
         impact,
     };
@@ -58,8 +60,8 @@ pub fn play_scenario(
                 report.events.extend(run.later_events(&scenario, last));
             }
             to_json(&Answered {
-                answer: AnswerJson::new(&run.answer, &language),
-                result: impact,
+                answer: answer(run.answer, &language),
+                impact,
             })
         }
         None => to_json(&impact),
@@ -78,7 +80,7 @@ pub fn play_scenario(
     })
 }
 
-/// Like [`play_scenario`], with the answer and the phases in place of the JSON.
+/// Like [`play_scenario`]. It returns the report without its JSON, the phases, and the answer.
 #[wasm_bindgen(js_name = answerScenario)]
 pub fn answer_scenario(
     text: &str,
@@ -86,27 +88,30 @@ pub fn answer_scenario(
     snapshot: Vec<JsFile>,
     file: Option<String>,
     language: &str,
-) -> Result<JsValue, JsValue> {
+) -> Result<Vec<JsValue>, JsValue> {
     let scenario = parse(text, snapshot)?;
     let (report, last) = scenario::run_to_end(&scenario, seed);
     let run = ScenarioAnswer::of_run(&scenario, seed, &report, last);
     let phases = run.phases().into_iter();
     let phases = phases.map(|(at, text)| [Clock::Tenths.format(at), text.text_in(locale())]);
-    to_js(&AnsweredRun {
-        report: RunResult::new(&report, file.as_deref(), String::new()),
-        phases: phases.collect(),
-        answer: AnswerJson::new(&run.answer, language),
-    })
+    let (phases, report) = (
+        Vec::from_iter(phases),
+        RunResult::new(&report, file.as_deref(), String::new()),
+    );
+    let answer = answer(run.answer, language);
+    Ok(vec![
+        to_js(&report)?,
+        to_js(&phases)?,
+        Output::new(&answer, &answer, Vec::new())?.into(),
+    ])
 }
 
 /// The answer to a comparison of both systems.
 #[wasm_bindgen(js_name = answerTwins)]
-pub fn answer_twins(text: &str, language: &str) -> Result<JsValue, JsValue> {
+pub fn answer_twins(text: &str, language: &str) -> Result<Output, JsValue> {
     let scenario = scenario::parse(text).map_err(in_argument("scenario"))?;
-    to_js(&AnswerJson::new(
-        &ScenarioAnswer::of_both_systems(&scenario),
-        language,
-    ))
+    let answer = answer(ScenarioAnswer::of_both_systems(&scenario), language);
+    Output::new(&answer, &answer, Vec::new())
 }
 
 fn parse(text: &str, snapshot: Vec<JsFile>) -> Result<Scenario, JsValue> {
@@ -153,11 +158,10 @@ pub fn check_scenario(text: &str) -> Result<(), JsValue> {
 }
 
 #[derive(Serialize)]
-struct AnsweredRun {
-    report: RunResult,
-    answer: AnswerJson,
-    /// The time and the text of each line.
-    phases: Vec<[String; 2]>,
+struct Answered {
+    answer: orrery::Answer,
+    #[serde(flatten)]
+    impact: Impact,
 }
 
 #[derive(Serialize)]

@@ -3,43 +3,31 @@
 //! It does not read logs or keep a document, and draws nothing.
 #![cfg_attr(not(test), deny(clippy::disallowed_fields))]
 
-#[doc(hidden)]
 pub mod answer;
 pub mod arguments;
 pub mod assignors;
 
 pub mod deployment;
-#[doc(hidden)]
 pub mod detectors;
-#[doc(hidden)]
 pub mod difference;
-#[doc(hidden)]
 pub mod evidence;
 pub mod explain;
 mod file_names;
 
-#[doc(hidden)]
 pub mod guard;
-#[doc(hidden)]
 pub mod ignore;
 pub mod judge;
-#[doc(hidden)]
 pub mod offset_rows;
-#[doc(hidden)]
 pub mod overview;
 pub mod ownership;
 pub mod plan;
 pub mod problem;
 
 pub mod redact;
-#[doc(hidden)]
 pub mod registry;
-mod released;
 pub mod tables;
-#[doc(hidden)]
 pub mod verdict;
 pub mod volume;
-#[doc(hidden)]
 pub mod wording;
 
 /// Two cluster states by broker: groups per coordinator before and after, and the causes of the moves.
@@ -51,7 +39,6 @@ pub mod comparison {
 }
 
 /// The keys of the messages in `messages/`.
-#[doc(hidden)]
 pub mod keys {
     pub(crate) use orrery_input::keys::*;
     use orrery_model::base::messages::{Catalogue, Key, Translations};

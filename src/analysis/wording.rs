@@ -23,7 +23,7 @@ pub(crate) fn age(ms: u64) -> Vec<Message> {
 }
 
 /// A time in RFC 3339, in whole seconds.
-pub(crate) fn utc_time(unix_ms: i64) -> Option<String> {
+pub fn utc_time(unix_ms: i64) -> Option<String> {
     let time = time::UtcDateTime::from_unix_timestamp(unix_ms.div_euclid(1_000)).ok()?;
     time.format(&time::format_description::well_known::Rfc3339)
         .ok()

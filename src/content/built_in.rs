@@ -27,7 +27,7 @@ impl BuiltIn {
     /// The tour, the design, and then the course.
     pub fn all() -> impl Iterator<Item = Self> {
         let files = FILES.iter().map(|(name, text)| Self::File(name, text));
-        files.chain(course().map(|(_, lesson)| Self::Lesson(lesson)))
+        files.chain(course().map(Self::Lesson))
     }
 
     /// Finds one by its name.
@@ -63,7 +63,7 @@ impl BuiltIn {
             .skip_while(|each| each.name() != self.name())
             .nth(1)?;
         let last = Chapter::on_call().lessons.pop();
-        let is_last = self.name() == TOUR || last.is_some_and(|(_, last)| last.name == self.name());
+        let is_last = self.name() == TOUR || last.is_some_and(|last| last.name == self.name());
         let is_same_series =
             !is_last && std::mem::discriminant(&self) == std::mem::discriminant(&next);
         is_same_series.then_some(next)

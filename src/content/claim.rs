@@ -36,7 +36,7 @@ pub struct Document {
 }
 
 /// A checkable statement. Serializes as `Claim` of the npm package.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, ts_rs::TS)]
 pub struct Claim {
     /// A kebab-case id, unique across documents.
     pub id: String,
@@ -51,11 +51,12 @@ pub struct Claim {
     /// The reason for the verdict.
     pub why: Translated,
     /// The supporting evidence, then the opposing evidence.
+    #[ts(type = "Evidence[]")]
     pub evidence: Vec<Evidence>,
 }
 
 /// Identifies a sentence of a document without quoting it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(deny_unknown_fields)]
 pub struct SentenceRef {
     /// The paragraph number, counting non-empty lines from 1.
@@ -66,8 +67,9 @@ pub struct SentenceRef {
 }
 
 /// Whether a claim is true.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, ts_rs::TS)]
 #[serde(rename_all = "kebab-case")]
+#[ts(rename = "ClaimVerdict")]
 pub enum Verdict {
     /// All evidence supports the claim.
     Holds,

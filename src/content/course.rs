@@ -3,7 +3,7 @@
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 
-use super::{Lesson, lessons};
+use super::{Lesson, lesson};
 use crate::keys;
 
 /// A part of the course.
@@ -35,42 +35,81 @@ impl Section {
     }
 
     /// The lesson whose figure stands for the section.
-    #[doc(hidden)]
     #[must_use]
     pub fn pictured_lesson(self) -> Option<&'static Lesson> {
         let pictured = match self {
-            Self::Basics => 25,
-            Self::Incidents => 22,
-            Self::Kaas => 15,
-            Self::History => 3,
+            Self::Basics => "offsets-and-lag",
+            Self::Incidents => "killed-consumer",
+            Self::Kaas => "shared-member-id",
+            Self::History => "modulus-over-alive-brokers",
         };
-        self.lessons()
-            .find_map(|(number, lesson)| (number == pictured).then_some(lesson))
+        lesson(pictured)
     }
 
-    /// Its lessons in order, with the numbers that the command takes. Those never change; the page counts from 1.
-    pub fn lessons(self) -> impl Iterator<Item = (usize, &'static Lesson)> {
-        let numbers: &[usize] = match self {
-            Self::Basics => &[24, 25, 16, 17, 26, 19, 18, 27, 20, 9, 28],
-            Self::Incidents => &[21, 22, 10, 8, 23, 29],
-            Self::Kaas => &[6, 30, 31, 32, 33, 12, 15, 7, 11, 4],
-            Self::History => &[1, 2, 3, 5, 13, 14],
+    /// Its lessons in order.
+    pub fn lessons(self) -> impl Iterator<Item = &'static Lesson> {
+        let names: &[&str] = match self {
+            Self::Basics => &[
+                "topics-and-partitions",
+                "offsets-and-lag",
+                "one-consumer-per-partition",
+                "finding-the-coordinator",
+                "heartbeats",
+                "resuming-from-a-commit",
+                "normal-rebalance",
+                "cooperative-rebalance",
+                "consumer-protocol",
+                "static-member-restarts",
+                "coordinator-failover",
+            ],
+            Self::Incidents => &[
+                "slow-batch",
+                "killed-consumer",
+                "five-minute-rebalance",
+                "leader-dies-before-it-assigns",
+                "static-member-crashes",
+                "added-partitions",
+            ],
+            Self::Kaas => &[
+                "crash-against-drain",
+                "move-erases-offsets",
+                "restart-without-a-loss",
+                "restore-lost-offsets",
+                "group-cannot-commit",
+                "transactional-offsets-never-appear",
+                "shared-member-id",
+                "stale-view-of-a-broker",
+                "commit-of-an-old-generation",
+                "deleted-group-comes-back",
+            ],
+            Self::History => &[
+                "first-entry-moves-the-group",
+                "quiet-group-loses-its-entry",
+                "modulus-over-alive-brokers",
+                "check-that-reads-entries-only",
+                "bootstrap-deadlock",
+                "from-zookeeper-to-coordinators",
+            ],
         };
-        numbers
-            .iter()
-            .filter_map(|number| Some((*number, lessons().get(number - 1)?)))
+        names.iter().filter_map(|name| lesson(name))
     }
 }
 
 /// The lessons for someone who goes on call for kaas.
-const ON_CALL: [usize; 6] = [6, 30, 31, 32, 33, 12];
+const ON_CALL: [&str; 6] = [
+    "crash-against-drain",
+    "move-erases-offsets",
+    "restart-without-a-loss",
+    "restore-lost-offsets",
+    "group-cannot-commit",
+    "transactional-offsets-never-appear",
+];
 
 /// A part of the course as it is listed.
-#[doc(hidden)]
 pub struct Chapter {
     /// `None` for the path that opens the course.
     pub section: Option<Section>,
-    pub lessons: Vec<(usize, &'static Lesson)>,
+    pub lessons: Vec<&'static Lesson>,
 }
 
 impl Chapter {
@@ -81,7 +120,7 @@ impl Chapter {
             section: Some(section),
             lessons: section
                 .lessons()
-                .filter(|(number, _)| !ON_CALL.contains(number))
+                .filter(|lesson| !ON_CALL.contains(&&*lesson.name))
                 .collect(),
         });
         [Self::on_call(), basics, incidents, kaas, history]
@@ -93,7 +132,7 @@ impl Chapter {
         Self {
             section: None,
             lessons: lessons
-                .filter(|(number, _)| ON_CALL.contains(number))
+                .filter(|lesson| ON_CALL.contains(&&*lesson.name))
                 .collect(),
         }
     }
@@ -107,11 +146,7 @@ impl Chapter {
     /// An estimate, to the nearest five.
     #[must_use]
     pub fn minutes(&self) -> usize {
-        let seconds: usize = self
-            .lessons
-            .iter()
-            .map(|(_, lesson)| lesson.seconds())
-            .sum();
+        let seconds: usize = self.lessons.iter().map(|lesson| lesson.seconds()).sum();
         (seconds + 150) / 300 * 5
     }
 
@@ -124,8 +159,8 @@ impl Chapter {
     }
 }
 
-/// All lessons in the order of the course, with their numbers.
-pub fn course() -> impl Iterator<Item = (usize, &'static Lesson)> {
+/// All lessons in the order of the course.
+pub fn course() -> impl Iterator<Item = &'static Lesson> {
     Chapter::all()
         .into_iter()
         .flat_map(|chapter| chapter.lessons)

@@ -123,7 +123,7 @@ impl InvariantCheck {
             states: 5_000_000,
         };
         let head = scenario::scenario_from_head(json!({"rules": self.rules}).into())?;
-        let mut explorer = Explorer::under(bounds, head.design())?;
+        let mut explorer = Explorer::new(bounds, head.design())?;
         explorer.search(bounds.states);
         let mut verdicts = explorer.report().verdicts.into_iter();
         Ok(verdicts

@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 use super::runbook::paragraphs;
 use super::{Translated, load, unpacked};
 
-/// Returns all lessons by number. [`course`](super::course()) has the order in which to take them.
+/// Returns all lessons by name. [`course`](super::course()) has the order in which to take them.
 #[must_use]
 pub fn lessons() -> &'static [Lesson] {
     static LESSONS: LazyLock<Vec<Lesson>> = LazyLock::new(|| {
@@ -141,7 +141,6 @@ impl Lesson {
     }
 
     /// What the commands answer about its snapshots, each with the title of its slide.
-    #[doc(hidden)]
     #[must_use]
     pub fn diagnoses(&self, locale: Locale) -> Vec<(String, orrery_analysis::answer::Answer)> {
         let played = self.walkthrough().ok().and_then(|scenario| {
@@ -223,7 +222,6 @@ impl Lesson {
 
 impl Answer {
     /// Returns why it is wrong. The correct answer has no such text.
-    #[doc(hidden)]
     #[must_use]
     pub const fn why_wrong(&self) -> Option<&Translated> {
         self.why.as_ref()

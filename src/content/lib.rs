@@ -15,7 +15,6 @@ mod runbook;
 mod scenarios;
 
 /// The keys of the messages in `messages/`.
-#[doc(hidden)]
 pub mod keys {
     use orrery_model::base::messages::{Catalogue, Key, Translations};
 
@@ -27,11 +26,9 @@ use serde::{Deserialize, Serialize};
 
 pub use built_in::{BuiltIn, TOUR};
 pub use claim::{Claim, Document, SentenceRef, Verdict, claims, documents};
-#[doc(hidden)]
 pub use course::Chapter;
 pub use course::{Section, course};
 pub use drill::{Drill, DrillStatus, LabDrill, Observation};
-#[doc(hidden)]
 pub use drill::{DrillAction, DrillOutcome, KaasCause, KaasDrill};
 pub use evidence::{BrokerSet, Check, Evidence, InvariantCheck, MovementCheck, SearchOutcome};
 pub use lesson::{Answer, Lesson, lesson, lessons};
@@ -39,7 +36,7 @@ pub use runbook::{RunbookEntry, RunbookMatches, runbook, search_runbook};
 pub use scenarios::bundled_scenario;
 
 /// A text in every supported locale.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(deny_unknown_fields)]
 pub struct Translated {
     /// English.

@@ -143,7 +143,6 @@ impl Inputs {
     }
 
     /// Like [`Self::add_volume`], with what its manifest says.
-    #[doc(hidden)]
     pub fn add_copy(&mut self, name: &str, volume: &Volume, extras: &Extras) {
         self.end();
         self.volumes
@@ -154,18 +153,16 @@ impl Inputs {
     /// Diagnoses the files that have ended.
     #[must_use]
     pub fn report(&self, options: Options) -> Report {
-        self.investigate(options).into_report()
+        self.investigate(options).report(|_, found| found.diagnosis)
     }
 
     /// The facts that the files that have ended show.
     #[must_use]
-    #[doc(hidden)]
     pub fn investigate(&self, options: Options) -> Investigation {
         assemble::investigate(self, options, false)
     }
 
     /// Also follows the consumers over time, for a figure. Nothing is redacted.
-    #[doc(hidden)]
     #[must_use]
     pub fn investigate_for_figures(&self) -> Investigation {
         assemble::investigate(self, Options::default(), true)

@@ -1,4 +1,4 @@
-//! The facts that the inputs show. The answer and the released report are both derived from them.
+//! The facts that the inputs show. The answer and the report are both derived from them.
 //!
 //! Every name and line in them has passed through `Names`, so it is already masked or redacted.
 
@@ -23,7 +23,6 @@ use crate::{Diagnosis, FileKind, FileSummary, Remark, Role, Status, TimelineEntr
 const REPLAYS_MAX: usize = 20;
 
 /// What the inputs show.
-#[doc(hidden)]
 pub struct Investigation {
     pub status: Status,
     pub(crate) headline: Headline,
@@ -58,26 +57,6 @@ impl Investigation {
         }
     }
 
-    /// Makes every line serialize with its text, for the screen of the user who gave the logs.
-    pub fn quote_all_lines(&mut self) {
-        let of_causes = self.causes.iter_mut().flat_map(|found| {
-            let Diagnosis {
-                evidence,
-                consequences,
-                ..
-            } = &mut found.diagnosis;
-            evidence.iter_mut().chain(consequences)
-        });
-        let of_remarks = self
-            .remarks
-            .iter_mut()
-            .map(|(_, remark)| &mut remark.example);
-        let of_timeline = self.timeline.iter_mut().map(|entry| &mut entry.line);
-        for line in of_causes.chain(of_remarks).chain(of_timeline) {
-            line.shared_text.clone_from(&line.text);
-        }
-    }
-
     pub(crate) fn remarks_in(&self, role: Role) -> impl Iterator<Item = &Remark> {
         let remarks = self.remarks.iter();
         remarks.filter_map(move |(kind, remark)| (kind.role() == role).then_some(remark))
@@ -109,9 +88,8 @@ impl Investigation {
     }
 }
 
-/// One cause in one group. [`Diagnosis`] is released and cannot grow, so further facts stand beside it.
+/// One cause in one group: its [`Diagnosis`], and the further facts that the answer needs.
 #[derive(Clone)]
-#[doc(hidden)]
 pub struct DiagnosedCause {
     pub diagnosis: Diagnosis,
     pub(crate) case: Option<&'static Case>,

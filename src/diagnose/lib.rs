@@ -3,8 +3,7 @@
 //! It does not parse files, which `orrery-input` does, and draws nothing.
 //!
 //! ```
-//! # mod orrery { pub use {orrery_diagnose as diagnose}; }
-//! use orrery::diagnose::{Inputs, Options};
+//! use orrery_diagnose::{Inputs, Options};
 //!
 //! let mut inputs = Inputs::default();
 //! inputs.add("broker.log", b"Member m-1 in group billing has failed, removing it from the group");
@@ -14,10 +13,9 @@
 //!
 //! [`Inputs`] reads files into events. `timeline` orders them and sorts them by group, `rules` finds
 //! causes in each group, and `assemble` collects the facts in an `Investigation`. From those facts,
-//! `answer` says what they mean, and `released` writes the [`Report`].
+//! `answer` says what they mean, and `report` writes the [`Report`].
 #![cfg_attr(not(test), deny(clippy::disallowed_fields))]
 
-#[doc(hidden)]
 pub mod activity;
 mod answer;
 mod assemble;
@@ -31,7 +29,6 @@ mod investigation;
 mod mask;
 mod names;
 mod note;
-mod released;
 mod remark_kind;
 mod remarks;
 mod report;
@@ -46,7 +43,6 @@ mod trace;
 mod verdict;
 
 /// The keys of the messages in `messages/`.
-#[doc(hidden)]
 pub mod keys {
     pub(crate) use orrery_input::keys::*;
     use orrery_model::base::messages::{Catalogue, Key, Translations};
@@ -54,17 +50,12 @@ pub mod keys {
     include!(concat!(env!("OUT_DIR"), "/keys.rs"));
 }
 
-#[doc(hidden)]
 pub use self::answer::Section;
 pub use self::inputs::Inputs;
-#[doc(hidden)]
 pub use self::investigation::{DiagnosedCause, Investigation};
-pub use self::released::advised::AdvisedDiagnosis;
 pub use self::report::{
     Confidence, Diagnosis, FileKind, FileSummary, Line, Options, Remark, Report, Role, Status,
     TimelineEntry,
 };
-#[doc(hidden)]
 pub use self::rules::rule_names;
-#[doc(hidden)]
 pub use self::trace::TracedLine;

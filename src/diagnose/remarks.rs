@@ -33,6 +33,7 @@ pub(super) fn of_groups<'g, 'a: 'g>(
             let remark = Remark {
                 group_id: names.optional(Field::Group, group.id),
                 error: error.map(|error| error.name),
+                code: code_of(&text),
                 text: text.with("open", seconds(group.open_wait_ms)),
                 count: lines.count,
                 example: names.line(&lines.first),
@@ -64,6 +65,7 @@ pub(super) fn of_tallies<'t>(
         .map(|tally| Remark {
             group_id: names.optional(Field::Group, tally.example.get(Field::Group)),
             error: tally.example.error.map(|error| error.name),
+            code: code_of(&kind.message(tally.example.error)),
             text: kind.message(tally.example.error),
             count: tally.count,
             example: names.line(&tally.example),
@@ -75,4 +77,9 @@ pub(super) fn of_tallies<'t>(
 fn span(times: Option<[Timestamp; 2]>) -> Option<[String; 2]> {
     let times = times.filter(|[first, last]| first != last)?;
     Some(times.map(|time| time.to_string()))
+}
+
+#[expect(clippy::disallowed_fields, reason = "the id of the key is the code")]
+const fn code_of(text: &orrery_model::base::messages::Message) -> &'static str {
+    text.key.id
 }

@@ -3,11 +3,14 @@
 use orrery_analysis::evidence::coverage::Coverage;
 use orrery_model::base::messages::Message;
 use orrery_model::localize_fields;
-use serde::{Serialize, Serializer};
+use serde::Serialize;
 use strum::IntoStaticStr;
 
 use super::keys;
 use crate::incident::{Cause, Facts};
+use crate::note::Note;
+use crate::remark_kind::RemarkKind;
+use crate::{DiagnosedCause, Investigation};
 
 /// How to write a [`Report`].
 #[derive(Clone, Copy, Debug, Default)]
@@ -16,13 +19,12 @@ pub struct Options {
     pub redact: bool,
 }
 
-/// What the inputs show. It can be serialized once it is [advised](Self::advised).
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+/// What the inputs show.
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Report<D = Diagnosis> {
     /// The result as a keyword.
     pub status: Status,
     /// The result in one line.
-    #[serde(serialize_with = "Message::as_text")]
     pub headline: Message,
     /// The causes, most important first.
     pub diagnoses: Vec<D>,
@@ -30,14 +32,12 @@ pub struct Report<D = Diagnosis> {
     pub unexplained: Vec<Remark>,
     /// The commonest lines of Kafka's clients and coordinators that are neither normal nor an event,
     /// by template. The program's other warnings and errors follow them.
-    #[serde(rename = "unknownLines")]
     pub unknown_lines: Vec<Remark>,
     /// What the status rests on.
     pub coverage: Coverage,
     /// Lines that look alarming but are normal.
     pub harmless: Vec<Remark>,
     /// Limits that were reached, and the state of volumes and tables.
-    #[serde(serialize_with = "Message::as_texts")]
     pub notes: Vec<Message>,
     /// The groups that logs and settings name, and others that have a diagnosis.
     pub groups: Vec<String>,
@@ -48,8 +48,9 @@ pub struct Report<D = Diagnosis> {
 }
 
 /// The overall result.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "lowercase")]
+#[ts(rename = "DiagnosisStatus")]
 pub enum Status {
     /// At least one cause was found.
     Diagnosed,
@@ -91,7 +92,9 @@ pub struct Diagnosis {
 }
 
 /// How well the evidence supports a cause, best first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, IntoStaticStr)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, IntoStaticStr, ts_rs::TS,
+)]
 #[serde(rename_all = "lowercase")]
 #[strum(serialize_all = "lowercase")]
 pub enum Confidence {
@@ -112,7 +115,8 @@ impl Confidence {
 }
 
 /// A place in an input.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[ts(rename = "LogLine")]
 pub struct Line {
     /// The input's name.
     pub file: String,
@@ -130,14 +134,17 @@ pub struct Line {
 }
 
 /// A statement about similar lines.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
+#[ts(rename = "LogRemark")]
 pub struct Remark {
     /// `None` if the lines name no group.
     pub group_id: Option<String>,
     /// The statement.
-    #[serde(flatten, serialize_with = "as_code_and_text")]
+    #[serde(serialize_with = "Message::as_text")]
     pub text: Message,
+    /// The stable code of the statement.
+    pub code: &'static str,
     /// The number of lines.
     pub count: u64,
     /// The first of them.
@@ -150,16 +157,8 @@ pub struct Remark {
 
 localize_fields!(Remark: text);
 
-#[expect(
-    clippy::disallowed_fields,
-    reason = "the id of the key is the released code"
-)]
-fn as_code_and_text<S: Serializer>(message: &Message, serializer: S) -> Result<S::Ok, S::Error> {
-    serializer.collect_map([("code", message.key.id), ("text", &message.text())])
-}
-
 /// An event with its immediate repeats.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
 pub struct TimelineEntry {
     /// `None` if the line names no group.
@@ -187,7 +186,9 @@ pub struct TimelineEntry {
 }
 
 /// An event's part in an incident, most important first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, IntoStaticStr)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, IntoStaticStr, ts_rs::TS,
+)]
 #[serde(rename_all = "lowercase")]
 #[strum(serialize_all = "lowercase")]
 pub enum Role {
@@ -212,7 +213,7 @@ impl Role {
 }
 
 /// What was read of one input.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
 pub struct FileSummary {
     /// The input's name.
@@ -235,7 +236,7 @@ pub struct FileSummary {
 localize_fields!(FileSummary: problem);
 
 /// What an input contains.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "lowercase")]
 pub enum FileKind {
     /// Known log messages.
@@ -254,5 +255,37 @@ impl FileKind {
     /// Whether the report may quote lines that it does not know. In a settings file they may hold secrets.
     pub(crate) const fn may_be_quoted(self) -> bool {
         matches!(self, Self::Log | Self::Unknown)
+    }
+}
+
+impl Investigation {
+    /// `convert` gets each cause with its rank.
+    pub fn report<D>(self, convert: impl Fn(usize, DiagnosedCause) -> D) -> Report<D> {
+        let mut report = Report {
+            status: self.status,
+            headline: self.headline(),
+            coverage: self.coverage(),
+            diagnoses: self
+                .causes
+                .into_iter()
+                .enumerate()
+                .map(|(rank, found)| convert(rank, found))
+                .collect(),
+            unexplained: Vec::new(),
+            unknown_lines: Vec::new(),
+            harmless: Vec::new(),
+            notes: self.notes.into_iter().map(Note::message).collect(),
+            groups: self.groups,
+            files: self.files,
+            timeline: self.timeline,
+        };
+        for (kind, remark) in self.remarks {
+            match kind {
+                RemarkKind::Unexplained(_) => report.unexplained.push(remark),
+                RemarkKind::Unknown | RemarkKind::Foreign => report.unknown_lines.push(remark),
+                RemarkKind::Harmless(_) | RemarkKind::Passing => report.harmless.push(remark),
+            }
+        }
+        report
     }
 }

@@ -13,7 +13,6 @@ use crate::timeline::{Entry, NEIGHBOURS_MAX, during, span};
 const BOUND_MS_MAX: u64 = 300_000;
 
 #[derive(Clone, Copy, Debug)]
-#[doc(hidden)]
 pub struct Timer {
     /// The signal of the line that reports the expiry, and that line's position in the timeline.
     pub signal: Signal,
@@ -35,7 +34,6 @@ pub struct Timer {
 /// Where the length of a timer comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
-#[doc(hidden)]
 pub enum Basis {
     Stated,
     Default,

@@ -11,7 +11,6 @@ use crate::{Inputs, Role, assemble, timeline};
 
 /// What the rules made of one line.
 #[derive(Clone, Copy, Debug)]
-#[doc(hidden)]
 pub struct TracedLine {
     /// The position of its file among the inputs.
     pub file: u32,
@@ -28,7 +27,6 @@ pub struct TracedLine {
 impl Inputs {
     /// The lines that the rules saw, in the order of the files.
     #[must_use]
-    #[doc(hidden)]
     pub fn trace(&self) -> Vec<TracedLine> {
         let (snapshots, entries) = (Snapshots::of(self), timeline::merge(&self.store));
         let cluster = assemble::cluster(self, &entries);

@@ -76,7 +76,6 @@ pub fn draw(frame: Frame, report: &Report, diagnosis: &Diagnosis) -> Option<Figu
 }
 
 /// `None` if the lines show no state, or only one instant.
-#[doc(hidden)]
 #[must_use]
 pub fn draw_activity(frame: Frame, activity: &Activity) -> Option<Figure> {
     let (from, to) = window(activity)?;

@@ -3,10 +3,9 @@
 //! It only lays out and words what the other crates compute. It has no DOM, and measures text with a table of glyph widths.
 //!
 //! ```
-//! # mod orrery { pub use {orrery_figure as figure, orrery_scenario as scenario}; }
-//! use orrery::figure::{Options, of_scenario};
+//! use orrery_figure::{Options, of_scenario};
 //!
-//! let scenario = orrery::scenario::parse(r#"{"scenario":1,"name":"s","title":"A crash","flavor":"kafka",
+//! let scenario = orrery_scenario::parse(r#"{"scenario":1,"name":"s","title":"A crash","flavor":"kafka",
 //!     "steps":[{"client":"start","id":"c1","group":"g"},{"at":20000,"client":"crash","id":"c1"}]}"#)?;
 //! let svg = of_scenario(scenario, &Options::default()).map_err(|error| error.text())?;
 //! assert!(svg.contains("no consumer"));
@@ -14,11 +13,9 @@
 //! ```
 #![cfg_attr(not(test), deny(clippy::disallowed_fields))]
 
-#[doc(hidden)]
 pub mod blockage;
 pub mod chart;
 pub mod cluster;
-#[doc(hidden)]
 pub mod copies;
 mod draw;
 pub mod group;
@@ -27,24 +24,19 @@ mod legend;
 mod marks;
 pub mod offsets;
 mod options;
-#[doc(hidden)]
 pub mod overview;
 mod phase_name;
-#[doc(hidden)]
 pub mod placement;
 pub mod plan;
 pub mod records;
-#[doc(hidden)]
 pub mod review;
 mod route;
 mod sheet;
 mod standalone;
-#[doc(hidden)]
 pub mod timeline;
 pub mod walkthrough;
 
 /// The keys of the messages in `messages/`.
-#[doc(hidden)]
 pub mod keys {
     use orrery_model::base::messages::{Catalogue, Key, Translations};
 
@@ -114,22 +106,16 @@ pub enum Subject {
     /// One entry of the legend.
     LegendItem,
     /// Room for the button that adds a broker.
-    #[doc(hidden)]
     AddBroker,
     /// Room for the button that removes a broker from the broker set.
-    #[doc(hidden)]
     SlotAction(usize),
     /// Room for the button that takes a broker out of the alive set, or puts it back.
-    #[doc(hidden)]
     AliveAction(usize),
     /// Room for another control that edits `assignment.json`.
-    #[doc(hidden)]
     EditAssignment(cluster::FileControl),
     /// An area whose horizontal axis is the timeline.
-    #[doc(hidden)]
     Track,
     /// An action or a phase on the timeline.
-    #[doc(hidden)]
     Segment {
         index: usize,
         is_phase: bool,

@@ -22,7 +22,6 @@ const CHART_BASE_HEIGHT: i32 = 100;
 const LANE_HEIGHT_MIN: i32 = 16;
 
 /// The figure as a whole image, with the plan's answer around it.
-#[doc(hidden)]
 #[must_use]
 pub fn image(plan: &Plan, draining: &[String], answer: &Answer, options: &Options) -> String {
     let text = |message: &Message| message.text_in(options.locale);
@@ -52,7 +51,6 @@ pub fn draw(frame: Frame, plan: &Plan) -> Figure {
 }
 
 /// Like [`draw`], with the brokers that are draining before the first step.
-#[doc(hidden)]
 #[must_use]
 pub fn draw_from(frame: Frame, plan: &Plan, draining: &[String]) -> Figure {
     let placement = Arc::new(placement_of(plan, draining));

@@ -54,7 +54,6 @@ impl Sheet {
 
     /// The figures between an answer's costs and its steps.
     #[must_use]
-    #[doc(hidden)]
     pub fn of_answer(
         answer: &Answer,
         figures: &[(Point, &Figure)],

@@ -14,11 +14,9 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::client::ImpactTotals;
 use orrery_model::kaas::ownership::View;
-use orrery_model::protocol::design::Design;
 use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::protocol::rules::Rules;
-use orrery_scenario::variant_name;
-use orrery_scenario::{Playback, Scenario};
+use orrery_scenario::{Playback, Scenario, variant_name};
 use orrery_session::{Headline, Job, Scene, Session, status};
 
 use super::chart::{self, Track};
@@ -88,15 +86,7 @@ pub fn of_volume(
         }
         _ => Message::new(keys::FIGURE_UNSERVED),
     };
-    let warnings = [
-        changed_rules(Design {
-            rules,
-            ..view.design()
-        })
-        .as_slice(),
-        findings,
-    ]
-    .concat();
+    let warnings = [changed_rules(rules).as_slice(), findings].concat();
     image(
         &title.with("group", shown(group)),
         &warnings,
@@ -309,9 +299,9 @@ fn draw_placement(session: &Session, group: Option<&str>, options: &Options, she
 
 /// One warning for each rule that is not kaas' own.
 #[must_use]
-fn changed_rules(design: Design) -> Vec<Message> {
+fn changed_rules(design: Rules) -> Vec<Message> {
     let warning = |(rule, variant)| {
-        let key = match design.proposals.get(rule) {
+        let key = match design.get(rule) {
             Some(_) => keys::FIGURE_PROPOSED_RULE,
             None => keys::FIGURE_FAULTY_RULE,
         };

@@ -71,7 +71,6 @@ pub fn parse_brokers(text: &str) -> Result<Vec<String>, ModelError> {
 }
 
 /// Reduces `pod/NAME` and `NAME.service.namespace:port` to the name in lower case.
-#[doc(hidden)]
 pub fn pod_name(name: &str) -> String {
     let host = name.trim().rsplit('/').next().unwrap_or_default();
     host.split(['.', ':'])

@@ -7,7 +7,6 @@
 pub mod archive;
 pub mod brokers;
 mod compression;
-#[doc(hidden)]
 pub mod copy;
 pub mod detect;
 mod error;
@@ -16,8 +15,6 @@ pub mod log;
 mod open;
 mod paste;
 pub mod policy;
-mod released;
-#[doc(hidden)]
 pub mod settings;
 mod signature;
 mod steps;
@@ -26,7 +23,6 @@ pub mod text;
 pub mod volume;
 
 /// The keys of the messages in `messages/`.
-#[doc(hidden)]
 pub mod keys {
     use orrery_model::base::messages::{Catalogue, Key, Translations};
     pub(crate) use orrery_model::keys::*;
@@ -35,7 +31,6 @@ pub mod keys {
 }
 
 pub use self::error::InputError;
-#[doc(hidden)]
 pub use self::open::open_unless_logs;
 pub use self::open::{Opened, open, open_file, open_in_steps, open_stream};
 pub use self::steps::Steps;

@@ -47,7 +47,6 @@ pub fn open_in_steps<'a>(bytes: &'a [u8], name: &'a str) -> Steps<'a, Result<Ope
 }
 
 /// Like [`open_in_steps`], but an archive with a log is not searched for tables and other archives.
-#[doc(hidden)]
 pub fn open_unless_logs<'a>(
     bytes: &'a [u8],
     name: &'a str,
@@ -193,7 +192,6 @@ impl Opened {
     ///
     /// # Errors
     /// A file could not be read.
-    #[doc(hidden)]
     pub fn into_tables(self, name: &str) -> Result<Vec<File>, Message> {
         let Self::Volume(entries) = self else {
             let text = self.into_text().map_err(|error| error.message(name))?;
@@ -423,7 +421,7 @@ impl Head {
         let mut after_zero = self.data().iter().skip_while(|byte| **byte != 0);
         match self.signature {
             Signature::Reencoded => Err(InputError::Reencoded),
-            Signature::Wide(_) => Ok(()),
+            _ if encoding_rs::Encoding::for_bom(self.data()).is_some() => Ok(()),
             // Terminal recordings have stray zeros.
             Signature::Text | Signature::Binary if is_recorded_table(self.data()) => Ok(()),
             _ if after_zero.any(|byte| *byte != 0) => Err(InputError::NoArchive),

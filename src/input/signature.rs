@@ -1,7 +1,9 @@
 //! Tells archives, compressed data and text apart by their first bytes.
 
 use super::archive::is_tar;
-use super::text::{BYTE_ORDER_MARK, WideEncoding, notices_length};
+use encoding_rs::{Encoding, UTF_8};
+
+use super::text::notices_length;
 
 /// How many bytes [`Signature::of`] examines: enough for some notices and a tar header.
 pub(super) const HEAD_BYTES: usize = 8192;
@@ -21,7 +23,6 @@ pub(super) enum Signature {
     Zeros,
     /// Binary data that a shell has converted as if it were text.
     Reencoded,
-    Wide(WideEncoding),
     Binary,
     /// Text with single bytes for ASCII.
     Text,
@@ -44,11 +45,8 @@ impl Signature {
             [b'7', b'z', 0xbc, 0xaf, ..] => Self::Unsupported("7z"),
             [b'R', b'a', b'r', b'!', 0x1a, ..] => Self::Unsupported("rar"),
             _ if is_reencoded_binary(data) => Self::Reencoded,
-            _ => match WideEncoding::of(data) {
-                Some(encoding) => Self::Wide(encoding),
-                None if is_binary(data) => Self::Binary,
-                None => Self::Text,
-            },
+            _ if Encoding::for_bom(data).is_none() && is_binary(data) => Self::Binary,
+            _ => Self::Text,
         };
         (signature, notices.len())
     }
@@ -57,13 +55,7 @@ impl Signature {
 fn is_reencoded_binary(data: &[u8]) -> bool {
     // Tar headers are padded with NUL; the others are in the magic numbers of zip and gzip.
     let is_binary = |character| matches!(character, '\0' | '\u{3}' | '\u{1f}');
-    match WideEncoding::of(data) {
-        Some(encoding) => encoding.chars(data).flatten().any(is_binary),
-        None => {
-            data.starts_with(BYTE_ORDER_MARK.as_bytes())
-                && data.iter().copied().map(char::from).any(is_binary)
-        }
-    }
+    Encoding::for_bom(data).is_some() && UTF_8.decode(data).0.chars().any(is_binary)
 }
 
 /// A log can have a run of zeros from a crash, and further down the bytes of a record.

@@ -2,14 +2,14 @@
 
 use std::borrow::Cow;
 
+use encoding_rs::UTF_8;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use serde::{Deserialize, Serialize};
 
-use super::InputError;
 use super::detect::Format;
-use super::paste;
 use super::tables::{is_only_interruption, is_table};
+use super::{InputError, paste};
 use crate::keys;
 
 /// Decoded text.
@@ -26,9 +26,9 @@ pub struct Text {
 #[serde(rename_all = "kebab-case")]
 pub enum Repair {
     /// The text was converted from UTF-16.
+    #[serde(alias = "utf32")]
     Utf16,
-    /// The text was converted from UTF-32.
-    Utf32,
+
     /// A UTF-8 byte order mark was removed.
     ByteOrderMark,
     /// What kubectl, tar, a shell, a chat or a ticket added to the data was removed.
@@ -43,7 +43,7 @@ impl Repair {
     pub fn message(self) -> Message {
         match self {
             Self::Utf16 => Message::new(keys::REPAIR_ENCODING).with("encoding", "UTF-16"),
-            Self::Utf32 => Message::new(keys::REPAIR_ENCODING).with("encoding", "UTF-32"),
+
             Self::ByteOrderMark => Message::new(keys::REPAIR_BYTE_ORDER_MARK),
             Self::Notice => Message::new(keys::REPAIR_NOTICE),
             Self::UnsafePaths => Message::new(keys::REPAIR_UNSAFE_PATHS),
@@ -52,38 +52,27 @@ impl Repair {
 }
 
 impl Text {
-    /// Decodes UTF-8, UTF-16 or UTF-32.
+    /// Decodes UTF-8, or what a byte order mark names.
     ///
     /// # Errors
     /// [`InputError::Encoding`]. Legacy code pages cannot be told apart, so none is guessed.
     pub fn decode(bytes: Vec<u8>) -> Result<Self, InputError> {
-        let Some(encoding) = WideEncoding::of(&bytes) else {
-            return String::from_utf8(bytes)
-                .map(Self::repaired)
-                .map_err(|error| {
-                    let valid = error.as_bytes().get(..error.utf8_error().valid_up_to());
-                    invalid_after(valid.unwrap_or_default())
-                });
-        };
-        let mut text = String::with_capacity(bytes.len() / encoding.width);
-        for character in encoding.chars(&bytes) {
-            let character = character.ok_or_else(|| invalid_after(text.as_bytes()))?;
-            text.push(character);
+        let (text, encoding, is_invalid) = UTF_8.decode(&bytes);
+        if is_invalid {
+            let valid = text
+                .split(char::REPLACEMENT_CHARACTER)
+                .next()
+                .unwrap_or_default();
+            return Err(InputError::Encoding {
+                line: u64_of(valid.split('\n').count()),
+            });
         }
-        if !bytes.len().is_multiple_of(encoding.width) {
-            return Err(invalid_after(text.as_bytes()));
+        if encoding == UTF_8 {
+            // This keeps the buffer, and the mark for the list of repairs.
+            return Ok(Self::repaired(String::from_utf8(bytes).unwrap_or_default()));
         }
-        let mut text = Self::repaired(text);
-        text.repairs
-            .retain(|repair| *repair != Repair::ByteOrderMark);
-        text.repairs.insert(
-            0,
-            if encoding.width == 2 {
-                Repair::Utf16
-            } else {
-                Repair::Utf32
-            },
-        );
+        let mut text = Self::repaired(text.into_owned());
+        text.repairs.insert(0, Repair::Utf16);
         Ok(text)
     }
 
@@ -171,74 +160,6 @@ pub(super) fn is_klog(line: &[u8]) -> bool {
             ..
         ]
     )
-}
-
-/// UTF-16 or UTF-32.
-#[derive(Clone, Copy)]
-#[doc(hidden)]
-pub struct WideEncoding {
-    /// Bytes per code unit.
-    width: usize,
-    is_big_endian: bool,
-}
-
-impl WideEncoding {
-    /// Detects the encoding by its byte order mark, or by two ASCII characters at the start.
-    pub fn of(bytes: &[u8]) -> Option<Self> {
-        let (width, is_big_endian) = match bytes {
-            [0xff, 0xfe, 0, 0, ..] => (4, false),
-            [0, 0, 0xfe, 0xff, ..] => (4, true),
-            [0xff, 0xfe, ..] | [9..0x7f, 0, 9..0x7f, 0, ..] => (2, false),
-            [0xfe, 0xff, ..] | [0, 9..0x7f, 0, 9..0x7f, ..] => (2, true),
-            _ => return None,
-        };
-        Some(Self {
-            width,
-            is_big_endian,
-        })
-    }
-
-    /// Decodes and removes the complete characters of a stream. Invalid ones are replaced.
-    pub fn take_text(self, pending: &mut Vec<u8>) -> String {
-        let mut characters: Vec<_> = self.chars(pending).collect();
-        // The last code unit may be the first half of a surrogate pair.
-        let halves = usize::from(characters.pop_if(|last| last.is_none()).is_some());
-        pending.drain(..(pending.len() / self.width - halves) * self.width);
-        let replaced = |character: Option<char>| character.unwrap_or(char::REPLACEMENT_CHARACTER);
-        characters.into_iter().map(replaced).collect()
-    }
-
-    /// The characters, with `None` for an invalid code unit.
-    pub(super) fn chars(self, bytes: &[u8]) -> Box<dyn Iterator<Item = Option<char>> + '_> {
-        if self.width == 2 {
-            let unit = if self.is_big_endian {
-                u16::from_be_bytes
-            } else {
-                u16::from_le_bytes
-            };
-            let units = bytes.as_chunks::<2>().0.iter().copied().map(unit);
-            return Box::new(char::decode_utf16(units).map(Result::ok));
-        }
-        let unit = if self.is_big_endian {
-            u32::from_be_bytes
-        } else {
-            u32::from_le_bytes
-        };
-        Box::new(
-            bytes
-                .as_chunks::<4>()
-                .0
-                .iter()
-                .copied()
-                .map(unit)
-                .map(char::from_u32),
-        )
-    }
-}
-
-fn invalid_after(valid: &[u8]) -> InputError {
-    let line = u64_of(valid.split(|byte| *byte == b'\n').count());
-    InputError::Encoding { line }
 }
 
 pub(super) const BYTE_ORDER_MARK: &str = "\u{feff}";

@@ -5,8 +5,7 @@
 //! It is the only crate with the wire codec, so the page must not depend on it.
 //!
 //! ```
-//! # mod orrery { pub use {orrery_lab as lab}; }
-//! use orrery::lab::{Lab, Options, Output, Source};
+//! use orrery_lab::{Lab, Options, Output, Source};
 //!
 //! let mut lab = Lab::new(Source::Empty, &Options::default())?;
 //! lab.set_port("kaas-0", 9092);
@@ -43,7 +42,6 @@ mod usage;
 mod verdict;
 
 /// The keys of the messages in `messages/`.
-#[doc(hidden)]
 pub mod keys {
     use orrery_model::base::messages::{Catalogue, Key, Translations};
     pub(crate) use orrery_session::keys::*;

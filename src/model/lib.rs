@@ -20,7 +20,6 @@ pub mod protocol;
 pub mod sim;
 
 /// The keys of the messages in `messages/`.
-#[doc(hidden)]
 pub mod keys {
     use crate::base::messages::{Catalogue, Key, Translations};
 

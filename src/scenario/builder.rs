@@ -2,7 +2,6 @@
 
 use orrery_model::base::json::Json;
 use orrery_model::base::time::Millis;
-use orrery_model::protocol::design::Proposals;
 use orrery_model::sim::Simulation;
 
 use super::check::Context;
@@ -11,20 +10,18 @@ use super::write::with_at;
 use super::{Head, RunError, Scenario, ScenarioError, Step, syntax};
 
 #[derive(Clone)]
-#[doc(hidden)]
 pub struct ScenarioBuilder {
     pub context: Context,
     scenario: Scenario,
 }
 
 impl ScenarioBuilder {
-    pub fn new(head: Head, proposals: Proposals) -> Self {
+    pub fn new(head: Head) -> Self {
         Self {
             context: Context::new(&head),
             scenario: Scenario {
                 added: Vec::new(),
                 head,
-                proposals,
                 steps: Vec::new(),
                 source: None,
             },

@@ -70,7 +70,6 @@ pub(crate) fn is_foreign(request: &str, flavor: Flavor) -> bool {
 }
 
 /// Looks up an API by name.
-#[doc(hidden)]
 pub fn api(name: &str) -> Option<&'static Api> {
     TABLES.apis.iter().find(|api| api.name == name)
 }
@@ -83,7 +82,6 @@ pub(super) fn api_names() -> &'static [&'static str] {
 }
 
 /// The APIs that a network fault can name. Only a lab's real clients send the last four.
-#[doc(hidden)]
 pub fn fault_apis() -> &'static [&'static str] {
     static NAMES: LazyLock<Vec<&str>> = LazyLock::new(|| {
         [
@@ -109,7 +107,6 @@ pub(super) fn failure_names() -> &'static [&'static str] {
 }
 
 /// The error of that name, unless it is `NONE`.
-#[doc(hidden)]
 pub fn failure_name(name: &str) -> Option<&'static str> {
     failure_names().iter().copied().find(|known| *known == name)
 }
@@ -120,20 +117,17 @@ pub(crate) fn is_error_name(name: &str) -> bool {
 }
 
 /// The numeric code of the error with this name.
-#[doc(hidden)]
 pub fn error_code(name: &str) -> Option<i16> {
     TABLES.errors.get(name).copied()
 }
 
 impl Api {
     /// Removes the request fields that this version lacks.
-    #[doc(hidden)]
     pub fn trim_request(&self, body: &mut Json, version: u64) {
         trim(body, &self.request, version);
     }
 
     /// Whether a request of this version carries the field.
-    #[doc(hidden)]
     pub fn has_request_field(&self, field: &str, version: u64) -> bool {
         self.request
             .iter()
@@ -141,7 +135,6 @@ impl Api {
     }
 
     /// Removes the response fields that this version lacks.
-    #[doc(hidden)]
     pub fn trim(&self, response: &mut Json, version: u64) {
         trim(response, &self.response, version);
     }

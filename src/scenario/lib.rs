@@ -18,24 +18,19 @@ mod play;
 mod read;
 mod reference;
 mod request;
-#[doc(hidden)]
 pub mod rolling;
 mod step;
 mod step_parser;
 mod subjects;
-#[doc(hidden)]
 mod syntax;
 mod touch;
-#[doc(hidden)]
 pub mod value;
 mod variation;
 pub mod walkthrough;
-#[doc(hidden)]
 pub mod wire;
 mod write;
 
 /// The keys of the messages in `messages/`.
-#[doc(hidden)]
 pub mod keys {
     use orrery_model::base::messages::{Catalogue, Key, Translations};
     pub(crate) use orrery_model::keys::*;
@@ -43,50 +38,42 @@ pub mod keys {
     include!(concat!(env!("OUT_DIR"), "/keys.rs"));
 }
 
+use std::sync::Arc;
+
+use borsh::{BorshDeserialize, BorshSerialize};
 use orrery_model::base::json::Json;
 use orrery_model::base::names::split_number;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::command::Setup;
 use orrery_model::kafka::cluster as kafka;
-use orrery_model::protocol::design::{Design, Proposals};
+use orrery_model::protocol::rules::Rules;
 use orrery_model::sim::System;
-use std::sync::Arc;
+use serde::{Deserialize, Serialize};
 
 pub use crate::check::body::check_resolved;
-use borsh::{BorshDeserialize, BorshSerialize};
-#[doc(hidden)]
 pub use builder::ScenarioBuilder;
-#[doc(hidden)]
 pub use check::Context;
 pub use error::{Problem, ScenarioError};
 pub use fields::{Api, Field, Type, requests};
-#[doc(hidden)]
 pub use fields::{api, error_code, failure_name, fault_apis};
-#[doc(hidden)]
 pub use limits::FileLimits;
 pub use pattern::{Difference, escaped, literal};
 pub use play::*;
 pub(crate) use read::as_written;
 pub use read::{ParseOptions, head_from_json, parse, parse_head, parse_with, setup, snapshot_of};
-#[doc(hidden)]
 pub use read::{checked, read_json, scenario_from_head};
 pub use reference::reference;
 pub use request::answer;
-use serde::{Deserialize, Serialize};
 pub use step::{
     Action, Answer, Expectation, ExpectedResponse, Lost, Moment, Request, StateQuery, Step, Until,
 };
 pub use step_parser::{StepParser, command, command_from_json};
-#[doc(hidden)]
 pub use syntax::{setting_names, written};
 pub use touch::{TOUCH, Touch};
-#[doc(hidden)]
 pub use touch::{is_touch_step, touched_group};
 pub use value::for_javascript;
 pub use variation::{RebalanceProtocol, Variation};
-#[doc(hidden)]
 pub use variation::{design_title, overridden_rules, variant_name, variant_names, variant_title};
-#[doc(hidden)]
 pub use write::{head_json, lines_to_text, rules_json, to_text, with_at};
 
 /// A valid scenario.
@@ -96,9 +83,7 @@ pub struct Scenario {
     pub head: Head,
     /// The steps in file order.
     pub steps: Vec<Step>,
-    /// The part of the head's `rules` for which [`Head`] has no field.
-    #[doc(hidden)]
-    pub proposals: Proposals,
+
     /// The head as written, without the steps. `None` if the scenario was built in memory.
     source: Option<Json>,
     /// The indexes of the steps that continue a `rollingRestart`, and so have no place of their own in the file.
@@ -141,7 +126,16 @@ impl Head {
 
 /// The modelled system.
 #[derive(
-    Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, BorshSerialize, BorshDeserialize,
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    Serialize,
+    Deserialize,
+    BorshSerialize,
+    BorshDeserialize,
+    ts_rs::TS,
 )]
 #[serde(rename_all = "lowercase")]
 pub enum Flavor {
@@ -171,7 +165,6 @@ impl Flavor {
     }
 
     /// The flavor of a running system.
-    #[doc(hidden)]
     #[must_use]
     pub const fn of(system: &System) -> Self {
         match system {
@@ -182,7 +175,6 @@ impl Flavor {
 
     /// What a reader sees for a broker's id. Apache Kafka runs the steps of a kaas scenario under the
     /// same ids, and shows `kaas-1` as `broker-1`, like the brokers of its tables.
-    #[doc(hidden)]
     #[must_use]
     pub fn broker_name(self, id: &str) -> String {
         match (self, split_number(id)) {
@@ -194,7 +186,6 @@ impl Flavor {
     }
 
     /// The [name](Self::broker_name) of each broker.
-    #[doc(hidden)]
     #[must_use]
     pub fn broker_names(self, ids: &[Arc<str>]) -> Vec<Arc<str>> {
         ids.iter().map(|id| self.broker_name(id).into()).collect()
@@ -217,7 +208,7 @@ impl Scenario {
     /// The head or a step violates a rule or limit of the format.
     pub fn compose(head: &Head, steps: &[Step]) -> Result<Self, ScenarioError> {
         parse(&to_text(
-            &write::head_json(head, Proposals::default()),
+            &write::head_json(head),
             steps.iter().map(|step| &step.source),
         ))
     }
@@ -232,7 +223,6 @@ impl Scenario {
     }
 
     /// When the consumers have reacted to the last step. A last step that is an expectation sets the end itself.
-    #[doc(hidden)]
     pub fn settled_end(&self) -> Millis {
         let has_consumers = self
             .steps
@@ -249,38 +239,22 @@ impl Scenario {
         index - self.added.partition_point(|added| *added <= index)
     }
 
-    #[doc(hidden)]
     pub fn head_source(&self) -> Json {
-        self.source
-            .clone()
-            .unwrap_or_else(|| head_json(&self.head, self.proposals))
+        self.source.clone().unwrap_or_else(|| head_json(&self.head))
     }
 
     /// The variants of all of kaas' rules.
-    #[doc(hidden)]
     #[must_use]
-    pub const fn design(&self) -> Design {
-        Design {
-            rules: self.head.setup.rules,
-            proposals: self.proposals,
-        }
-    }
-
-    /// Whether both start the same cluster.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn starts_like(&self, head: &Head, proposals: Proposals) -> bool {
-        self.head == *head && self.proposals == proposals
+    pub const fn design(&self) -> Rules {
+        self.head.setup.rules
     }
 }
 
 /// Starts the name of each request of a real client in a recording.
 /// With a hyphen, the names would be those of the consumers of a group `lab`.
-#[doc(hidden)]
 pub const RECORDED_PREFIX: &str = "lab_";
 
 /// The number in a name, if that has the form of a real client's request.
-#[doc(hidden)]
 pub fn recorded_number(name: &str) -> Option<u32> {
     name.strip_prefix(RECORDED_PREFIX)?.parse().ok()
 }

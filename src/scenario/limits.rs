@@ -9,7 +9,6 @@ use super::error::{Path, ScenarioError};
 use crate::keys;
 
 #[derive(Clone, Copy)]
-#[doc(hidden)]
 pub struct FileLimits {
     pub bytes: usize,
     pub steps: u32,

@@ -5,7 +5,6 @@ use orrery_model::base::json::{self, Json, Kind, Member, Pos};
 use orrery_model::base::limits::within;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::command::Setup;
-use orrery_model::protocol::design::Proposals;
 
 use super::check::{self, Context};
 use super::error::{Path, Problem, ScenarioError};
@@ -95,20 +94,18 @@ pub fn head_from_json(head: Json) -> Result<Head, ScenarioError> {
 }
 
 /// Like [`head_from_json`], with the proposed rules too.
-#[doc(hidden)]
 pub fn scenario_from_head(head: Json) -> Result<Scenario, ScenarioError> {
     checked(&with_defaults(head), ParseOptions::default())
 }
 
 /// Validates a scenario that is already a JSON value.
-#[doc(hidden)]
 pub fn checked(file: &Json, options: ParseOptions<'_>) -> Result<Scenario, ScenarioError> {
     let file = &*failover::expand(file)?;
     let sources = file
         .get("steps")
         .and_then(Json::as_array)
         .unwrap_or_default();
-    let ((head, proposals), well_formed) = parse_syntax(file, sources, options)?;
+    let (head, well_formed) = parse_syntax(file, sources, options)?;
     let mut problems = Vec::new();
     check::head(file, &head, options, &mut problems);
     if !options.allow_placeholders {
@@ -169,7 +166,6 @@ pub fn checked(file: &Json, options: ParseOptions<'_>) -> Result<Scenario, Scena
     };
     Ok(Scenario {
         head,
-        proposals,
         steps,
         source: Some(source),
         added,
@@ -184,19 +180,16 @@ fn placed(mut step: Json, at: Pos) -> Json {
     Json { at, ..step }
 }
 
-/// What a file's head says.
-type WholeHead = (Head, Proposals);
-
 fn parse_syntax(
     file: &Json,
     sources: &[Json],
     options: ParseOptions<'_>,
-) -> Result<(WholeHead, Vec<StepSyntax>), Vec<Problem>> {
+) -> Result<(Head, Vec<StepSyntax>), Vec<Problem>> {
     let mut problems = Vec::new();
     let head = syntax::head(file).map_err(|found| problems.extend(found));
     let head = head.map(|head| head.resolve(file, options.snapshot));
     // The problems of a step's syntax do not depend on the flavor.
-    let flavor = head.as_ref().map_or(Flavor::Kaas, |(head, _)| head.flavor);
+    let flavor = head.as_ref().map_or(Flavor::Kaas, |head| head.flavor);
     let mut steps = Vec::with_capacity(sources.len());
     for (index, source) in sources.iter().enumerate() {
         match syntax::step(source, flavor, &STEPS.index(index)) {
@@ -233,7 +226,6 @@ pub(crate) fn with_defaults(mut head: Json) -> Json {
 }
 
 /// Parses JSON text within the [`FileLimits`]. Of duplicate keys, the last counts.
-#[doc(hidden)]
 pub fn read_json(text: &str) -> Result<Json, ScenarioError> {
     as_written(text).map(without_duplicates)
 }

@@ -205,10 +205,6 @@ pub enum StateQuery {
 
 /// A value that a timeline follows.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[allow(
-    missing_docs,
-    reason = "`of` is a group, `broker` whom is asked; the fields are those of the step"
-)]
 pub enum TimelineQuery {
     /// The coordinator as seen by `broker`, by default the lowest live one.
     Coordinator { of: String, broker: Option<String> },
@@ -281,7 +277,6 @@ impl StateQuery {
     }
 
     /// The query for a group's coordinator.
-    #[doc(hidden)]
     pub fn owner(group: &str, via: Option<String>) -> Self {
         Self::Owner {
             id: group.to_owned(),

@@ -43,7 +43,6 @@ impl Scenario {
 }
 
 /// Whether a step as written is one of the two requests of a touch.
-#[doc(hidden)]
 pub fn is_touch_step(step: &Json) -> bool {
     let sender = match text_of(step, "request") {
         Some("JoinGroup") => step.get("body"),
@@ -57,7 +56,6 @@ pub fn is_touch_step(step: &Json) -> bool {
 }
 
 /// The group of a step that is the first request of a touch.
-#[doc(hidden)]
 pub fn touched_group(step: &Json) -> Option<&str> {
     let is_join = is_touch_step(step) && text_of(step, "request") == Some("JoinGroup");
     text_of(step.get("body")?, "groupId")

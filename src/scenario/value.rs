@@ -50,7 +50,6 @@ pub fn unsigned(json: &Json) -> Option<u64> {
 }
 
 /// The unsigned member of that name, at most `u32::MAX`, or 0 without one.
-#[doc(hidden)]
 pub fn number_of(json: &Json, key: &str) -> u32 {
     let number = member(json, key).and_then(unsigned);
     number.map_or(0, crate::written::saturate)

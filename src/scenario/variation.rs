@@ -2,7 +2,7 @@
 
 use orrery_model::assignor::Assignor;
 use orrery_model::base::messages::Message;
-use orrery_model::protocol::design::{Choice, Design, Proposals, proposed_variants};
+use orrery_model::protocol::design::{Choice, proposed_variants};
 use orrery_model::protocol::rules::{Rules, explored_variants};
 use serde::Serialize;
 
@@ -11,7 +11,7 @@ use super::walkthrough::Comparison;
 use crate::keys;
 
 /// How a group rebalances.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, strum::IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, strum::IntoStaticStr, ts_rs::TS)]
 #[serde(rename_all = "lowercase")]
 #[strum(serialize_all = "lowercase")]
 pub enum RebalanceProtocol {
@@ -28,7 +28,6 @@ impl RebalanceProtocol {
     pub const ALL: [Self; 3] = [Self::Eager, Self::Cooperative, Self::Consumer];
 
     /// The client-side assignor that selects it.
-    #[doc(hidden)]
     pub const fn assignor(self) -> Option<Assignor> {
         match self {
             Self::Eager => Some(Assignor::Range),
@@ -78,23 +77,7 @@ impl Variation {
 impl Comparison {
     /// The comparisons that need no input, for a run of this system.
     #[must_use]
-    pub fn offered(flavor: Flavor, rules: Rules) -> Vec<(Self, Message)> {
-        let mut offered = Self::offered_beside(flavor, rules.into());
-        let is_proposal = |rule: &String| Proposals::default().get(rule).is_some();
-        offered.retain(|(other, _)| {
-            !other
-                .rules
-                .iter()
-                .flat_map(|rules| rules.keys())
-                .any(is_proposal)
-        });
-        offered
-    }
-
-    /// Like [`Self::offered`], with the proposed rules too.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn offered_beside(flavor: Flavor, design: Design) -> Vec<(Self, Message)> {
+    pub fn offered(flavor: Flavor, design: Rules) -> Vec<(Self, Message)> {
         let system = Message::new(keys::WALKTHROUGH_SYSTEM).with("name", flavor.other().name());
         let mut offered = vec![(
             Self {
@@ -158,12 +141,12 @@ pub fn variant_name(rule: &str, variant: &str) -> Message {
 /// The name of a variant, after what kind of change it is.
 #[must_use]
 pub fn variant_title((rule, variant): Choice) -> Message {
-    design_title(Design::only(rule, variant).unwrap_or_default())
+    design_title(Rules::only(rule, variant).unwrap_or_default())
 }
 
 /// The names of the variants in which a design differs from kaas, if there are any.
 #[must_use]
-pub fn variant_names(design: Design) -> Option<Message> {
+pub fn variant_names(design: Rules) -> Option<Message> {
     let names = design
         .changes()
         .map(|(rule, variant)| variant_name(rule, variant));
@@ -175,7 +158,7 @@ pub fn variant_names(design: Design) -> Option<Message> {
 
 /// The name of a run under this design.
 #[must_use]
-pub fn design_title(design: Design) -> Message {
+pub fn design_title(design: Rules) -> Message {
     let key = match design.has_proposal() {
         true => keys::WALKTHROUGH_PROPOSAL,
         false => keys::WALKTHROUGH_FAULTY,
@@ -188,7 +171,7 @@ pub fn design_title(design: Design) -> Message {
 
 /// A sentence for each change of a design that another one makes ineffective.
 #[must_use]
-pub fn overridden_rules(design: Design) -> Vec<Message> {
+pub fn overridden_rules(design: Rules) -> Vec<Message> {
     let overridden = design.changes().filter_map(|(rule, variant)| {
         let (other, other_variant) = design.overriding(rule)?;
         let message =

@@ -280,7 +280,6 @@ impl Scenario {
 }
 
 /// Whether steps from a link or from storage stay within a file's counts.
-#[doc(hidden)]
 pub fn is_within_limits(steps: &[Step]) -> bool {
     let fits =
         |step: &Step| step.compare.len() <= COMPARED_MAX && step.answers.len() <= ANSWERS_MAX;

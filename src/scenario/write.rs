@@ -7,23 +7,20 @@ use orrery_model::base::json::{self, Json, Kind};
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::command::{Clock, Config, Start};
 use orrery_model::protocol::Elections;
-use orrery_model::protocol::design::{Design, Proposals};
+use orrery_model::protocol::rules::Rules;
 use serde::Serialize;
 use serde_json::{Map, Value, json};
 
-use super::step::{CountQuery, EventFilter, RequestFilter};
-use super::step::{StateQuery, Step};
+use super::step::{CountQuery, EventFilter, RequestFilter, StateQuery, Step};
 use super::value::{self, OneLine, number, object, string, without_duplicates};
 use super::{Flavor, Head, ScenarioError, StepParser};
 
 /// Writes a file with one head field or step on each line.
-#[doc(hidden)]
 pub fn to_text<'s>(head: &Json, steps: impl Iterator<Item = &'s Json>) -> String {
     lines_to_text(head, steps.map(OneLine))
 }
 
 /// Like [`to_text`], for steps that are already formatted.
-#[doc(hidden)]
 pub fn lines_to_text(head: &Json, steps: impl Iterator<Item = impl Display>) -> String {
     let mut out = String::from("{\n");
     for field in value::members(head) {
@@ -68,8 +65,7 @@ struct HeadFields<'h> {
 }
 
 /// The head as JSON, without the fields that have their default.
-#[doc(hidden)]
-pub fn head_json(head: &Head, proposals: Proposals) -> Json {
+pub fn head_json(head: &Head) -> Json {
     let setup = &head.setup;
     let rules = setup.rules;
     let mut json = without_nulls(json!(HeadFields {
@@ -87,9 +83,7 @@ pub fn head_json(head: &Head, proposals: Proposals) -> Json {
         start: unless_default(&setup.start),
         volume: unless_default(&setup.volume),
         started_at: setup.started_at.as_ref(),
-        rules: unless_default(&Design { rules, proposals })
-            .copied()
-            .map(changed_rules),
+        rules: unless_default(&rules).copied().map(changed_rules),
         seed: head.seed,
         recording: head.is_recording.then_some(true),
     }));
@@ -119,12 +113,11 @@ fn changed_settings(config: &Config) -> Map<String, Value> {
 }
 
 /// The rule variants that differ from kaas' own.
-#[doc(hidden)]
-pub fn rules_json(design: Design) -> Json {
+pub fn rules_json(design: Rules) -> Json {
     changed_rules(design).into()
 }
 
-fn changed_rules(design: Design) -> Value {
+fn changed_rules(design: Rules) -> Value {
     design.changes().collect()
 }
 
@@ -170,7 +163,6 @@ impl Step {
 
 impl StateQuery {
     /// The number of events of a kind since a time, at all brokers and of all groups.
-    #[doc(hidden)]
     #[must_use]
     pub const fn events(kind: EventFilter, from: Millis) -> Self {
         let what = CountQuery::Events {
@@ -256,7 +248,6 @@ fn has_no_duplicates(value: &Json) -> bool {
 }
 
 /// The step with `at` as its first field.
-#[doc(hidden)]
 pub fn with_at(at: Millis, step: &Json) -> Json {
     let others = value::members(step)
         .iter()

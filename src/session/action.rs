@@ -29,7 +29,6 @@ pub struct Action {
 
 /// A summary of an [`Action`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the variants are those of `Edit`")]
 pub enum ActionKind {
     Kill(Arc<str>),
     Stop(Arc<str>),
@@ -110,7 +109,6 @@ impl Action {
     }
 
     /// Whether it is a real client's request, which is an effect of other actions.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_recorded(&self) -> bool {
         let name = self.steps.first().and_then(|step| text_of(step, "as"));
@@ -261,7 +259,6 @@ impl ActionKind {
     }
 
     /// Whether it changes a broker in a way that the controller has to notice.
-    #[doc(hidden)]
     #[must_use]
     pub const fn changes_brokers(&self) -> bool {
         self.scales()
@@ -287,7 +284,6 @@ impl ActionKind {
 }
 
 /// Whether the step does something, unlike an expectation.
-#[doc(hidden)]
 pub fn is_command(step: &Json) -> bool {
     ["cluster", "client", "request"]
         .iter()

@@ -11,7 +11,6 @@ use orrery_scenario::Context;
 
 /// Its form is not stable: a lab passes it only to the page that it serves.
 #[derive(Clone, BorshSerialize, BorshDeserialize)]
-#[doc(hidden)]
 pub struct Checkpoint {
     /// The number of inputs before it.
     pub inputs: u64,

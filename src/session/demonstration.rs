@@ -17,7 +17,6 @@ impl Session {
     ///
     /// # Errors
     /// The variant is unknown.
-    #[doc(hidden)]
     pub fn demonstration(rule: &str, variant: &str) -> Result<Self, SessionError> {
         let broker = || "kaas-1".into();
         let pin = |to: &str| Edit::Pin {
@@ -63,7 +62,6 @@ impl Session {
     /// nothing has happened yet. When protocols are compared and partitions are taken over
     /// instantly, it also returns a takeover time in ms, because an eager rebalance would otherwise
     /// cost nothing.
-    #[doc(hidden)]
     #[must_use]
     pub fn comparison_start(
         &self,
@@ -84,7 +82,6 @@ impl Session {
     }
 
     /// An edit of a group's consumers whose cost depends on variations of this kind.
-    #[doc(hidden)]
     #[must_use]
     pub fn revealing_edit(&self, group: &str, variation: Variation) -> Option<Edit> {
         match variation {

@@ -3,7 +3,8 @@
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::command::Config;
-use orrery_model::protocol::design::{Design, all_rules, find_rule};
+use orrery_model::protocol::design::{all_rules, find_rule};
+use orrery_model::protocol::rules::Rules;
 use orrery_scenario::{design_title, variant_name};
 
 use crate::job::Destination;
@@ -19,7 +20,7 @@ const INTERVAL_MAX_MS: Millis = 60_000;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TimedDesign {
     /// The rules.
-    pub design: Design,
+    pub design: Rules,
     /// In the order of [`TIMERS`].
     pub intervals: [Millis; 4],
 }
@@ -35,13 +36,13 @@ pub struct DesignChange {
 
 impl Default for TimedDesign {
     fn default() -> Self {
-        Self::of(Design::default(), Config::default())
+        Self::of(Rules::default(), Config::default())
     }
 }
 
 impl TimedDesign {
     #[must_use]
-    pub(crate) const fn of(design: Design, config: Config) -> Self {
+    pub(crate) const fn of(design: Rules, config: Config) -> Self {
         Self {
             design,
             intervals: [
@@ -166,14 +167,12 @@ impl DesignChange {
 
 impl Session {
     /// kaas' rules, including the proposed ones.
-    #[doc(hidden)]
     #[must_use]
-    pub fn design(&self) -> Design {
+    pub fn design(&self) -> Rules {
         self.script.design.design
     }
 
     /// The same, with the intervals of its periodic tasks.
-    #[doc(hidden)]
     #[must_use]
     pub fn timed_design(&self) -> TimedDesign {
         self.script.design
@@ -183,7 +182,6 @@ impl Session {
     ///
     /// # Errors
     /// The cluster cannot start, or the session follows a lab.
-    #[doc(hidden)]
     pub fn redesign(&self, design: TimedDesign) -> Result<Job, SessionError> {
         self.replay(self.changes_to(design), self.end(), self.systems(), self)
     }
@@ -192,7 +190,6 @@ impl Session {
     ///
     /// # Errors
     /// As [`Self::redesign`].
-    #[doc(hidden)]
     pub fn under(&self, design: TimedDesign) -> Result<Job, SessionError> {
         self.replay(
             self.changes_to(design),

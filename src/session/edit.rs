@@ -26,7 +26,6 @@ pub(super) const REBALANCE_MS: Millis = 10_000;
 
 /// One undoable change.
 #[derive(Clone, Debug, PartialEq)]
-#[allow(missing_docs, reason = "each variant describes its fields")]
 pub enum Edit {
     /// Kills a broker.
     Kill(Arc<str>),
@@ -269,7 +268,6 @@ impl Session {
     ///
     /// # Errors
     /// The run exceeds a limit.
-    #[doc(hidden)]
     pub fn without_later_actions(&self) -> Result<Job, SessionError> {
         let mut history = EditHistory::clone(&self.history);
         let later = self.actions_started()..self.actions().len();

@@ -153,7 +153,7 @@ impl Session {
         let mut head = scenario.head.clone();
         head.name = self.file_name(title);
         head.title = title.chars().take(TITLE_MAX).collect();
-        let mut json = head_json(&head, scenario.proposals);
+        let mut json = head_json(&head);
         if head.flavor == origin.head.flavor {
             let mut edited = vec!["name", "title", "rules"];
             edited.extend((head.setup.config != origin.head.setup.config).then_some("config"));
@@ -259,7 +259,6 @@ fn split_edits(steps: &[Json]) -> (Vec<Json>, Vec<Change>) {
 }
 
 /// The last step of a file, which keeps it from running on when it is opened.
-#[doc(hidden)]
 pub fn end_marker(at: Millis) -> Result<Json, scenario::ScenarioError> {
     Ok(noted(&Step::wait_until(at)?, END))
 }

@@ -65,7 +65,7 @@ impl Follower {
         // Each update copies the scenario.
         head.setup.volume.clear();
         head.is_recording = true;
-        let parser = ScenarioBuilder::new(head, origin.proposals);
+        let parser = ScenarioBuilder::new(head);
         Ok(Self {
             playback: Playback::start_from(parser.clone().finish(), origin.start.clone()),
             history: Arc::new(EditHistory::new(origin, 0)),

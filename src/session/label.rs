@@ -12,14 +12,12 @@ use crate::keys;
 
 impl Session {
     /// An action in the imperative, such as "Kill kaas-1".
-    #[doc(hidden)]
     #[must_use]
     pub fn label(&self, action: &ActionKind) -> Message {
         action.named_in(self.primary().flavor()).label()
     }
 
     /// What the scenes' moves are counted from, such as "since “Kill kaas-1”". `None` before the first action.
-    #[doc(hidden)]
     #[must_use]
     pub fn moves_period(&self) -> Option<Message> {
         let first = self.timeline.baseline(self.actions_started());

@@ -5,14 +5,13 @@
 //! timeline and the request form.
 //!
 //! ```
-//! # mod orrery { pub use {orrery_scenario as scenario, orrery_session as session}; }
-//! use orrery::scenario::Flavor;
-//! use orrery::session::{Edit, Session};
+//! use orrery_scenario::Flavor;
+//! use orrery_session::{Edit, Session};
 //!
 //! let mut session = Session::example()?.edit(&Edit::Kill("kaas-1".into()))?.finish()?;
 //! session.finish_playing();
 //! assert_eq!(session.outcome(Flavor::Kaas).map(|outcome| outcome.moved), Some(4));
-//! # Ok::<(), orrery::session::SessionError>(())
+//! # Ok::<(), orrery_session::SessionError>(())
 //! ```
 //!
 //! An [`Edit`] expands to an [`Action`]: scenario steps at one virtual time. Each shown system plays
@@ -50,17 +49,13 @@ mod projection;
 mod ranking;
 mod real_members;
 mod record;
-mod released;
-#[doc(hidden)]
 pub mod review;
 mod rolling;
 mod run;
 mod scene;
 mod script;
 mod settle;
-#[doc(hidden)]
 pub mod snapshot;
-#[doc(hidden)]
 pub mod status;
 mod story;
 mod tables;
@@ -72,7 +67,6 @@ mod walkthrough;
 mod workload;
 
 /// The keys of the messages in `messages/`.
-#[doc(hidden)]
 pub mod keys {
     use orrery_model::base::messages::{Catalogue, Key, Translations};
     pub(crate) use orrery_scenario::keys::*;
@@ -87,59 +81,44 @@ use orrery_model::protocol::rules::Rules;
 use orrery_scenario::Flavor;
 pub use orrery_scenario::Variation;
 
-#[doc(hidden)]
 pub use action::is_command;
 pub use action::{Action, ActionKind, ConsumerChange};
-#[doc(hidden)]
 pub use answer::{
     Brief, Caption, Contrast, Headline, MainCost, ScenarioAnswer, SoleAction, consumer_failure,
     told_time,
 };
 pub use assignment::{AssignmentCheck, UnknownBroker};
-#[doc(hidden)]
 pub use checkpoint::Checkpoint;
 pub use consumers::default_settings;
-#[doc(hidden)]
 pub use design::{DesignChange, TIMERS, TimedDesign};
 pub use difference::{Difference, Milestone};
 pub use edit::{Edit, NewGroups};
 pub use effects::SideEffects;
 pub use error::SessionError;
-#[doc(hidden)]
 pub use file::end_marker;
 pub use follower::Follower;
 pub use job::{Job, Progress};
-#[doc(hidden)]
 pub use open::interpret_volume;
 pub use origin::Files;
 pub use outcome::{ConsumerCounts, Outcome, Reason};
-#[doc(hidden)]
 pub use phase::PhaseName;
 pub use phase::{Phase, PhaseKind, Trigger};
-#[doc(hidden)]
 pub use placement::{
     GroupHistory, GroupLanes, InterruptedTime, Interruption, LaneChange, Outage, Pause, Placement,
     PlacementState,
 };
-#[doc(hidden)]
 pub use prelude::{InitialState, Prelude};
-pub use ranking::Ranking;
 pub use record::Record;
-#[doc(hidden)]
 pub use rolling::{RestartCost, restarted_broker};
 pub use run::Run;
-#[doc(hidden)]
 pub use scene::broker_order;
-#[doc(hidden)]
 pub use scene::broker_prefix;
 pub use scene::{Scene, SceneBroker, SceneGroup};
 pub use script::Change;
 use serde::{Deserialize, Serialize};
 pub use status::ConsumerStatus;
-#[doc(hidden)]
 pub use story::{Story, StoryLine};
 pub use tables::TABLE_CONSUMERS_MAX;
-#[doc(hidden)]
 pub use timeline::Position;
 pub use workload::COMMITTING_CONSUMERS_MAX;
 
@@ -258,7 +237,7 @@ impl Session {
     /// kaas' rule variants.
     #[must_use]
     pub fn rules(&self) -> Rules {
-        self.design().rules
+        self.design()
     }
 
     /// The initial files of the shared volume.

@@ -65,7 +65,6 @@ impl Session {
     ///
     /// # Errors
     /// There are none, or too many.
-    #[doc(hidden)]
     pub fn with_brokers(count: u32) -> Result<Self, SessionError> {
         Self::blank(count, Systems::Kaas)?.finish()
     }
@@ -74,7 +73,6 @@ impl Session {
     ///
     /// # Errors
     /// There are none, or too many.
-    #[doc(hidden)]
     pub fn blank(count: u32, systems: Systems) -> Result<Job, SessionError> {
         within("brokers", count.into(), BROKERS_MAX.into())?;
         let name = match systems {
@@ -100,11 +98,19 @@ impl Session {
     }
 }
 
-/// An interpreter of steps on a volume, with the groups in memory that [`Session::of_volume`] assumes.
-pub fn interpret_volume(head: &str, files: &[(String, String)]) -> Result<Interpreter, RunError> {
+/// An interpreter of steps on a volume, with those of the groups in memory whose coordinator runs.
+pub fn interpret_volume(
+    head: &str,
+    files: &[(String, String)],
+    mut groups: Vec<String>,
+) -> Result<Interpreter, RunError> {
     let mut interpreter = Interpreter::on_volume(head, files)?;
-    let groups = interpreter.kaas().map(groups_pinned_to_running_brokers);
-    let groups = groups.unwrap_or_default();
+    groups.retain(|id| {
+        let process = interpreter
+            .kaas()
+            .and_then(|cluster| cluster.process(cluster.file_view()?.coordinator(id)?));
+        process.is_some_and(|(is_up, _)| is_up)
+    });
     let longest = groups.iter().map(|id| id.len()).max().unwrap_or_default();
     for groups in groups.chunks(ID_BYTES_PER_STEP.div_ceil(longest + 1)) {
         let step = WrittenStep::from(ClusterStep::add_groups(groups));

@@ -8,7 +8,6 @@ use orrery_model::base::time::Millis;
 use orrery_model::kaas::command::{Clock, Setup};
 use orrery_model::kafka::cluster as kafka;
 use orrery_model::protocol::Elections;
-use orrery_model::protocol::design::{Design, Proposals};
 use orrery_model::sim::Simulation;
 use orrery_scenario::value::unsigned;
 use orrery_scenario::{Flavor, Head, Scenario, is_touch_step, scenario_from_head};
@@ -26,7 +25,6 @@ pub(super) struct Origin {
     /// The head as written, without the volume.
     pub(super) source: Json,
     pub(super) head: Head,
-    pub(super) proposals: Proposals,
     pub(super) start: Simulation,
     /// The steps as written, with their times and including expectations.
     pub(super) steps: Vec<Json>,
@@ -35,11 +33,7 @@ pub(super) struct Origin {
 
 impl Origin {
     pub(super) fn new(source: Json, files: Files) -> Result<Self, SessionError> {
-        let Scenario {
-            mut head,
-            proposals,
-            ..
-        } = scenario_from_head(source.clone())?;
+        let Scenario { mut head, .. } = scenario_from_head(source.clone())?;
         if !files.is_empty() {
             // The cluster takes what the head omits from assignment.json.
             if source.get("brokers").is_none() {
@@ -50,7 +44,7 @@ impl Origin {
                 .take_if(|_| source.get("topics").is_none());
             head.setup.volume = files;
         }
-        let start = head.start_with(proposals, None)?;
+        let start = head.start(None)?;
         if head.setup.brokers.is_empty() {
             let brokers = start.cluster().all_brokers();
             head.setup.brokers = brokers.iter().map(ToString::to_string).collect();
@@ -64,7 +58,6 @@ impl Origin {
         Ok(Self {
             source,
             head,
-            proposals,
             start,
             steps: Vec::new(),
             actions: Vec::new(),
@@ -86,13 +79,12 @@ impl Origin {
     }
 
     pub(super) const fn design(&self) -> TimedDesign {
-        let (rules, proposals) = (self.head.setup.rules, self.proposals);
-        TimedDesign::of(Design { rules, proposals }, self.head.setup.config)
+        TimedDesign::of(self.head.setup.rules, self.head.setup.config)
     }
 
     /// The head for a system. The other system gets the same brokers and topics, and fails over by
     /// itself.
-    pub(super) fn head_for(&self, flavor: Flavor, design: TimedDesign) -> (Head, Proposals) {
+    pub(super) fn head_for(&self, flavor: Flavor, design: TimedDesign) -> Head {
         let mut head = self.head.clone();
         if flavor != head.flavor {
             head.flavor = flavor;
@@ -113,11 +105,11 @@ impl Origin {
             }
         }
         if flavor == Flavor::Kafka {
-            return (head, Proposals::default());
+            return head;
         }
-        head.setup.rules = design.design.rules;
+        head.setup.rules = design.design;
         head.setup.config = design.applied_to(head.setup.config);
-        (head, design.design.proposals)
+        head
     }
 }
 

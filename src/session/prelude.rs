@@ -3,7 +3,6 @@
 use orrery_input::policy::is_secret;
 use orrery_model::base::json::Json;
 use orrery_model::base::time::Millis;
-use orrery_model::protocol::design::Proposals;
 use orrery_model::sim::Simulation;
 use orrery_scenario::value::{members, object, string, text_of, with, without};
 use orrery_scenario::written::{ClusterCommand, ClusterStep, WrittenStep};
@@ -21,7 +20,6 @@ const DESCRIPTION: [&str; 8] = [
 ];
 
 /// A cluster at time 0.
-#[doc(hidden)]
 pub struct InitialState {
     /// A scenario head without its volume.
     pub head: Json,
@@ -29,7 +27,6 @@ pub struct InitialState {
 }
 
 /// What happens in a lab before clients connect.
-#[doc(hidden)]
 pub struct Prelude {
     pub flavor: Flavor,
     pub initial: InitialState,
@@ -40,10 +37,10 @@ pub struct Prelude {
 
 impl InitialState {
     /// Starts the cluster. The returned head has no volume.
-    pub fn start(&self) -> Result<(Head, Proposals, Simulation), SessionError> {
+    pub fn start(&self) -> Result<(Head, Simulation), SessionError> {
         let mut origin = Origin::new(self.head.clone(), self.files.clone())?;
         origin.head.setup.volume.clear();
-        Ok((origin.head, origin.proposals, origin.start))
+        Ok((origin.head, origin.start))
     }
 
     /// The head and the files as a JSON array.
@@ -91,7 +88,7 @@ impl Prelude {
         let head = if flavor == origin.head.flavor {
             without(&origin.source, &DESCRIPTION)
         } else {
-            without(&head_json(&scenario.head, scenario.proposals), &DESCRIPTION)
+            without(&head_json(&scenario.head), &DESCRIPTION)
         };
         let setup = 0..projection
             .steps

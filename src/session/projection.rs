@@ -11,7 +11,7 @@ use super::origin::Origin;
 use super::real_members::Stopped;
 use super::script::Script;
 use super::{ActionKind, SessionError};
-use crate::{keys, released};
+use crate::keys;
 
 /// Relates actions to the steps of their scenario.
 #[derive(Debug, Default)]
@@ -36,8 +36,8 @@ pub(super) fn project(
     flavor: Flavor,
 ) -> Result<(Scenario, Projection), SessionError> {
     let is_other = flavor != origin.head.flavor;
-    let (head, proposals) = origin.head_for(flavor, script.design);
-    let mut builder = ScenarioBuilder::new(head, proposals);
+    let head = origin.head_for(flavor, script.design);
+    let mut builder = ScenarioBuilder::new(head);
     if is_other && !origin.head.setup.volume.is_empty() {
         let step = ClusterStep::add_groups(origin.start.cluster().all_groups());
         builder.push(0, &WrittenStep::from(step).into_json())?;
@@ -76,7 +76,7 @@ pub(super) fn project(
 /// Why a step is invalid. The user has not written the step, so the reason names neither its
 /// command nor the field `flavor`.
 fn reason(error: ScenarioError, flavor: Flavor) -> Message {
-    if released::needs_other_system(&error) {
+    if needs_other_system(&error) {
         Message::new(keys::SESSION_OTHER_SYSTEM)
             .with("system", flavor.name())
             .with("other", flavor.other().name())
@@ -89,4 +89,14 @@ impl Projection {
     pub(super) fn steps_of(&self, action: usize) -> Range<usize> {
         self.steps.get(action).cloned().unwrap_or_default()
     }
+}
+
+/// Whether a step is invalid because only the other system has it.
+#[expect(
+    clippy::disallowed_fields,
+    reason = "the id of the key is the code of the error"
+)]
+fn needs_other_system(error: &ScenarioError) -> bool {
+    let mut problems = error.problems.iter();
+    problems.any(|problem| problem.message.key == keys::SCENARIO_FLAVOR_ONLY)
 }

@@ -25,7 +25,7 @@ use super::job::Destination;
 use super::script::EditHistory;
 use super::variation::{varied, varied_starts};
 use super::{Action, Change, Job, Session, SessionError};
-use crate::{keys, released};
+use crate::keys;
 
 /// How much later the actions start. The delays cover the heartbeat intervals of both protocols.
 const DELAYS_MS: [Millis; 5] = [0, 1_100, 2_200, 3_300, 4_400];
@@ -63,35 +63,8 @@ impl Trial {
     }
 }
 
-/// The result of [`Session::rank`].
-#[derive(Clone, Debug, PartialEq)]
-pub struct Ranking {
-    /// The best variation, and up to which time to take over a partition it is the best.
-    pub headline: Message,
-    /// The range of each variation, and what the comparison leaves out.
-    pub details: Vec<Message>,
-    /// The least, the median and the greatest unconsumed time of each variation, summed over the
-    /// partitions. `None` if a partition is left without a consumer.
-    pub unconsumed_ms: Vec<Option<[Millis; 3]>>,
-}
-
 impl Session {
     /// Runs the actions to their end under each variation, with one group's consumers. `finish` completes a job.
-    ///
-    /// # Errors
-    /// The first error of `finish`.
-    pub async fn rank<E>(
-        &self,
-        group: &str,
-        variations: &[Variation],
-        finish: impl AsyncFnMut(Result<Job, SessionError>) -> Result<Self, E>,
-    ) -> Result<Ranking, E> {
-        let trials = self.trials(group, variations, finish).await?;
-        Ok(released::ranking(trials))
-    }
-
-    /// Like [`Self::rank`], as an answer.
-    #[doc(hidden)]
     pub async fn ranking_answer<E>(
         &self,
         group: &str,
@@ -102,7 +75,6 @@ impl Session {
     }
 
     /// The session in which a group's consumers need `ms` to take over a partition.
-    #[doc(hidden)]
     pub fn with_takeover(&self, group: &str, ms: u32) -> Result<Job, SessionError> {
         let vary = |step: &Json| match text_of(step, "group") {
             Some(own) if own == group => Trial::Takeover(ms).applied(step.clone()),
@@ -198,7 +170,6 @@ impl Session {
     }
 
     /// The least and the greatest time that any of the group's consumers takes to take over a partition.
-    #[doc(hidden)]
     pub fn takeover_ms(&self, group: &str) -> RangeInclusive<u32> {
         let times = self.starts(group).map(|step| number_of(step, "assignMs"));
         times.clone().min().unwrap_or_default()..=times.max().unwrap_or_default()

@@ -76,14 +76,12 @@ impl Session {
     }
 
     /// The actions of the rolling restart that an action is part of.
-    #[doc(hidden)]
     #[must_use]
     pub fn rolling_restart_of(&self, action: usize) -> Option<Range<usize>> {
         self.script.rolling_restart_of(action)
     }
 
     /// The actions of the rolling restart that has just ended at the position.
-    #[doc(hidden)]
     #[must_use]
     pub fn ended_restart(&self) -> Option<Range<usize>> {
         let actions = self.rolling_restart_of(self.actions_started().checked_sub(1)?)?;
@@ -91,7 +89,6 @@ impl Session {
     }
 
     /// The cost of the rolling restart that has just ended at the position.
-    #[doc(hidden)]
     #[must_use]
     pub fn restart_cost(&self, flavor: Flavor) -> Option<RestartCost> {
         let (run, actions) = (self.run(flavor)?, self.ended_restart()?);
@@ -137,7 +134,6 @@ pub(super) fn is_rolling_restart(actions: &[Arc<Action>]) -> bool {
 }
 
 /// The broker that two actions shut down and start again.
-#[doc(hidden)]
 #[must_use]
 pub fn restarted_broker(actions: &[Arc<Action>]) -> Option<&str> {
     let [stop, start] = actions else {

@@ -69,7 +69,7 @@ impl Run {
         let (scenario, projection) = project(origin, script, flavor)?;
         let mut playback = match earlier {
             Some(earlier) => earlier.playback.branch(scenario)?,
-            None if scenario.starts_like(&origin.head, origin.proposals) => {
+            None if scenario.head == origin.head => {
                 Playback::start_from(scenario, origin.start.clone())
             }
             None => Playback::start(scenario)?,
@@ -168,7 +168,6 @@ impl Run {
     }
 
     /// A broker's [name](Flavor::broker_name), ready for display.
-    #[doc(hidden)]
     #[must_use]
     pub fn broker_name(&self, id: &str) -> String {
         shown(&self.flavor().broker_name(id))
@@ -282,7 +281,6 @@ impl Run {
     }
 
     /// Where each group is during the whole run. The pointer stays the same while only the position moves.
-    #[doc(hidden)]
     #[must_use]
     pub fn placement(&self) -> &Arc<Placement> {
         self.placement.get_or_init(|| Arc::new(Placement::of(self)))

@@ -101,7 +101,6 @@ pub struct SceneGroup {
 
 impl Scene {
     /// The group that is followed until something happens: the first of the broker with the most.
-    #[doc(hidden)]
     #[must_use]
     pub fn usual_group(&self) -> Option<&SceneGroup> {
         let busiest = self.brokers.iter().max_by_key(|broker| broker.groups.len());
@@ -109,7 +108,6 @@ impl Scene {
     }
 
     /// The index of the running broker that coordinates the most groups, if one has any.
-    #[doc(hidden)]
     #[must_use]
     pub fn busiest_broker(&self) -> Option<usize> {
         let brokers = self.brokers.iter().enumerate();
@@ -120,14 +118,12 @@ impl Scene {
     }
 
     /// Whether a broker has an id as kaas gives them.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_kaas_ids(&self) -> bool {
         (self.brokers.iter()).any(|broker| broker_prefix(&broker.id) == "kaas-")
     }
 
     /// `events` are those since `before`. Only the groups that `existing` returns can have moved.
-    #[doc(hidden)]
     pub fn new(
         now: &System,
         before: &System,
@@ -156,7 +152,6 @@ impl Scene {
     }
 
     /// The placement that an assignment gives, if every broker is as it is listed.
-    #[doc(hidden)]
     pub fn of_assignment(view: &View, ids: &BTreeSet<Arc<str>>) -> Self {
         let assignment = view.assignment();
         let brokers = (0..).zip(view.brokers().ids()).map(|(slot, id)| {
@@ -403,7 +398,6 @@ impl Scene {
 
 impl SceneBroker {
     /// A broker without groups.
-    #[doc(hidden)]
     #[must_use]
     pub const fn new(id: Arc<str>, is_up: bool, is_draining: bool) -> Self {
         Self {
@@ -474,7 +468,6 @@ pub fn broker_order(id: &Arc<str>) -> (Option<u64>, Arc<str>) {
 }
 
 /// What precedes the number in a broker id.
-#[doc(hidden)]
 #[must_use]
 pub fn broker_prefix(id: &str) -> &str {
     id.trim_end_matches(|c: char| c.is_ascii_digit())
@@ -497,7 +490,7 @@ pub(super) fn is_manual_write(event: &Event) -> bool {
 /// that hashes over the alive brokers only, or that selects a fallback for each group.
 fn fallback(view: &View, slot: u32) -> Option<Arc<str>> {
     let brokers = view.brokers();
-    let is_by_id = view.design().proposals.fallback == Fallback::ById;
+    let is_by_id = view.design().fallback == Fallback::ById;
     if brokers.is_alive(slot) || brokers.slots() != brokers.len() || is_by_id {
         return None;
     }

@@ -181,7 +181,6 @@ impl Script {
 
 impl Change {
     /// Whether it adds the steps of a rolling restart.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_rolling_restart(&self) -> bool {
         is_rolling_restart(self.actions())

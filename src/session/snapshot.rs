@@ -137,7 +137,6 @@ impl VolumeSnapshot {
             &self.extras,
             &changes,
             &options,
-            Default::default(),
             &mut ignore,
             None,
         );

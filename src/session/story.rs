@@ -44,7 +44,6 @@ pub struct StoryLine {
 
 impl Session {
     /// What has happened, and what Play shows next.
-    #[doc(hidden)]
     #[must_use]
     pub fn story(&self) -> Story {
         let mut entries = Vec::from_iter(
@@ -73,7 +72,6 @@ impl Session {
     }
 
     /// The number of actions up to the end of the current action or rolling restart.
-    #[doc(hidden)]
     #[must_use]
     pub fn actions_answered(&self) -> usize {
         let last = self.actions_started().checked_sub(1);
@@ -81,7 +79,6 @@ impl Session {
     }
 
     /// The session once the current action or rolling restart has had its effect.
-    #[doc(hidden)]
     #[must_use]
     pub fn answered(&self) -> Self {
         let mut answered = self.clone();
@@ -96,7 +93,6 @@ impl Session {
 
     /// The indexes in `actions`, except for the actions that only populate the cluster or that
     /// record a real client's request.
-    #[doc(hidden)]
     pub fn listed_actions(&self, actions: Range<usize>) -> impl Iterator<Item = usize> {
         let all = self
             .actions()

@@ -40,7 +40,6 @@ impl Session {
     }
 
     /// Like [`Self::of_tables`], with the brokers that the other topics of the copy show.
-    #[doc(hidden)]
     pub fn of_copied_tables(tables: &Tables, extras: &Extras) -> Result<Job, SessionError> {
         let replicas = Replicas::of(tables, extras);
         let mut consumers = Consumers::default();

@@ -45,14 +45,12 @@ impl Session {
     }
 
     /// Whether an edit is playing by itself, which leaves no time for captions. Another edit completes it first.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_playing_edit(&self) -> bool {
         (self.playing).is_some_and(|playing| playing.purpose == Purpose::Edit)
     }
 
     /// While playing, the ms within which a figure must complete the present or else the next move or sweep.
-    #[doc(hidden)]
     #[must_use]
     pub fn motion_ms(&self) -> Option<u64> {
         let pacing = self.pacing(self.playing?.purpose);
@@ -165,14 +163,12 @@ impl Session {
     }
 
     /// The position, which can be compared with others of this session.
-    #[doc(hidden)]
     #[must_use]
     pub const fn position(&self) -> Position {
         self.position
     }
 
     /// The position of an action's first phase.
-    #[doc(hidden)]
     #[must_use]
     pub fn start_of(&self, action: usize) -> Position {
         let at = self.actions().get(action).map_or(0, |action| action.at);
@@ -182,7 +178,6 @@ impl Session {
 
     /// Pauses at a position. If an edit has made the position invalid, pauses at its virtual time
     /// instead.
-    #[doc(hidden)]
     pub fn seek_position(&mut self, position: Position) {
         let time = |stop: usize| self.timeline.stops.get(stop).map(|stop| stop.at);
         let times =
@@ -267,7 +262,6 @@ impl Session {
     }
 
     /// The last position, no later than `at`, at which at most `actions` actions have started.
-    #[doc(hidden)]
     #[must_use]
     pub fn position_at(&self, actions: usize, at: Millis) -> Position {
         let next = self

@@ -7,7 +7,8 @@ use orrery_model::assignor::Assignor;
 use orrery_model::base::json::Json;
 use orrery_model::base::time::Millis;
 use orrery_model::client::{GroupProtocol, Settings};
-use orrery_model::protocol::design::{Design, all_rules};
+use orrery_model::protocol::design::all_rules;
+use orrery_model::protocol::rules::Rules;
 use orrery_scenario::value::{text_of, with, without};
 use orrery_scenario::{Flavor, Variation};
 use serde_json::json;
@@ -81,7 +82,6 @@ impl Session {
     }
 
     /// Continues the session up to `end`, so that compared runs end together.
-    #[doc(hidden)]
     pub fn until(&self, end: Millis) -> Result<Job, SessionError> {
         let mut history = EditHistory::clone(&self.history);
         history.set_end(end.max(self.end()));
@@ -89,7 +89,6 @@ impl Session {
     }
 
     /// The group whose consumers are compared: the selected one, that of the last action, or the first that has any.
-    #[doc(hidden)]
     #[must_use]
     pub fn compared_group(&self, selected: Option<&Arc<str>>) -> Option<Arc<str>> {
         let last = self
@@ -128,7 +127,7 @@ pub(super) fn real_rules() -> Vec<Change> {
     let real = |id: &str| {
         Some(Change::Rule {
             rule: id.to_owned(),
-            variant: Design::default().get(id)?.to_owned(),
+            variant: Rules::default().get(id)?.to_owned(),
         })
     };
     all_rules().filter_map(|rule| real(rule.id)).collect()

@@ -4,11 +4,14 @@ use std::sync::Arc;
 
 use orrery_analysis::deployment::RebalanceProtocol;
 use orrery_model::base::json::Json;
-use orrery_model::base::messages::Message;
+use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::time::Millis;
+use orrery_scenario as scenario;
 use orrery_scenario::value::{array, to_serde, with, without};
-use orrery_scenario::walkthrough::{Answer, COMPARED_MAX, Comparison, FigureKind, STEPS_MAX, Step};
-use orrery_scenario::{self as scenario, Failure, ParseOptions, Scenario, StepParser};
+use orrery_scenario::walkthrough::{
+    Answer, COMPARED_MAX, Comparison, FigureKind, STEPS_MAX, Step, Text,
+};
+use orrery_scenario::{Failure, ParseOptions, Scenario, StepParser};
 use serde_json::{Map, Value};
 
 use super::action::is_start;
@@ -18,7 +21,7 @@ use super::origin::time_of;
 use super::script::EditHistory;
 use super::variation::{real_rules, varied, varied_starts};
 use super::{Action, ActionKind, Change, Job, Phase, Session, SessionError, Variation};
-use crate::{keys, released};
+use crate::{PhaseKind, keys};
 
 /// A history with more phases is presented with one step per action.
 const PHASE_STEPS_MAX: usize = 40;
@@ -47,7 +50,6 @@ impl Session {
     ///
     /// # Errors
     /// It adds so many copies of compared scenarios that the file could not be saved.
-    #[doc(hidden)]
     pub fn change_walkthrough(&mut self, steps: Vec<Step>) -> Result<(), SessionError> {
         let bytes = |steps: &[Step]| {
             let compared = steps.iter().flat_map(|step| &step.compare);
@@ -129,7 +131,6 @@ impl Session {
     }
 
     /// The comparison with kaas' own rules and timers.
-    #[doc(hidden)]
     #[must_use]
     pub fn comparison_with_kaas(&self) -> Comparison {
         let mut scenario = Map::new();
@@ -149,7 +150,6 @@ impl Session {
     ///
     /// # Errors
     /// One of the two exceeds a limit of the scenario format, or a copy on each slide would take much of a file.
-    #[doc(hidden)]
     pub fn comparison_with(&self, branch: &Self) -> Result<Comparison, SessionError> {
         let (original, other) = (to_serde(self.file()?), to_serde(branch.file()?));
         let fields = [&original, &other].into_iter().filter_map(Value::as_object);
@@ -181,7 +181,6 @@ impl Session {
     }
 
     /// The scenario up to an answer's expectation, which is its last step.
-    #[doc(hidden)]
     pub fn with_answer(&self, answer: &Answer) -> Result<Scenario, SessionError> {
         let mut fields = answer.expect.as_object().into_iter().flat_map(Map::keys);
         if !fields.any(|field| field.starts_with("expect")) {
@@ -259,7 +258,6 @@ impl Session {
 
     /// The indexes of the actions that get slides: the user's edits, and a scenario file's actions
     /// after its setup.
-    #[doc(hidden)]
     pub fn presented_actions(&self) -> impl Iterator<Item = usize> {
         let all = self.actions().iter().enumerate();
         all.skip(self.opening(&|action| !action.is_edit))
@@ -268,7 +266,6 @@ impl Session {
     }
 
     /// Like [`Session::step_here`], with the group that the last action names and the figure that shows it.
-    #[doc(hidden)]
     #[must_use]
     pub fn step_of_action(&self) -> Step {
         let group = self.affected_group();
@@ -338,7 +335,7 @@ impl Session {
             step.actions.filter(|_| step.at.is_some()),
         );
         // One instant can have several phases of a kind. The caption then tells which one is meant.
-        let is_named = |phase: &Phase| released::names_phase(self, step, phase);
+        let is_named = |phase: &Phase| names_phase(self, step, phase);
         let is_in_primary = |phase: &Phase| {
             phase
                 .flavor
@@ -388,4 +385,18 @@ fn merged(object: Json, fields: &Map<String, Value>) -> Json {
     fields.iter().fold(object, |object, (key, value)| {
         with(object, key, value.clone().into())
     })
+}
+
+/// Whether the caption of a step quotes a phase. A stored step has only the time and the kind of
+/// its phase, which several phases can share.
+fn names_phase(session: &Session, step: &Step, phase: &Phase) -> bool {
+    let quotes = |text: &Text, part: Option<Message>| {
+        part.is_some_and(|part| text.get(Locale::English).contains(&part.text()))
+    };
+    // The stored title of a write may lack the number of pins.
+    let title = match phase.kind {
+        PhaseKind::Write => phase.plain_title(),
+        _ => session.phase_title(phase),
+    };
+    quotes(&step.title, title) || quotes(&step.text, phase.explanation())
 }

@@ -6,9 +6,10 @@ use std::sync::Arc;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::cluster::Cluster;
-use orrery_model::protocol::design::Design;
+use orrery_model::protocol::rules::Rules;
+use orrery_scenario as scenario;
 use orrery_scenario::value::with;
-use orrery_scenario::{self as scenario, Action, ParseOptions, Scenario, StateQuery, rules_json};
+use orrery_scenario::{Action, ParseOptions, Scenario, StateQuery, rules_json};
 
 use crate::explore::{EVENT_MS, Report, Verdict};
 use crate::keys;
@@ -19,7 +20,7 @@ use crate::sequence::{Cell, Emphasis, Lane, LaneKind, Row, Run, Sequence};
 #[derive(Clone, Debug, PartialEq)]
 pub struct Searched {
     pub report: Report,
-    design: Design,
+    design: Rules,
     /// By guarantee. Only the search for lost offsets has them.
     orders: BTreeMap<&'static str, Order>,
 }
@@ -33,7 +34,7 @@ pub struct Counterexample {
 
 impl Searched {
     #[must_use]
-    pub fn of_offsets(search: &OffsetsSearch, design: Design) -> Self {
+    pub fn of_offsets(search: &OffsetsSearch, design: Rules) -> Self {
         Self {
             report: search.report(),
             design,
@@ -42,7 +43,7 @@ impl Searched {
     }
 
     #[must_use]
-    pub const fn of_ownership(report: Report, design: Design) -> Self {
+    pub const fn of_ownership(report: Report, design: Rules) -> Self {
         Self {
             report,
             design,
@@ -131,7 +132,7 @@ impl<'s> Trade<'s> {
     }
 
     #[must_use]
-    pub fn conclusion(&self, design: Design, depth: u32) -> Message {
+    pub fn conclusion(&self, design: Rules, depth: u32) -> Message {
         Message::new(if design.is_kaas() {
             keys::TRADE_OF_KAAS
         } else {
@@ -163,7 +164,7 @@ impl<'s> Trade<'s> {
 }
 
 /// Plays the counterexample's scenario under each design. `runs` says whether it breaks the guarantee.
-fn ownership(verdict: &Verdict, runs: &[(Design, bool)]) -> Option<Sequence> {
+fn ownership(verdict: &Verdict, runs: &[(Rules, bool)]) -> Option<Sequence> {
     let file = scenario::read_json(verdict.scenario.as_deref()?).ok()?;
     let under = |design| {
         scenario::checked(
@@ -191,7 +192,7 @@ fn ownership(verdict: &Verdict, runs: &[(Design, bool)]) -> Option<Sequence> {
         .iter()
         .find_map(|cluster| Some(cluster.group_ids().first()?.to_string()));
     let (group, brokers) = (asked.or(known)?, states.first()?.live());
-    let run = |&(design, is_broken): &(Design, bool)| {
+    let run = |&(design, is_broken): &(Rules, bool)| {
         let states = clusters(&under(design)?, verdict.steps.len())?;
         let lanes = |cluster: &Arc<Cluster>| {
             let own = brokers

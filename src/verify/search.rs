@@ -1,7 +1,7 @@
 //! Either search, in slices of similar length, as the page and the command run them.
 
 use orrery_model::base::messages::Message;
-use orrery_model::protocol::design::{Design, Proposals};
+use orrery_model::protocol::rules::Rules;
 use orrery_scenario::RunError;
 
 use crate::counterexample::Searched;
@@ -23,7 +23,7 @@ pub enum Subject {
 }
 
 pub struct Search {
-    design: Design,
+    design: Rules,
     explorer: Explorer,
 }
 
@@ -56,15 +56,11 @@ impl Subject {
 
     /// The design without the changes that this search cannot notice.
     #[must_use]
-    pub fn noticed(self, mut design: Design) -> Design {
+    pub fn noticed(self, mut design: Rules) -> Rules {
         // Every search starts with brokers that have loaded an assignment.
-        design.rules.bootstrap = Default::default();
+        design.bootstrap = Default::default();
         if self == Self::Ownership {
-            design.proposals = Proposals {
-                offsets_load: Default::default(),
-                commit_check: Default::default(),
-                ..design.proposals
-            };
+            (design.offsets_load, design.commit_check) = Default::default();
         }
         design
     }
@@ -75,7 +71,7 @@ impl Search {
     ///
     /// # Errors
     /// More brokers or groups than can be explored.
-    pub fn new(subject: Subject, design: Design, bounds: Bounds) -> Result<Self, RunError> {
+    pub fn new(subject: Subject, design: Rules, bounds: Bounds) -> Result<Self, RunError> {
         let explorer = match subject {
             Subject::Offsets => {
                 Explorer::Offsets(Box::new(OffsetsSearch::new(design, bounds.depth)?))

@@ -1,7 +1,7 @@
 //! An order of events as a figure shows it: a lane for each party, and a row for each event.
 
 use orrery_model::base::messages::Message;
-use orrery_model::protocol::design::Design;
+use orrery_model::protocol::rules::Rules;
 use orrery_scenario::variant_name;
 
 use crate::keys;
@@ -35,7 +35,7 @@ pub enum LaneKind {
 /// The events under one design.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Run {
-    pub design: Design,
+    pub design: Rules,
     /// One for each sentence.
     pub rows: Vec<Row>,
     pub result: Message,
@@ -84,7 +84,7 @@ pub struct Arrow {
 
 /// The name of a design above its column: kaas, its only change, or "Your design".
 #[must_use]
-pub fn design_name(design: Design) -> Message {
+pub fn design_name(design: Rules) -> Message {
     match Vec::from_iter(design.changes()).as_slice() {
         [] => keys::SEQUENCE_KAAS.into(),
         [(rule, variant)] => variant_name(rule, variant),
@@ -94,7 +94,7 @@ pub fn design_name(design: Design) -> Message {
 
 /// The same for the design that the user has chosen, which says so.
 #[must_use]
-pub fn chosen_name(design: Design) -> Message {
+pub fn chosen_name(design: Rules) -> Message {
     match design.changes().count() {
         1 => Message::new(keys::SITUATION_CHOSEN).with("name", vec![design_name(design)]),
         _ => design_name(design),

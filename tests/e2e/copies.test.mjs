@@ -85,7 +85,7 @@ test("a copy is added to an open one, and its loss is accepted, reopened and cop
   await page.getByText("Copied to the clipboard").waitFor();
   assert.match(
     await clipboard(page),
-    /^## Failed: .*Stop the rollout.*restore\.sh.*\| billing \| orders-2 \| 3 \| none/s,
+    /^## Stop the rollout\. Failed: .*restore\.sh.*\| billing \| orders-2 \| 3 \| none/s,
   );
   await page.getByRole("button", { name: "and the ignore list" }).click();
   await button(page, "Ignore list").click();

@@ -66,7 +66,10 @@ test("findings are searched, grouped, stepped through and exported", async (t) =
   const essentials = ({ code, file, path, line, message, advice }) => ({ code, file, path, line, message, advice });
   assert.deepEqual(JSON.parse(await save("JSON")).map(essentials), REPORT.findings.map(essentials));
   assert.equal((await save("CSV")).split("\r\n").length, REPORT.findings.length + 2);
-  const headings = (await save("Markdown")).match(/^##? .*/gm);
+  const sections = (await save("Markdown")).match(/^##? .*/gm);
+  const headings = sections.filter(
+    (heading) => !/^## (Act now|Act soon|Check further|Review|Keep in mind)$/.test(heading),
+  );
   const repairs = ["## Give the groups a coordinator", "## Either move the groups to running brokers"];
   assert.deepEqual(headings.slice(1, 3), repairs);
   await button(page, "Steps for the other problems").click();
@@ -131,10 +134,10 @@ test("modification times, a snapshot time and a slot count give the command line
   const page = await openPage(t);
   async function assertVerdict(...flags) {
     const { verdict, answer } = JSON.parse(cli([0, 1], "analyze", folder, "--format", "json", ...flags));
-    assert.match(verdict.summary.join(" "), /State as of/);
+    const state = answer.limits.find((limit) => /State as of/.test(limit));
     await heading(page, answer.conclusion).waitFor();
     if (!(await page.locator(".answer-notes").count())) await button(page, "Details").click();
-    await page.getByText(verdict.summary.at(-1)).waitFor();
+    await page.getByText(state).waitFor();
     return verdict.headline;
   }
   await drop(page, folder);

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { basename, join } from "node:path";
 import { test } from "node:test";
 
+import { stepText } from "../node/support/printed.mjs";
 import { tests } from "../node/support/project.mjs";
 import { answerLines } from "./support/answers.mjs";
 import { cli, drop } from "./support/documents.mjs";
@@ -44,7 +45,7 @@ test("beside a log, `diagnose` gives a volume the harms and the steps of `analyz
   const answer = (...args) => JSON.parse(cli([0, 1, 2], ...args, "--format=json")).answer;
   const told = ({ harms, steps }) => [
     ...harms.map(({ label, facts }) => `${label} ${facts}`),
-    ...steps.map(({ text, command }) => `${text} ${command}`),
+    ...steps.map((step) => `${stepText(step)} ${step.command}`),
   ];
   for (const { paths } of [MESSY, ROLLOUT]) {
     const [alone, beside] = [answer("analyze", ...paths), answer("diagnose", ...LOG.paths, ...paths)].map(told);

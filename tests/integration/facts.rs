@@ -9,10 +9,10 @@ use regex::Regex;
 const CRATES: [&str; 3] = ["analysis", "diagnose", "session"];
 
 /// The lines of the product below these paths of `src` that match, each with its file.
-/// Comments, tests and the conversions of released types are left out.
+/// Comments and tests are left out.
 fn matches(roots: &[&str], pattern: &str) -> Vec<(String, String)> {
     let (src, pattern) = (tests().join("../src"), Regex::new(pattern).unwrap());
-    let skipped = Regex::new(r"/(tests|examples|released)\b").unwrap();
+    let skipped = Regex::new(r"/(tests|examples)\b").unwrap();
     let unit_tests = Regex::new(r"(?ms)^#\[cfg\(test\)\]\nmod \w+ \{.*?^\}").unwrap();
     let mut found = Vec::new();
     for root in roots {
@@ -47,7 +47,7 @@ fn files(pattern: &str) -> Vec<String> {
 }
 
 #[test]
-fn only_serialization_and_redaction_read_a_key_or_an_argument() {
+fn only_codes_and_redaction_read_a_key_or_an_argument() {
     let denying = CRATES.map(|name| format!("{name}/lib.rs"));
     assert_eq!(files(r"deny\(clippy::disallowed_fields"), denying);
     let mut exempt = files("clippy::disallowed_fields");
@@ -55,10 +55,14 @@ fn only_serialization_and_redaction_read_a_key_or_an_argument() {
     assert_eq!(
         exempt,
         [
+            "analysis/detectors/kaas/offsets.rs",
+            "analysis/evidence/changes/causes.rs",
             "analysis/explain/lookup.rs",
+            "analysis/problem/advice.rs",
             "analysis/redact/explained.rs",
             "analysis/redact/text.rs",
-            "diagnose/report.rs"
+            "diagnose/remarks.rs",
+            "session/projection.rs"
         ]
     );
 }
@@ -66,21 +70,22 @@ fn only_serialization_and_redaction_read_a_key_or_an_argument() {
 #[test]
 fn a_message_is_formatted_only_for_output() {
     let expected = [
-        "analysis/answer/markdown.rs",
+        "analysis/answer/blocks.rs",
+        "analysis/answer/layout.rs",
         "analysis/arguments/error.rs",
         "analysis/deployment/script.rs",
         "analysis/explain/lookup.rs",
-        "analysis/problem/mod.rs",
-        "diagnose/answer/markdown.rs",
+        "analysis/problem/advice.rs",
+        "analysis/problem/finding.rs",
+        "diagnose/answer/blocks.rs",
         "diagnose/incident/expectation.rs",
-        "diagnose/report.rs",
         "session/error.rs",
-        "session/review/markdown.rs",
+        "session/review/blocks.rs",
+        "session/walkthrough.rs",
     ];
-    assert_eq!(
-        files(r"\.text\(\)|\.text_in\(|Message::text|\.format\(Locale"),
-        expected
-    );
+    let mut formatting = files(r"\.text\(\)|\.text_in\(|Message::text|\.format\(Locale");
+    formatting.dedup();
+    assert_eq!(formatting, expected);
 }
 
 #[test]
@@ -95,7 +100,10 @@ fn nothing_is_compared_with_a_key() {
     ] {
         assert!(Regex::new(pattern).unwrap().is_match(fault), "{fault}");
     }
-    assert_eq!(matches(&[&CRATES[..], &["figure"]].concat(), pattern), []);
+    // The key of a scenario's error is its public code.
+    let found = matches(&[&CRATES[..], &["figure"]].concat(), pattern);
+    let found = Vec::from_iter(found.iter().map(|(file, _)| file));
+    assert_eq!(found, ["session/projection.rs"]);
 }
 
 #[test]

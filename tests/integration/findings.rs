@@ -4,10 +4,10 @@
 
 use std::collections::BTreeSet;
 
-use orrery::analysis::answer::{System, Target, sections, then};
-use orrery::analysis::registry;
-use orrery::base::messages::{Catalogue, Key, Locale};
-use orrery::volume::{Severity, command_legend};
+use orrery_analysis::answer::{System, Target, sections, then};
+use orrery_analysis::registry;
+use orrery_analysis::volume::Severity;
+use orrery_model::base::messages::{Catalogue, Key, Locale};
 use orrery_testing::generated_page;
 
 use crate::messages::variables_by_id;
@@ -28,7 +28,7 @@ fn the_findings_reference_is_up_to_date() {
         `kaas-orrery analyze --explain CODE`. In JSON, each name is a finding's `code`.\n\
         Names are stable across releases. Words in braces are placeholders for values from\n\
         the volume.\n\n\
-        LEGEND\nA copy can be out of date, so check each step before you run its command. The commands need bash or zsh, and use the current kubectl namespace.\n\
+        In commands, RELEASE is the Helm release, BOOTSTRAP a broker's host:port, and STATE is /data/__cluster (/cluster with storage.controlPlane.enabled).\nA copy can be out of date, so check each step before you run its command. The commands need bash or zsh, and use the current kubectl namespace.\n\
         For an archive of `kaas-orrery copy`, `analyze` prints them with the real names.\n\
         With `fullnameOverride`, write that name for `${RELEASE:?}-kaas`. Creating or deleting a topic can move a few partition leaders.\n\n\
         | Code | Severity |",
@@ -46,7 +46,7 @@ fn the_findings_reference_is_up_to_date() {
         "检查结果\n\n\
         本页列出 `kaas-orrery analyze` 分析卷时可能报告的问题。运行 `kaas-orrery analyze --explain CODE --lang zh` 可查看其中一节。\n\
         在 JSON 中，每个名称就是检查结果的 `code`。名称在各版本间保持不变。花括号中的词是占位符，实际值来自卷。\n\n\
-        LEGEND\n快照可能已过时，请先核对每个步骤再运行其命令。这些命令需要 bash 或 zsh，并使用 kubectl 当前的命名空间。\n\
+        命令中的 RELEASE 是 Helm release 名称，BOOTSTRAP 是 broker 的 host:port，STATE 是 /data/__cluster（启用 storage.controlPlane.enabled 时为 /cluster）。\n快照可能已过时，请先核对每个步骤再运行其命令。这些命令需要 bash 或 zsh，并使用 kubectl 当前的命名空间。\n\
         对于 `kaas-orrery copy` 生成的归档，`analyze` 输出的命令带有真实名称。\n\
         设置了 `fullnameOverride` 时，用该名称代替 `${RELEASE:?}-kaas`。创建或删除主题可能迁移少量分区的 leader。\n\n\
         | 代码 | 严重程度 |",
@@ -68,8 +68,6 @@ fn reference(
     [impact, action]: [&str; 2],
 ) -> String {
     let template = |key: Key| key.format(locale, &[]).replace("{$", "{");
-    let introduction =
-        introduction.replace("LEGEND", &command_legend().text_in(locale).replace('$', ""));
 
     let mut table = format!("# {introduction}\n|---|---|\n");
     let mut entries = String::new();
@@ -96,7 +94,7 @@ fn reference(
                 for text in step.condition.iter().chain(&step.warnings) {
                     entries += &format!("\n{}\n", text.text_in(locale));
                 }
-                let marker = number.map(|number| format!("{}. ", step.marker(number)));
+                let marker = number.map(|number| format!("{number}. "));
                 let marker = marker.unwrap_or_default();
                 let text = step.notes.iter().cloned().fold(step.action.clone(), then);
                 entries += &format!("\n{marker}{}\n", text.text_in(locale));

@@ -1,8 +1,8 @@
 //! The lessons that diagnoses link.
 
-use orrery::diagnose::incident::Cause;
-use orrery::diagnose::{Inputs, Options};
-use orrery::scenario::Flavor;
+use orrery_diagnose::incident::Cause;
+use orrery_diagnose::{Inputs, Options};
+use orrery_scenario::Flavor;
 
 #[test]
 fn a_cause_links_an_existing_lesson_unless_none_fits() {
@@ -14,11 +14,7 @@ fn a_cause_links_an_existing_lesson_unless_none_fits() {
         for cause in Cause::ALL {
             (found.diagnosis.cause, found.diagnosis.facts.flavor) = (*cause, Some(flavor));
             match found.lesson() {
-                Some(name) => assert!(
-                    orrery::content::lessons()
-                        .iter()
-                        .any(|one| one.name == name)
-                ),
+                Some(name) => assert!(orrery_content::lessons().iter().any(|one| one.name == name)),
                 None => unlinked.push(cause.id()),
             }
         }

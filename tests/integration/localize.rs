@@ -2,19 +2,17 @@
 
 use std::num::NonZeroU32;
 
-use orrery::analysis::deployment::{self, Deployment};
-use orrery::analysis::tables;
-use orrery::base::messages::{Locale, Localize};
-use orrery::input::tables::Tables;
-use orrery::plan::{
+use orrery_analysis::plan::{
     AllKeyword, BrokerSelection, Change, PlanOptions, PlanStart, ShutdownMode, rollout,
 };
-use orrery::protocol::rules::{Divisor, Rules};
-use orrery::verify::explore::{Bounds, Explorer};
-use orrery::volume::diff::diff;
-use orrery::volume::report::{analyze, view_of};
-use orrery::volume::{File, Volume};
+use orrery_analysis::tables;
+use orrery_analysis::volume::report::{analyze, view_of};
+use orrery_analysis::volume::{File, Volume};
+use orrery_input::tables::Tables;
+use orrery_model::base::messages::{Locale, Localize};
+use orrery_model::protocol::rules::{Divisor, Rules};
 use orrery_testing::{read, tests};
+use orrery_verify::explore::{Bounds, Explorer};
 use serde::Serialize;
 use serde_json::Value;
 
@@ -24,7 +22,7 @@ use crate::samples::volume;
 fn results_for_a_volume() {
     let (healthy, rules) = (volume("healthy"), Rules::default());
     check(analyze(&volume("messy")));
-    check(orrery::explain::explain(
+    check(orrery_analysis::explain::explain(
         &view_of(&healthy).unwrap(),
         "search",
         &rules,
@@ -36,8 +34,8 @@ fn results_for_a_volume() {
             .map(|assignment| assignment.to_text()),
         ..File::default()
     }]);
-    let diff = diff(&healthy, &lone_assignment);
-    check(diff.moved);
+    let diff = orrery_analysis::volume::diff::LazyDiff::of(&healthy, &lone_assignment);
+    check(diff.moves(0..usize::MAX));
     check(diff.gaps);
 
     let start = PlanStart::of_volume(&healthy).unwrap();
@@ -67,13 +65,7 @@ fn results_for_admin_tables() {
 }
 
 #[test]
-fn results_of_simulations() {
-    let deployment = Deployment {
-        consumers: 2,
-        ..Deployment::default()
-    };
-    check(deployment::compare(&deployment).unwrap());
-
+fn results_of_a_search() {
     let bounds = Bounds {
         brokers: 3,
         groups: 1,

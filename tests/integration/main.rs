@@ -21,6 +21,7 @@ mod corpus;
 mod facts;
 mod findings;
 mod lessons;
+mod library;
 mod localize;
 mod messages;
 mod seeds;

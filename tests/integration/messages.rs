@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use fluent_syntax::ast::{Entry, Expression, InlineExpression, Pattern, PatternElement};
-use orrery::base::messages::{Arg, Catalogue, Locale, Segment, Translations};
-use orrery::base::messages::{Key, Message};
-use orrery::kaas::rules;
 use orrery_codegen as codegen;
+use orrery_model::base::messages::{Arg, Catalogue, Locale, Segment, Translations};
+use orrery_model::base::messages::{Key, Message};
+use orrery_model::kaas::rules;
 use orrery_testing::{read, stem, tests};
 
 #[test]
@@ -102,7 +102,8 @@ fn every_message_of_every_crate_is_found_by_its_id() {
     for catalogue in catalogues {
         for id in variables_by_id("en", &format!("{catalogue:?}").to_lowercase()).keys() {
             for locale in [Locale::English, Locale::Chinese] {
-                let text = orrery::messages::format(catalogue, id, locale, &[]);
+                let of_lab = || orrery_lab::keys::translations(catalogue)?.format(id, locale, &[]);
+                let text = orrery::messages::format(catalogue, id, locale, &[]).or_else(of_lab);
                 assert!(text.is_some(), "src/messages.rs does not find {id}");
             }
         }

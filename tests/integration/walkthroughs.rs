@@ -2,14 +2,15 @@
 
 use std::sync::LazyLock;
 
-use orrery::base::messages::Locale;
-use orrery::content::BuiltIn;
-use orrery::content::Chapter;
-use orrery::input::log::is_diagnosable;
-use orrery::scenario::walkthrough::{FigureKind, Step, Text};
-use orrery::scenario::{self, Outcome};
-use orrery::session::{Edit, Session};
-use orrery::walkthrough::{ShownStep, export, show_all};
+use orrery_content::BuiltIn;
+use orrery_content::Chapter;
+use orrery_figure::walkthrough::{ShownStep, export, show_all};
+use orrery_input::log::is_diagnosable;
+use orrery_model::base::messages::Locale;
+use orrery_scenario as scenario;
+use orrery_scenario::Outcome;
+use orrery_scenario::walkthrough::{FigureKind, Step, Text};
+use orrery_session::{Edit, Session};
 use orrery_testing::golden;
 use regex::Regex;
 use serde_json::{Value, json};
@@ -337,7 +338,7 @@ fn a_lesson_has_a_prediction_a_setting_and_real_lines() {
         if Chapter::on_call()
             .lessons
             .iter()
-            .any(|(_, own)| own.name == lesson.name)
+            .any(|own| own.name == lesson.name)
         {
             assert!(shown.last().unwrap().answer().is_some(), "{}", lesson.name);
         } else {

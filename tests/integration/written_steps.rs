@@ -3,18 +3,19 @@
 
 use std::sync::Arc;
 
-use orrery::analysis::deployment::{Deployment, compare};
-use orrery::assignor::{Assignor, Partition};
-use orrery::base::json::{self, Json};
-use orrery::client::{
+use orrery_analysis::deployment::{Deployment, compare};
+use orrery_diagnose::incident::{Cause, Detail, Facts, Protocol, replay};
+use orrery_input::tables::Tables;
+use orrery_lab::{Lab, Source};
+use orrery_model::assignor::{Assignor, Partition};
+use orrery_model::base::json::{self, Json};
+use orrery_model::client::{
     Command, Direction, Fault, GroupProtocol, NetworkFault, Pause, Settings, TrafficFilter,
 };
-use orrery::diagnose::incident::{Cause, Detail, Facts, Protocol, replay};
-use orrery::input::tables::Tables;
-use orrery::lab::{Lab, Source};
-use orrery::scenario::{self, Flavor};
-use orrery::session::{Edit, NewGroups, Session, Systems};
-use orrery::view::compose::{Composer, Draft, Script};
+use orrery_scenario as scenario;
+use orrery_scenario::Flavor;
+use orrery_session::view::compose::{Composer, Draft, Script};
+use orrery_session::{Edit, NewGroups, Session, Systems};
 use orrery_testing::{golden, read, tests};
 use serde_json::json;
 use sha2::{Digest, Sha256};

@@ -47,14 +47,21 @@ for (const [line, call] of Object.entries(CALLS)) {
       const text = squeezed(run([0, 1], "--all"));
       const headline = [answer.urgency, answer.conclusion].filter(Boolean).join(lang === "zh" ? "。" : ". ");
       assert.ok(text.startsWith(squeezed(headline)), headline);
-      const rows = answer.costs.rows.filter(({ isShown }) => isShown);
-      const costs = rows.map(({ label, values }) => label + values.map((value) => value.text).join(""));
-      const steps = answer.steps.flatMap(({ warning, marker, action, note, command, text }) => {
-        assert.equal(squeezed(text), squeezed([warning, action, note].join("")));
+      // The table leaves out what the conclusion states, so only its caption tells that there is one.
+      const costs = answer.costs.rows.map(({ label, values }) =>
+        squeezed(label + values.map((value) => value.text).join("")),
+      );
+      if (answer.costs.caption)
+        assert.ok(
+          costs.some((row) => text.includes(row)),
+          costs.join(),
+        );
+      const steps = answer.steps.flatMap(({ warning, number, action, note, command }) => [
         // A long list of groups stands between the two.
-        return [[warning, marker && `${marker}.`, action].join(""), [note, command].join("")];
-      });
-      for (const part of [answer.reason ?? "", ...costs, ...steps, ...answer.limits])
+        [warning, number && `${number}.`, action].join(""),
+        [note, command].join(""),
+      ]);
+      for (const part of [answer.reason ?? "", ...steps, ...answer.limits])
         assert.ok(text.includes(squeezed(part)), part);
       others.push(JSON.parse(output, (name, value) => (name === "answer" ? undefined : value)));
     }

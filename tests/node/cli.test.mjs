@@ -189,11 +189,11 @@ const CASES = {
   ],
   learn: [
     ["learn"],
-    ["learn", "3"],
-    ["learn", "3", "--answer", "3"],
+    ["learn", "modulus-over-alive-brokers"],
+    ["learn", "modulus-over-alive-brokers", "--answer", "3"],
     ["learn", "five-minute-rebalance", "--answer", "1", "--lang", "zh"],
     ["learn", "99"],
-    ["learn", "3", "--answer", "4"],
+    ["learn", "modulus-over-alive-brokers", "--answer", "4"],
     ["learn", "--answer", "1"],
   ],
   claims: [

@@ -48,9 +48,9 @@ test("the command shows repeated records, and its assumptions only with --all", 
 });
 
 test("listener time reverses the ranking, and the result has a range", () => {
-  assert.match(compareDeployment().headline, / s under eager\./);
+  assert.match(compareDeployment().answer.conclusion, / s under eager$/);
   const result = compareDeployment({ assignMs: 500, revokeMs: 10 });
-  assert.match(result.headline, / s under KIP-848\./);
+  assert.match(result.answer.conclusion, / s under KIP-848$/);
   for (const { minUnconsumedMs, unconsumedMs, maxUnconsumedMs } of result.outcomes)
     assert.ok(minUnconsumedMs < unconsumedMs && unconsumedMs < maxUnconsumedMs);
   const { stdout } = cli(0, ["deploy", "--assign-ms=500", "--revoke-ms=10", "--format=json"]);

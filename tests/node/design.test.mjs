@@ -5,6 +5,7 @@ import { test } from "node:test";
 
 import { Cluster, compareDesign, explain, explore, plan, readVolume, runScenario } from "kaas-orrery";
 
+import { stepText } from "./support/printed.mjs";
 import { cli, golden, json, tests } from "./support/project.mjs";
 import { sampleArchive } from "./support/samples.mjs";
 
@@ -143,7 +144,7 @@ for (const flags of [
 test("a plan whose rules are those of kaas keeps its steps", async () => {
   const snapshot = await readVolume(SNAPSHOT);
   const steps = (offsetsLoad) => plan(snapshot, { restart: "all" }, { rules: { offsetsLoad } }).answer.steps;
-  assert.match(steps("on-join")[0].text, /^Stop the consumers/);
+  assert.match(stepText(steps("on-join")[0]), /^Stop the consumers/);
   assert.deepEqual(steps("always"), []);
 });
 

@@ -21,7 +21,7 @@ test("diagnose takes text, bytes and named files, and its scenarios run", () => 
     time: "2026-03-09 09:19:06.317",
     text: text("01").match(/\[Consumer [^\]]*\] consumer poll timeout has expired.*/)[0],
   });
-  assert.match(report.diagnoses[0].advice, /max\.poll\.interval\.ms/);
+  assert.match(JSON.stringify(report.diagnoses[0].answer.steps), /max\.poll\.interval\.ms/);
   for (const { scenario } of report.diagnoses) assert.equal(runScenario(scenario).ok, true);
 });
 

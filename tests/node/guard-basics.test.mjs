@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 
 import { diffOf, guard, offsetsToRestore } from "./support/guard.mjs";
+import { stepText } from "./support/printed.mjs";
 
 test("a harmless step runs once without a shell, and passes although a copy fails", () => {
   const run = guard(["--", "sh", "-c", 'touch down; echo "$1" | tee -a ran', "sh", "$HOME; --all"]);
@@ -21,7 +22,7 @@ test("a lost offset stops it as it stops diff, and it writes the restore", () =>
   const run = guard(["--", "touch", "lost"]);
   const { answer, lostOffsets } = run.result;
   assert.deepEqual([run.status, lostOffsets.length], [1, 1]);
-  assert.match(answer.steps.findLast(({ number }) => number).text, /next step of the rollout/);
+  assert.match(stepText(answer.steps.findLast(({ number }) => number)), /next step of the rollout/);
   assert.deepEqual(diffOf(run), [1, answer.conclusion]);
   assert.equal(offsetsToRestore(run), "orders,0,1050\norders,1,1050\n");
 });

@@ -8,6 +8,7 @@ import { json, text } from "node:stream/consumers";
 import { test } from "node:test";
 
 import { diffOf, EXECUTABLE, env, GUARD, guard, offsetsToRestore } from "./support/guard.mjs";
+import { stepText } from "./support/printed.mjs";
 import { cli, folder, timedVolume } from "./support/project.mjs";
 import { quorumTable } from "./support/quorum.mjs";
 import { installTools } from "./support/tools.mjs";
@@ -212,7 +213,7 @@ test("Ctrl+C reaches the step too, and the answer says that it may have stopped 
   const child = spawn(process.execPath, [EXECUTABLE, ...GUARD, "--", ...step], { cwd, env, detached: true });
   const [result, stderr, [status]] = await Promise.all([json(child.stdout), text(child.stderr), once(child, "close")]);
   assertUnchecked({ status, result, stderr, cwd });
-  assert.match(result.answer.steps[0].text, /halfway/);
+  assert.match(stepText(result.answer.steps[0]), /halfway/);
   assert.ok(!existsSync(join(cwd, "survived")));
 });
 

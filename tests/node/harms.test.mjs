@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { analyze, diagnose, diff, readVolume, runbook } from "kaas-orrery";
 import { testCases } from "./support/cases.mjs";
 import { edited, incident, inJson, inRows, KAAS, KAFKA, LATER, pinned, STEP_FAULTS } from "./support/faults.mjs";
-import { printedCommands } from "./support/printed.mjs";
+import { printedCommands, stepText } from "./support/printed.mjs";
 import { cli, folder, tests } from "./support/project.mjs";
 
 const cwd = join(tests, "cases/harms");
@@ -75,7 +75,7 @@ test("a failed gate lists its harms in the order of repair, with the brokers bef
     "Or accept a known problem instead of repairing it",
   ]);
   assert.equal(answer.steps.filter(({ caveat }) => /^Skip this if/.test(caveat)).length, 2);
-  assert.ok(answer.steps.every(({ text }) => !/on purpose|was intended/.test(text)));
+  assert.ok(answer.steps.map(stepText).every((text) => !/on purpose|was intended/.test(text)));
 });
 
 test("the repair of a truncated partition touches no other partition", () => {
@@ -101,7 +101,7 @@ test("a restore for another loss leaves out only the truncated partition", async
   const { restore } = diff(...copies, { failOn: "worse", restore: "out" });
   assert.match(restore.files[0].text, /^events,1,\d+\n$/);
   assert.deepEqual(restore.leftOut, [
-    { groupId: "events-app", topic: "events", partition: 0, reason: "topic-recreated" },
+    { groupId: "events-app", topic: "events", partition: 0, reason: "log-truncated" },
   ]);
 });
 
@@ -109,7 +109,7 @@ test("a restore for another loss leaves out only the truncated partition", async
 test("a real truncation with a deleted offset gets a restore for one group, and a reset of one partition for both", () => {
   const answer = answerOf(1, "diff", "truncated-and-deleted/before.tar.gz", "truncated-and-deleted/after.tar.gz", GATE);
   assert.deepEqual(kindsOf(answer), ["log-truncated", "offset-lost", "offset-beyond-end"]);
-  assert.ok(!answer.steps.some(({ text }) => /repair the other problems/.test(text)));
+  assert.ok(!answer.steps.map(stepText).some((text) => /repair the other problems/.test(text)));
   const commands = answer.steps.map(({ command }) => command).join("\n");
   assert.deepEqual(commands.match(/restore\.sh|--group=\S+ --reset-offsets \S+ \S+/g), [
     "restore.sh",
@@ -157,7 +157,7 @@ test("kaas restarts a broker before it restores offsets, because a later move co
   const erased = inJson("__consumer_offsets/billing.json", ({ offsets }) => delete offsets["orders/0"]);
   const answer = answerOf(1, "diff", edited(KAAS), edited(KAAS, lowered, erased), GATE);
   assert.deepEqual(headingsOf(answer).slice(0, 2), ["Raise the next producer id", 'Restore the offsets of "billing"']);
-  assert.match(answer.steps[0].text, /^Stop the consumers/);
+  assert.match(stepText(answer.steps[0]), /^Stop the consumers/);
   assert.match(answer.steps.find(({ command }) => /delete pod/.test(command)).command, /^kaas-orrery guard /);
 });
 
@@ -172,8 +172,7 @@ test("diagnose repairs a dead pin as analyze does, and deletes no pod", () => {
     commandsOf(),
     answerOf(1, "analyze", volume).steps.map(({ command }) => command),
   );
-  const ofPin = answerOf(1, "diagnose", volume).steps.filter(({ isDeferred }) => !isDeferred);
-  assert.match(ofPin.map(({ command }) => command).join(), /^(?!.*delete pod).*orrery-recompute/s);
+  assert.match(run(1, "diagnose", volume).stdout, /^(?!.*delete pod).*orrery-recompute/s);
   assert.doesNotMatch(commandsOf("--redact").join(), /messy/);
   assert.ok(kindsOf(answerOf(1, "analyze", volume)).includes("entry-names-dead-broker"));
 });
@@ -223,12 +222,12 @@ test("lost records and the lower offset are accepted one by one", () => {
 
 test("a step that acts on many groups has all of them", () => {
   const args = ["plan", "many-groups.tar.gz", "--restart=all"];
-  const [{ groups, namesGroups, text }] = answerOf(1, ...args).steps;
+  const [step] = answerOf(1, ...args).steps;
+  const { groups } = step;
   assert.deepEqual(
-    [groups.length, namesGroups, text],
+    [groups.length, stepText(step)],
     [
       25,
-      false,
       "Stop the consumers of these 25 groups. They stay stopped until the last step. guard first waits until they have not committed for 75 s. Then allow about a minute for each broker.",
     ],
   );

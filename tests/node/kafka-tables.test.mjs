@@ -35,7 +35,10 @@ test("either table gives the coordinators that the brokers named", () => {
 test("explain names its system, and for Kafka no broker without a table", () => {
   const answer = json("explain fraud-score --flavor kafka");
   assert.deepEqual([answer.system, answer.partition, answer.coordinator], ["kafka", 9, null]);
-  assert.match(answer.command, /--describe --topic __consumer_offsets \| grep -w "Partition: 9"$/);
+  assert.match(
+    run(0, "explain fraud-score --flavor kafka").stdout.trimEnd(),
+    /--describe --topic __consumer_offsets \| grep -w "Partition: 9"$/,
+  );
   assert.equal(explain("fraud-score", null, { flavor: "kafka", partitions: 5 }).partition, 4);
   assert.match(
     run(0, "explain fraud-score --brokers 0,1,2").stdout,

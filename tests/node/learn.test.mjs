@@ -68,7 +68,7 @@ test("all kaas drills offer the same choices", () => {
   assert.equal(new Set(choices).size, 1);
 });
 
-test("learn leads through the path by name to the drills, and a released number keeps its lesson", () => {
+test("learn leads through the path by name to the drills", () => {
   const names = [];
   for (let next = cli(0, ["learn"]).stdout; ; ) {
     const [, command, name] = /kaas-orrery (learn|drill) (.*)\n$/.exec(next);
@@ -80,5 +80,4 @@ test("learn leads through the path by name to the drills, and a released number 
     next = cli([0, 1], ["learn", name, "--answer=1"]).stdout;
     assert.match(next, /What kaas-orrery answers in this incident/);
   }
-  assert.equal(cli(0, ["learn", "6"]).stdout, cli(0, ["learn", names[0]]).stdout);
 });

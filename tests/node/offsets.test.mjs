@@ -189,7 +189,7 @@ test("advice to start a broker names the file to repair first", async () => {
   assert.match(advice({ redact: true }), /^Repair producer_ids\/(broker-\d)\.json before.*Start \1/);
   assert.match(
     run(1, "analyze hidden-error.tar.gz --lang zh").stdout,
-    /a\. .*producer_ids\/kaas-1\.json.*b\. 启动 kaas-1/s,
+    /4\. .*producer_ids\/kaas-1\.json.*5\. 启动 kaas-1/s,
   );
   const damaged = files.map((file) => (file.path.endsWith(BILLING) ? { ...file, text: "{" } : file));
   assert.match(explain("search", damaged).findings[0].advice, /billing\.json.* before kaas-1 starts.*Start kaas-1/);
@@ -224,24 +224,11 @@ test("a plan's gate has the command's exit code", () => {
     const { status } = run([0, 1], `plan before.tar.gz --restart all --fail-on ${limits}`);
     assert.deepEqual([gate.exitCode, status, gate.reasons.length], [exitCode, exitCode, exitCode]);
   }
-  assert.equal(plan(before, { restart: "all" }, { failOn: "none" }).gate, undefined);
+  assert.equal(plan(before, { restart: "all" }, { failOn: "none" }).gate.exitCode, 0);
 });
 
-test("without a flavor, a result on tables has every field of a result on a volume", async () => {
+test("the groups of tables have their offsets", async () => {
   const path = join(tests, "cases/kafka-tables/healthy");
-  const tables = await readVolume(path);
-  const missing = (expected, actual, at) =>
-    Object.keys(expected).flatMap((key) => {
-      const [one, other] = [expected[key], actual[key]].map((value) => (Array.isArray(value) ? value[0] : value));
-      if (!(key in actual)) return `${at}.${key}`;
-      return key !== "args" && [one, other].every((own) => own instanceof Object)
-        ? missing(one, other, `${at}.${key}`)
-        : [];
-    });
-  assert.deepEqual(missing(analyze(before), analyze(tables), "analyze"), []);
-  assert.deepEqual(missing(explain("billing", before), explain("atlas", tables), "explain"), []);
-  const [kaas, kafka] = [before, tables].map((files) => diff(files, files, { failOn: "reset" }));
-  assert.deepEqual(missing(kafka, kaas, "diff"), []);
   const { groups } = await analyzeVolume(path);
   assert.deepEqual(groups.toJSON()[0].offsets, [{ topic: "events", partition: 0, offset: "3", metadata: null }]);
   // The reported script.

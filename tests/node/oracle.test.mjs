@@ -18,18 +18,22 @@ function forJson(args) {
   return [...kept, "--format=json"];
 }
 
-function factsOf({ answer, findings = [], problems = [], changes = [], diagnoses = [] }) {
+function factsOf({ answer, findings = [], problems, changes, diagnoses = [] }) {
   const steps = answer?.steps ?? [];
   return [
     ...(answer?.harms ?? []).map(({ kinds }) => ["harm", ...kinds]),
-    ...[...findings].map(({ kind, code, file, groups, partitions = [] }) => [
+    ...[...findings].map(({ code, file, groups, partitions }) => [
       "finding",
-      kind ?? code,
+      code,
       file,
       ...groups,
-      ...partitions,
+      ...(partitions ?? []),
     ]),
-    ...[...problems, ...changes].map(({ status = "changed", code, ignore }) => [status, code, ...ignore]),
+    ...[...(problems ?? []), ...(changes ?? [])].map(({ status = "changed", code, ignore }) => [
+      status,
+      code,
+      ...ignore,
+    ]),
     ...diagnoses.map(({ cause, groupId, member }) => ["cause", cause, groupId, member]),
     ...steps.filter(({ groups }) => groups?.length > 0).map(({ groups }) => ["groups", ...groups]),
     ...steps.flatMap(({ command }) => command?.split("\n") ?? []).map((line) => ["$", line]),

@@ -155,7 +155,7 @@ test("commands pass names to the shell unchanged", () => {
   const cwd = folder();
   for (const name of names) {
     const path = `__consumer_offsets/${name}.json`;
-    const { command } = analyze([{ path, text: "{" }]).findings.find(({ code }) => code === "offsets-file-refused");
+    const { command } = analyze([{ path, text: "{" }]).answer.steps.find(({ command }) => / cat /.test(command));
     assert.doesNotMatch(command, /\p{C}/u);
     const stub = `kubectl() { printf '%s\\0' "$@" > arguments; }; RELEASE=prod STATE=/cluster`;
     execFileSync("bash", ["-c", `${stub}; ${command}`], { cwd });

@@ -91,7 +91,7 @@ test("the impact depends on the consumers", () => {
   assert.throws(() => impact([]), { code: "json-not-an-object" });
 });
 
-test("no limit passes on a lone assignment.json or a cut archive", () => {
+test("no limit passes on a lone assignment.json or a cut archive", async () => {
   for (const [path, reason] of [
     ["gate-lone-file/assignment.json", /whole volume/],
     ["tar-short/v.tar", /incomplete/],
@@ -104,8 +104,8 @@ test("no limit passes on a lone assignment.json or a cut archive", () => {
     );
     assert.equal(status, 2);
     assert.deepEqual(
-      JSON.parse(stdout).gates.map(({ status }) => status),
-      METRICS.map(() => "unknown"),
+      [JSON.parse(stdout).gate.status, ...statuses(await readVolume(input(path)), RESTART)],
+      ["unknown", ...METRICS.map(() => "unknown")],
     );
     assert.match(stderr, reason);
     assert.equal(restart(1, input(path), "--fail-on=moved>0", "--fail-on=unowned>999").status, 1);
@@ -120,7 +120,7 @@ test("commits show that unpinned groups are active", () => {
 
 test("a limit that depends on unknown activity, partitions or downtime does not pass", () => {
   const status = (files, limit, options, change = RESTART) =>
-    plan(files, change, { failOn: [limit], ...options }).gates[0].status;
+    plan(files, change, { failOn: [limit, "none"], ...options }).gate.status;
   const unstamped = unpinned.map((file) => ({ ...file, text: file.text?.replace(/,"fence":\{.*?\}/, "") }));
   assert.equal(status(unstamped, "unowned>10"), "unknown");
   assert.equal(status(unstamped, "unowned>108"), "passed");
@@ -153,7 +153,7 @@ test("the verdict comes first in both languages, and unknown time is not shown a
   );
   assert.deepEqual(
     numbered(restart(1, path).stdout).map((step) => step.split(" ", 3).join(" ")),
-    ["Stop the consumers", "Restart the brokers", "If a group", "If no check", "Check again after"],
+    ["Stop the consumers", "Restart the brokers", "If a group", "If every guard", "Check again after"],
   );
   const chinese = restart(1, path, "--lang", "zh").stdout;
   assert.match(chinese, /^先停止消费者。若消费者保持运行，全部 6 个消费者组都可能丢失/);
@@ -218,16 +218,16 @@ test("a plan that causes an outage or exceeds a limit has no step that restarts 
 
 const lastVolume = (run) => readVolume(join(tests, `cases/kaas-runs/${run}/volume.tar.gz`));
 const statuses = (files, change) =>
-  plan(files, change, { failOn: METRICS.map((name) => `${name}>999`) }).gates.map(({ status }) => status);
+  METRICS.map((name) => plan(files, change, { failOn: [`${name}>999`, "none"] }).gate.status);
 
 test("no limit passes that the recorded members exceed, although their stamps are old", async () => {
   const files = await lastVolume("transactions");
   const { groups } = json("cases/kaas-runs/transactions/truth.json").snapshots.at(-1);
   const active = Object.keys(groups).filter((id) => groups[id].describe.startsWith("Stable"));
   for (const change of [{ down: "kaas-0" }, { down: "kaas-1" }, RESTART]) {
-    const failOn = [`unowned>${plan(files, change, { active }).bill.unownedSeconds - 1}`];
-    const { gates, answer } = plan(files, change, { failOn });
-    assert.notEqual(gates[0].status, "passed");
+    const failOn = [`unowned>${plan(files, change, { active }).bill.unownedSeconds - 1}`, "none"];
+    const { gate, answer } = plan(files, change, { failOn });
+    assert.notEqual(gate.status, "passed");
     assert.match(said({ answer }), /counted as inactive, but may have consumers/);
   }
   assert.deepEqual(new Set(statuses(files, RESTART)), new Set(["passed"]));

@@ -8,6 +8,7 @@ import { test } from "node:test";
 import { analyze, diagnose, diff, plan, readVolume } from "kaas-orrery";
 import { testCases } from "./support/cases.mjs";
 import { edited, inJson, inRows, KAAS, KAFKA, LATER, STEP_FAULTS, VOLUME_FAULTS } from "./support/faults.mjs";
+import { stepText } from "./support/printed.mjs";
 import { cli, folder, tests } from "./support/project.mjs";
 
 const cwd = join(tests, "cases/repairs");
@@ -79,7 +80,13 @@ test("the verdict and the first action are those of the first harm", () => {
   const { conclusion, firstAction, harms, steps } = answerOf(0, "analyze", "kafka/lagging.tar.gz");
   assert.deepEqual(harms[0].kinds, ["under-replicated"]);
   assert.match(conclusion, /under-replicated/);
-  assert.deepEqual([firstAction, steps[0].heading], [`First: ${steps[0].action} ${steps[0].caveat}`, harms[0].repair]);
+  assert.deepEqual(
+    [firstAction, steps[0].heading],
+    [
+      `First: ${steps[0].action} ${steps[0].caveat} Hold any rollout, and restart a broker only where a step says so.`,
+      harms[0].repair,
+    ],
+  );
 });
 
 test("scaling up stops the consumers first, and scales under guard", () => {
@@ -94,7 +101,8 @@ test("every step that deletes a pod does so under guard, after the consumers hav
   let deletions = 0;
   for (const path of [...samples, "../../snapshots/messy.tar", ...damaged]) {
     let isStopped = false;
-    for (const { text, command } of answerOf([0, 1], "analyze", path).steps) {
+    for (const step of answerOf([0, 1], "analyze", path).steps) {
+      const [text, { command }] = [stepText(step), step];
       if (/^Stop the consumers of /.test(text)) isStopped = true;
       if (/start the consumers again/.test(text)) isStopped = false;
       if (!/delete pod/.test(command)) continue;
@@ -178,7 +186,7 @@ test("the active controller restarts last, and an election follows each restart"
 
 test("a plan for one node accepts the downtime, and asks for no more replicas", () => {
   const answer = answerOf(1, "plan", "../topics/new-disk/before", "--restart=all");
-  assert.match(answer.steps[0].text, /^Choose a time/);
+  assert.match(stepText(answer.steps[0]), /^Choose a time/);
   assert.doesNotMatch(commandsOf(answer), /reassign|election/);
 });
 

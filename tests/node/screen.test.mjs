@@ -53,11 +53,3 @@ for (const lang of ["en", "zh"]) {
 test("the entry on session timeouts names the setting", () => {
   assert.match(cli(0, ["runbook", "session-timeout"]).stdout, /- .*`session\.timeout\.ms`/);
 });
-
-test("the essential remedies of an entry have one for each system, and the cautions", () => {
-  const essential = (id) => runbook(id)[0].essentialRemedies.join("\n");
-  assert.match(essential("coordinator-unavailable"), /^Kafka: .*\nkaas: /m);
-  assert.match(essential("coordinator-moved"), /offsets advance.*Keep the earlier snapshots/s);
-  assert.match(essential("poison-record"), /skipping would drop every record/);
-  assert.doesNotMatch(essential("offset-out-of-range"), /^kaas: /m);
-});

@@ -21,9 +21,15 @@ const HARMED = [
 test("the second line is the action of step 1 with its condition, and each action is one sentence", () => {
   for (const line of HARMED) {
     const { steps } = answerOf([0, 1], line);
-    assert.equal(run([0, 1], line).split("\n")[1], `  First: ${steps[0].action} ${steps[0].caveat ?? ""}`.trimEnd());
+    const [second] = run([0, 1], line).split("\n")[1].split(" Hold any rollout");
+    assert.equal(second, `  First: ${steps[0].action} ${steps[0].caveat ?? ""}`.trimEnd());
     for (const { action } of steps) assert.doesNotMatch(action, /[.?!] [A-Z]/);
   }
+});
+
+test("a problem that holds a restart says so in the second line", () => {
+  assert.match(run(1, MESSY).split("\n")[1], /Hold any rollout/);
+  assert.doesNotMatch(run(1, "diagnose logs/reports/01/input.log"), /Hold any rollout/);
 });
 
 test("a warning stands on the line before its step", () => {
@@ -33,16 +39,15 @@ test("a warning stands on the line before its step", () => {
   );
 });
 
-test("alternatives have a heading each, and no marker stands twice", () => {
+test("alternatives have a heading each, and the steps are numbered through", () => {
   const text = run(1, MESSY);
   assert.match(text, /\nEither move the groups .*\nOr bring kaas-3 back\n.*\nThen, in either case\n/s);
-  assert.deepEqual(text.match(/(?<=^ {2})\w(?=\. )/gm), ["1", "2", "3", "a", "b", "c", "4", "5"]);
-  assert.match(text, /2\. Stop the consumers .*\nEither .*either case\n {2}4\. [^\n]*start the consumers again/s);
+  assert.deepEqual(text.match(/(?<=^ {2})\w(?=\. )/gm), [..."12345678"]);
+  assert.match(text, /2\. Stop the consumers .*\nEither .*either case\n {2}7\. [^\n]*start the consumers again/s);
 });
 
 test("the steps for less urgent problems need --all, and the JSON has them", () => {
-  const deferred = answerOf(1, MESSY).steps.filter(({ isDeferred }) => isDeferred);
-  const { action } = deferred.find((step) => /byte order mark/.test(step.action));
+  const { action } = answerOf(1, MESSY).steps.find((step) => /byte order mark/.test(step.action));
   assert.ok(!run(1, MESSY).includes(action) && run(1, `${MESSY} --all`).includes(action));
   assert.match(run(1, MESSY), /--all also shows: The steps for the other problems/);
 });

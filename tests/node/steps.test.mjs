@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 
 import * as orrery from "kaas-orrery";
+import { stepText } from "./support/printed.mjs";
 import { cli, folder, home, snapshot, tests, timedVolume } from "./support/project.mjs";
 import { CONSUMER_GROUPS, installTools, JVM_NOTICE, KUBECTL, KUBECTL_EXEC } from "./support/tools.mjs";
 
@@ -180,7 +181,7 @@ test("what cannot be restored is left out and named", () => {
   const ignore = "topic=payments";
   const diff = compare(before, after, { ignore });
   const reasons = diff.restore.leftOut.map(({ topic, partition, reason }) => `${topic}-${partition} ${reason}`);
-  assert.deepEqual(reasons, ["orders-0 topic-recreated", "payments-0 ignored", "t-1 not-in-first-copy"]);
+  assert.deepEqual(reasons, ["orders-0 log-truncated", "payments-0 ignored", "t-1 not-in-first-copy"]);
   assert.match(commands(diff)[1], /--topic=orders:0 --to-earliest/);
   assert.match(diff.answer.limits.join(), /t-1 \("g"\)/);
   const { status, committed, stderr } = restore(diff);
@@ -424,12 +425,9 @@ test("a plan names 13 frozen brokers once", () => {
   }));
   files.push({ path: "assignment.json", text: JSON.stringify(assignment), modifiedMs: at(0) });
   const { answer } = orrery.plan(files, { restart: ["kaas-0"] }, { failOn: "unserved>0" });
-  const lists = JSON.stringify([
-    answer.reason,
-    answer.limits,
-    answer.notes,
-    answer.steps.map(({ text }) => text),
-  ]).match(/these brokers respond: [^"]*/g);
+  const lists = JSON.stringify([answer.reason, answer.limits, answer.notes, answer.steps.map(stepText)]).match(
+    /these brokers respond: [^"]*/g,
+  );
   assert.deepEqual(
     lists.map((list) => list.match(/kaas-/g).length),
     [13],

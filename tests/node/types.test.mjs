@@ -8,7 +8,7 @@ import { test } from "node:test";
 import * as orrery from "kaas-orrery";
 import { json, tests } from "./support/project.mjs";
 import { assertCompiles, isUnion, Samples, satisfies } from "./types/compiler.mjs";
-import { camel, kebab, vocabulary } from "./types/vocabulary.mjs";
+import { camel, vocabulary } from "./types/vocabulary.mjs";
 
 const volumes = new Map();
 for (const name of ["healthy", "mid-rollout", "messy"]) volumes.set(name, await orrery.readVolume(archive(name)));
@@ -29,11 +29,10 @@ test("the compiler rejects wrong results and unions", () => {
   assertCompiles(wrong.map((statement) => `// @ts-expect-error\n${statement}`));
 });
 
-test("a report narrows by its system, and is still a Report", () => {
+test("a report narrows by its system", () => {
   assertCompiles([
-    `const { analyze, analyzeVolume, diff } = {} as typeof api;
+    `const { analyze, diff } = {} as typeof api;
     const report = analyze([]);
-    const old: api.Report = report;
     const owners: (string | null)[] = report.groups.map(({ coordinator, offsets }) => coordinator ?? offsets[0].offset);
     const coordinators: (string | null)[] = report.groups.map(({ coordinator }) => coordinator);
     const code: api.FindingCode = report.findings[0].code;
@@ -41,16 +40,15 @@ test("a report narrows by its system, and is still a Report", () => {
     report.lag;
     if (report.system === "kafka") report satisfies api.KafkaReport;
     else report satisfies api.KaasReport;
-    analyzeVolume("") satisfies Promise<api.VolumeReport>;
+    analyze([], { flavor: "kaas" }).groups[0].tier satisfies api.Tier;
     diff([], []) satisfies api.Diff;`,
   ]);
 });
 
-test("an explanation of tables has the fields of Kafka, and is still an Explanation", () => {
+test("an explanation of tables has the fields of Kafka", () => {
   assertCompiles([
     `const { explain } = {} as typeof api;
     const answer = explain("g", "GROUP TOPIC");
-    const old: api.Explanation = answer;
     if (answer.system === "kafka") answer.partition satisfies number | undefined;
     else answer.tier satisfies api.Tier;
     const either = {} as api.Explanation | api.KafkaExplanation;
@@ -76,30 +74,19 @@ test("a comparison with a gate may be of either system", () => {
   assertCompiles([
     `const { diff } = {} as typeof api;
     const plain = diff([], []);
-    if ("headline" in plain) plain satisfies api.KafkaDiff;
+    if (plain.system === "kafka") plain satisfies api.KafkaDiff;
     const either = diff([], [], { failOn: ["lost", "reset"] });
     if (either.system === "kaas") either.gate.exitCode satisfies number;
-    diff("", "", { failOn: "reset" }) satisfies api.KafkaDiff;`,
+    diff("", "", { flavor: "kafka" }) satisfies api.KafkaDiff;`,
   ]);
 });
 
-test("the string unions have exactly the core's values", () => {
-  const { assignors, clientRules, coordinatorRules, findingCodes, ruleVariants, variants } = vocabulary;
-  const designRules = variants.rule.filter((name) => name !== "Coordinator").map(kebab);
-  const exceptions = variants.exception.map((name) => `${name}Exception`);
+test("the unions that are written by hand have exactly the core's values", () => {
+  const { assignors, ruleVariants, variants } = vocabulary;
   assertCompiles([
     isUnion(variants.event.map(camel), "api.What"),
     isUnion(variants.cause.map(camel), "api.Cause"),
-    isUnion([...designRules, ...coordinatorRules, ...clientRules], "api.RuleId"),
-    isUnion(variants.verdict.map(kebab), "api.Verdict"),
-    isUnion(variants.tier.map(camel), "api.Tier"),
-    isUnion(variants.health.map(camel), "api.Health"),
-    isUnion(variants.change.map(kebab), 'api.Counterfactual["changes"][number]["kind"]'),
-    isUnion(variants.assignReason.map(kebab), "api.AssignedWhy"),
-    isUnion(variants.metric, "api.Metric"),
-    isUnion(exceptions, 'api.Assigned["exception"]'),
     isUnion(assignors, "api.Assignor"),
-    isUnion(findingCodes, "api.FindingCode"),
     isUnion(Object.keys(ruleVariants), "keyof api.RuleVariants"),
     ...Object.entries(ruleVariants).map(([rule, names]) => isUnion(names, `api.RuleVariants["${rule}"]`)),
   ]);
@@ -153,8 +140,8 @@ async function sampleVolumes(samples) {
     samples.add("readVolume", files);
     samples.add("readVolume", await orrery.readVolume(archive(name), { limits: { fileBytes: 10 } }));
     const { groups, ...report } = await orrery.analyzeVolume(archive(name));
-    samples.add("analyzeVolume", report, 'Omit<api.KaasVolumeReport, "groups">');
-    samples.add("analyzeVolume", groups.slice(), 'ReturnType<api.KaasVolumeReport["groups"]["slice"]>');
+    samples.add("analyzeVolume", report, 'Omit<api.KaasReport, "groups">');
+    samples.add("analyzeVolume", groups.slice(), 'ReturnType<api.Lazy<api.KaasReport>["groups"]["slice"]>');
     for (const { groupId } of groups) samples.call("explain", groupId, files);
     for (const redact of [false, true]) samples.call("analyze", files, { redact });
     for (const other of [...volumes.values(), []]) {

@@ -1,4 +1,4 @@
-// What Kafka's tables do not show must not read as healthy in the fields of a volume's report.
+// What Kafka's tables do not show must not read as healthy.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -13,20 +13,23 @@ const healths = ({ brokers }) => brokers.map(({ health }) => health);
 
 test("tables of groups alone show neither health nor unserved groups", async () => {
   const report = analyze(text("healthy/state"));
-  assert.deepEqual([report.totals.unserved, report.totals.offsets], [Number.NaN, Number.NaN]);
+  assert.deepEqual(
+    [report.totals.unserved, report.assignmentAccepted, report.groups[0].tier],
+    [null, undefined, undefined],
+  );
   assert.deepEqual(healths(report), [null, null, null]);
-  assert.equal(explain("atlas", text("healthy/state")).health, null);
+  assert.equal(explain("atlas", text("healthy/state")).served, null);
   assert.deepEqual((await analyzeVolume(path("healthy/state.txt"))).totals, report.totals);
 });
 
 test("an offline partition without a list of groups may have unserved groups", () => {
-  assert.equal(analyze(text("faults/offline")).totals.unserved, Number.NaN);
+  assert.equal(analyze(text("faults/offline")).totals.unserved, null);
 });
 
 test("what the tables show is still reported", async () => {
   const healthy = await analyzeVolume(path("healthy"));
   assert.deepEqual([healthy.totals.unserved, healths(healthy)], [0, ["alive", "alive", "alive"]]);
-  assert.equal(explain("atlas", text("healthy/offsets-topic")).health, "alive");
+  assert.equal(explain("atlas", text("healthy/offsets-topic")).served, true);
   const broken = analyze(text("faults/two-down") + text("healthy/describe"));
   assert.equal(broken.totals.unserved, broken.groups.length);
   assert.deepEqual(healths(broken).sort(), ["alive", "dead", "dead"]);

@@ -25,9 +25,6 @@ test("the sample volumes give the report of the native core, and what kaas' own 
     const archive = sampleArchive(name);
     const report = analyze(await readVolume(archive));
     const native = json(`snapshots/${name}.report.json`);
-    for (const group of native.groups) {
-      Object.assign(group, { offsetsKnown: group.file?.loads ?? true, kinds: group.oddities });
-    }
     assert.deepEqual(inFileOrder(report), { ...native, gate: report.gate, answer: report.answer }, name);
     assert.deepEqual(await readVolume(join(path, "__cluster")), await readVolume(path), name);
     assert.deepEqual(JSON.parse(JSON.stringify(await analyzeVolume(path))), analyze(await readVolume(path)), name);
@@ -46,7 +43,7 @@ test("the sample volumes give the report of the native core, and what kaas' own 
     for (const [id, { owner, tier, entries, hashAnswer, preferredIfAllAlive, file }] of Object.entries(expected.groups)) {
       const group = groups[JSON.stringify(id)];
       assert.deepEqual(
-        [group.coordinator, group.tier, group.entries, group.hashAnswer, group.homeBroker],
+        [group.coordinator, group.tier, group.entries, group.hashCoordinator, group.preferred],
         [owner, tier, entries, hashAnswer, preferredIfAllAlive],
         `${name} ${id}`,
       );

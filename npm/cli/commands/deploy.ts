@@ -4,10 +4,9 @@ import { compareByRun, deploymentFigure } from "../../lib/deployment.js";
 import { sentence } from "../../lib/messages.js";
 import type { DeploymentOptions } from "../../types.d.ts";
 import { orrery } from "../library.ts";
-import { type OutputOptions, print, printResult, warn } from "../output.ts";
+import { type OutputOptions, print, printOpened, warn } from "../output.ts";
 import { progress } from "../terminal.ts";
 import { allOption, figureFormatOption, oneOf, UsageError } from "../usage.ts";
-import { answerBlocks } from "../views/answer.ts";
 
 type Options = OutputOptions & { scenario?: string } & { [Name in keyof DeploymentOptions]?: string | true };
 
@@ -55,10 +54,10 @@ async function deploy(options: Options, command: Command): Promise<void> {
   if (options.format === "svg") {
     return print(simulate(options, command, (fields) => deploymentFigure(fields, "{}", onRun)));
   }
-  const result = simulate(options, command, (fields) => compareByRun(fields, onRun));
-  const selected = result.outcomes.find((outcome) => outcome.protocol === protocol);
+  const opened = simulate(options, command, (fields) => compareByRun(fields, onRun));
+  const selected = opened.result.outcomes.find((outcome) => outcome.protocol === protocol);
   if (selected) print(selected.scenario);
-  else await printResult(options, result, (all) => answerBlocks(result.answer, all || options.format === "md"));
+  else await printOpened({ ...options, all: options.all || options.format === "md" }, opened, []);
 }
 
 function onRun(run: number, runs: number, isLong: boolean): void {

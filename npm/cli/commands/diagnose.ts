@@ -8,7 +8,6 @@ import { orrery, volumes } from "../library.ts";
 import { ExitCode, type OutputOptions, printResult, warn } from "../output.ts";
 import { progress } from "../terminal.ts";
 import { allOption, formatOption, redactOption } from "../usage.ts";
-import { diagnosisDocument } from "../views/diagnose.ts";
 import { writeFiles } from "../write-files.ts";
 
 interface Options extends OutputOptions {
@@ -36,22 +35,21 @@ async function diagnose(paths: string[], options: Options): Promise<void> {
   const onProgress = (path: string, bytes: number) => {
     if (bytes >= 1e6) progress("progress-reading", { path, megabytes: Math.floor(bytes / 1e6) });
   };
-  const all = options.all || format === "md";
   const settings = { redact, volume, onProgress, lang };
   if (format === "json") {
     const report = await orrery.diagnoseFiles(paths, settings);
     await printResult(options, report, () => []);
     process.exitCode = report.exitCode;
-    if (process.exitCode === ExitCode.badInput) warn(report.headline);
+    if (process.exitCode === ExitCode.badInput) warn(report.answer.conclusion);
     return scenario === undefined ? undefined : writeScenario(report, scenario);
   }
-  const { answers, report } = await withFiles(paths, settings, (results) => ({
-    answers: results.answers(all, format === "md"),
+  const { printed, report } = await withFiles(paths, settings, (results) => ({
+    printed: results.document(options.all ?? false, format === "md"),
     report: scenario === undefined ? undefined : results.report(),
   }));
-  const next = answers.causes.slice(0, 1).map(({ runbookEntry }) => `kaas-orrery runbook ${runbookEntry}`);
-  await printResult(options, answers, () => diagnosisDocument(answers, all), next);
-  process.exitCode = answers.exitCode;
+  const [blocks, exitCode, entry] = printed;
+  await printResult(options, {}, () => blocks, entry ? [`kaas-orrery runbook ${entry}`] : []);
+  process.exitCode = exitCode;
   if (report && scenario !== undefined) await writeScenario(report, scenario);
 }
 

@@ -1,15 +1,13 @@
 import { Command, Option } from "commander";
+import { comparison, INTERVAL_MS_MAX, openDiff } from "../../lib/diff.js";
+import { withHandle } from "../../lib/failure.js";
 
-import { INTERVAL_MS_MAX, openTablesDiff } from "../../lib/kafka-tables.js";
 import { sentence } from "../../lib/messages.js";
-import { openDiff, withDiffConditions } from "../../lib/report.js";
-import { readInputs } from "../../lib/table-files.js";
-import type { OffsetComparison } from "../../types.d.ts";
 import { type AnalysisFlags, parseAnalysisOptions } from "../analysis-options.ts";
 import { type IgnoreFlags, ignoreFileOption, ignoreOption, readIgnored } from "../ignore-options.ts";
-import { openCluster, requireAccepted } from "../input.ts";
+import { openCluster, requireAccepted, snapshotOf } from "../input.ts";
 import { type OpenedVolume, volumes } from "../library.ts";
-import { ExitCode, type OutputOptions, printResult, REDACTED_PATH, reportGate, warnAboutCopy } from "../output.ts";
+import { type OutputOptions, printOpened, REDACTED_PATH, reportGate, warnAboutCopy } from "../output.ts";
 import { writeRestore } from "../restore-files.ts";
 import { progress } from "../terminal.ts";
 import {
@@ -21,7 +19,6 @@ import {
   redactOption,
   UsageError,
 } from "../usage.ts";
-import { diffDocument } from "../views/diff.ts";
 import { safe } from "../words.js";
 
 interface Options extends OutputOptions, AnalysisFlags, IgnoreFlags {
@@ -37,7 +34,7 @@ export function diffCommand(): Command {
     .summary(sentence("help-diff"))
     .description(sentence("help-diff-details"))
     .argument("<before>", sentence("help-diff-before"))
-    .argument("<after>", sentence("help-diff-after"))
+    .argument("<after...>", sentence("help-diff-after"))
     .option("--interval <time>", sentence("help-diff-interval"))
     .option("--fail-on <condition>", sentence("help-diff-fail-on"), collect)
     .option("--earlier <copy>", sentence("help-diff-earlier"))
@@ -51,62 +48,31 @@ export function diffCommand(): Command {
     .action(diff);
 }
 
-async function diff(before: string, after: string, options: Options): Promise<void> {
-  if ([options.earlier, before, after].filter((path) => path === volumes.STDIN).length > 1)
-    throw new UsageError("usage-stdin");
+async function diff(before: string, after: string[], options: Options): Promise<void> {
   const { redact, lang, restore, earlier } = options;
+  const series = [before, ...after];
+  const paths = earlier === undefined ? series : [...series, earlier];
+  if (paths.filter((path) => path === volumes.STDIN).length > 1) throw new UsageError("usage-stdin");
   const { now } = parseAnalysisOptions(options);
-  const settings = {
-    redact,
-    lang,
-    now,
-    restore,
-    earlier,
-    paths: earlier === undefined ? [before, after] : [before, after, earlier],
-    failOn: parseConditions(options.failOn),
-    ignore: await readIgnored(options),
-  };
-  if (before === after && withDiffConditions(settings, (conditions) => conditions.failsOnWorse()))
+  const failOn = parseConditions(options.failOn);
+  const settings = { redact, lang, now, restore, earlier, paths, failOn, ignore: await readIgnored(options) };
+  if (new Set(series).size === 1 && withHandle(comparison(settings), (own) => own.failsOnWorse()))
     throw new UsageError("usage-same-copy");
-  const labels = redact ? [`${REDACTED_PATH}-1`, `${REDACTED_PATH}-2`] : [before, after];
+  const labels = paths.map((path, index) =>
+    redact ? `${REDACTED_PATH}-${index < series.length ? index + 1 : 0}` : path,
+  );
   const intervalMs =
     options.interval === undefined ? undefined : parseDuration(options.interval, "--interval", INTERVAL_MS_MAX);
-  const first = await openSide(before, labels[0], redact);
-  const second = await openSide(after, labels[1], redact);
-  const oldest =
-    earlier === undefined ? undefined : await openSide(earlier, redact ? `${REDACTED_PATH}-0` : earlier, redact);
-  for (const [other, path] of [
-    [second, after],
-    [oldest, earlier],
-  ] as const) {
-    if (other && path && !first.tables !== !other.tables)
-      throw new UsageError("diff-mixed", { name: safe(first.tables ? before : path) });
-  }
+  const sides = [];
+  for (const [index, path] of paths.entries())
+    sides.push({ name: safe(path), snapshot: snapshotOf(await openSide(path, labels[index], redact)) });
+  if (intervalMs !== undefined && !sides.some(({ snapshot }) => snapshot.isTables()))
+    throw new UsageError("kafka-interval-option");
   progress("progress-analyzing");
-  if (first.tables && second.tables) {
-    const oldestTables = oldest?.tables;
-    const [older, later] = [first.tables, second.tables].map(readInputs);
-    const { diff: result } = openTablesDiff(
-      older,
-      later,
-      { ...settings, intervalMs },
-      oldestTables && (() => readInputs(oldestTables)),
-    );
-    await save(result, options);
-    await printResult(options, result, () => diffDocument(result, labels, options), []);
-    if (result.gaps.before.length + result.gaps.after.length > 0) process.exitCode = ExitCode.badInput;
-    return reportGate(result.gate, options);
-  }
-  if (intervalMs !== undefined) throw new UsageError("kafka-interval-option");
-  const commonOnly = options.format !== "json";
-  const { diff } = openDiff(first.volume, second.volume, { ...settings, commonOnly }, oldest && (() => oldest.volume));
-  await save(diff, options);
-  await printResult(options, diff, () => diffDocument(diff, labels, options), []);
-  reportGate(diff.gate, options);
-}
-
-async function save({ restore }: Pick<OffsetComparison, "restore">, options: Options): Promise<void> {
-  if (restore && options.restore) await writeRestore(options.restore, restore);
+  const opened = openDiff(sides, { ...settings, intervalMs });
+  if (restore && opened.result.restore) await writeRestore(restore, opened.result.restore);
+  await printOpened(options, opened, labels, []);
+  reportGate(opened.result.gate, options);
 }
 
 async function openSide(path: string, label: string, redact?: boolean): Promise<OpenedVolume> {

@@ -1,13 +1,13 @@
 import { Command } from "commander";
+import { core } from "../../lib/core.js";
 
 import { ids, KAAS_DRILLS, ORDER_MAX, SEED_MAX } from "../../lib/learn.js";
 import { language, sentence } from "../../lib/messages.js";
 import type { Drill, KaasDrill } from "../../types.d.ts";
-import { type Block, heading, items, line, section, table, title } from "../document.ts";
+import { type Block, heading, items, line, readAll, section, table, title } from "../document.ts";
 import { orrery } from "../library.ts";
 import { ExitCode, type OutputOptions, printResult } from "../output.ts";
 import { formatOption, invalidValue, oneOf, parseInteger } from "../usage.ts";
-import { answerBlocks, asSection } from "../views/answer.ts";
 import { count } from "../words.js";
 
 interface Options extends OutputOptions {
@@ -120,7 +120,7 @@ function* orderVerdict(drill: KaasDrill): Generator<Block> {
   yield line(sentence("drill-repeated", { count: count(outcome.repeated) }));
   if (solution === null) return;
   yield heading(sentence("drill-diagnosis"));
-  yield* asSection(answerBlocks(solution.answer, false));
+  yield* readAll(core().drillDiagnosis(seed));
   if (seed % KAAS_DRILLS > 0) yield heading(sentence("drill-next", selection(drill, seed + 1)));
 }
 

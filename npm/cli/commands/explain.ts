@@ -1,11 +1,14 @@
 import { Command, Option } from "commander";
-import type { ShownFinding } from "../../lib/answer.js";
-import { tablesFigure, volumeFigure } from "../../lib/figure.js";
-import { consume, readTables } from "../../lib/kafka-tables.js";
+import { core } from "../../lib/core.js";
+import type { Snapshot } from "../../lib/core-glue.js";
+import { ask } from "../../lib/error.js";
+import { lookupOf } from "../../lib/explain.js";
+import { readTables } from "../../lib/kafka-tables.js";
 import { sentence } from "../../lib/messages.js";
-import { explainGroup } from "../../lib/report.js";
+import { opened as read } from "../../lib/output.js";
+import { loaded } from "../../lib/report.js";
 import { readInputs, type TableInput } from "../../lib/table-files.js";
-import type { Assignment, Health } from "../../types.d.ts";
+import type { Assignment, ExplainOptions, Health } from "../../types.d.ts";
 import {
   type AnalysisFlags,
   nowOption,
@@ -14,8 +17,8 @@ import {
   slotsOption,
 } from "../analysis-options.ts";
 import { openCluster, requireAccepted } from "../input.ts";
-import { type OpenedVolume, orrery } from "../library.ts";
-import { type OutputOptions, print, printResult, REDACTED_PATH, warn, warnAboutCopy } from "../output.ts";
+import type { OpenedVolume } from "../library.ts";
+import { type OutputOptions, print, printOpened, REDACTED_PATH, warn, warnAboutCopy } from "../output.ts";
 import { progress } from "../terminal.ts";
 import {
   allOption,
@@ -29,8 +32,6 @@ import {
   resolveBroker,
   UsageError,
 } from "../usage.ts";
-import { explanationDocument, type ShownExplanation } from "../views/explain.ts";
-import { kafkaExplanationDocument } from "../views/kafka-tables.ts";
 import { safe } from "../words.js";
 
 interface Options extends OutputOptions, AnalysisFlags {
@@ -92,43 +93,32 @@ async function explain(group: string, source: string | undefined, options: Optio
     return explainInKafka(group, opened?.tables ? [...tables, ...opened.tables] : null, options);
   if (options.partitions !== undefined) throw new UsageError("kafka-partitions-option");
   if (opened) prepareVolume(opened, redact ? REDACTED_PATH : String(path), redact);
-  if (options.format === "svg") {
-    if (opened) return print(volumeFigure(opened.volume, group, analysis));
-    return print(orrery.figure({ kind: "explain", group, files: assignmentOf(parseBrokers(options)) }));
-  }
-  const { shown = [], ...explanation }: ShownExplanation & { shown?: ShownFinding[] } = opened
-    ? explainGroup(opened.volume, group, { ...analysis, redact }, undefined, true)
-    : explainOnBrokers(group, options);
-  await printResult(options, explanation, (all) => explanationDocument(explanation, shown, all, redact), []);
+  if (opened) return show(opened.volume, group, analysis, options);
+  const text = JSON.stringify(assignmentOf(parseBrokers(options)));
+  const mayMeanKafka = options.flavor === undefined && !options.brokers?.join().includes("kaas");
+  return show(loaded([{ path: "assignment.json", kind: "file", text }]), group, {}, options, mayMeanKafka);
 }
 
-async function explainInKafka(group: string, tables: TableInput[] | null, options: Options): Promise<void> {
+function explainInKafka(group: string, tables: TableInput[] | null, options: Options): Promise<void> {
   rejectKaasOptions(options);
   if (options.brokers ?? options.dead ?? options.draining) warn(sentence("kafka-brokers-unused"));
   const partitions =
     options.partitions === undefined ? undefined : parseInteger(options.partitions, "--partitions", 1, 2 ** 31 - 1);
-  const parsed = tables ? readInputs(tables) : readTables(null);
-  if (options.format === "svg") return print(tablesFigure(parsed, group, { partitions }));
-  const { redact = false } = options;
-  const [explanation, shown, command] = JSON.parse(
-    consume(parsed, () => parsed.shownExplanation(group, partitions, redact)),
-  );
-  await printResult(
-    options,
-    explanation,
-    (all) => kafkaExplanationDocument({ ...explanation, command }, shown, all),
-    [],
-  );
+  return show(tables ? readInputs(tables) : readTables(null), group, { partitions }, options);
 }
 
-function explainOnBrokers(group: string, options: Options): ShownExplanation {
-  const brokers = parseBrokers(options);
-  const mayMeanKafka = options.flavor === undefined && !options.brokers?.join().includes("kaas");
-  const unchecked = [...(mayMeanKafka ? ["kafka-answer-differs"] : []), "explain-no-volume"];
-  return {
-    ...orrery.explain(group, assignmentOf(brokers), { redact: options.redact }),
-    unchecked: unchecked.map((key) => sentence(key)),
-  };
+/** `mayMeanKafka` is given for a snapshot that was made from a list of brokers. */
+async function show(
+  snapshot: Snapshot,
+  group: string,
+  facts: ExplainOptions,
+  options: Options,
+  mayMeanKafka?: boolean,
+) {
+  const lookup = lookupOf({ ...facts, redact: options.redact, lang: options.lang });
+  if (mayMeanKafka !== undefined) lookup.withoutVolume(mayMeanKafka);
+  if (options.format === "svg") return print(ask(() => core().lookupFigure(snapshot, group, lookup, "{}")));
+  await printOpened(options, read(ask(() => lookup.of(snapshot, group))), [], []);
 }
 
 function prepareVolume(opened: OpenedVolume, label: string, redact?: boolean): void {

@@ -33,7 +33,7 @@ async function explore(file: string | undefined, options: Options): Promise<void
   try {
     const onProgress = (states: number) => progress("progress-exploring", { depth, states: count(states) });
     onProgress(0);
-    const { svg, ...result } = exploreWithProgress(head, { depth, rules }, onProgress, options.format === "svg");
+    const [result, svg] = exploreWithProgress(head, { depth, rules }, onProgress, options.format === "svg");
     if (svg) return print(svg);
     const source = [file ?? [], options.rule ?? []].flat().join(", ");
     await printResult(options, result, (all) => exploredDocument(result, source, all));

@@ -8,7 +8,6 @@ import { Command } from "commander";
 
 import { type Action, Guard } from "../../lib/guard.js";
 import { sentence } from "../../lib/messages.js";
-import { readInputs } from "../../lib/table-files.js";
 import { type ClusterReader, timedName, writeCopy } from "../cluster/archive.ts";
 import { readCharts } from "../cluster/chart.ts";
 import {
@@ -23,13 +22,11 @@ import {
 import { ProgramError } from "../cluster/program.ts";
 import { Step } from "../cluster/step.ts";
 import { type IgnoreFlags, ignoreFileOption, ignoreOption, readIgnored } from "../ignore-options.ts";
-import { openCluster } from "../input.ts";
+import { openCluster, snapshotOf } from "../input.ts";
 import { log, type OutputOptions, printResult, timeOfDay } from "../output.ts";
 import { writeRestore } from "../restore-files.ts";
 import { progress } from "../terminal.ts";
 import { allOption, formatOption, invalidValue, UsageError } from "../usage.ts";
-import { answerBlocks } from "../views/answer.ts";
-import { diffDocument } from "../views/diff.ts";
 
 type Options = ClusterFlags & IgnoreFlags & OutputOptions & { expectRestart?: string | true };
 
@@ -144,8 +141,7 @@ async function addCopy(run: Run): Promise<Action> {
     return guard.copyFailed(performance.now());
   }
   copies.push(path);
-  const { tables, volume } = await openCluster([path]);
-  return tables ? guard.addTables(readInputs(tables), performance.now()) : guard.addVolume(volume, performance.now());
+  return guard.add(snapshotOf(await openCluster([path])), performance.now());
 }
 
 /** Prints why a copy or a part of it has failed, unless the last one failed in the same way. */
@@ -156,30 +152,28 @@ function noteFailure(run: Run, message?: string): void {
 }
 
 async function report(run: Run, options: Options): Promise<void> {
-  const { exitCode, answer, compared, diff } = await resultWithRestore(run, options);
+  const { exitCode, compared, result, output } = await resultWithRestore(run, options);
   process.exitCode = exitCode;
   // The gate of the comparison can pass although the step has failed or the time is up.
-  const { gate: _, ...changes } = diff ?? {};
+  const { gate: _, pair: __, answer, ...changes } = result;
   const [stepRan, copies] = [run.step !== undefined, run.copies];
-  const document = (all: boolean) =>
-    diff && compared ? diffDocument(diff, [compared.before, compared.after], options) : answerBlocks(answer, all);
-  // A second run with --all would repeat the step, so the ending does not suggest it.
-  const shown = (all: boolean) => document(all).filter(({ kind }) => kind !== "withheld");
-  await printResult(options, { answer, exitCode, stepRan, copies, compared, ...changes }, shown, []);
+  const names = compared ? [compared.before, compared.after] : [];
+  // A second run with --all would repeat the step, so there is no ending that suggests it.
+  const document = (all: boolean, isReport: boolean) => output.document(all, isReport, names);
+  await printResult(options, { answer, exitCode, stepRan, copies, compared, ...changes }, document);
 }
 
 /** Only this process has the history of all copies, so it writes the files of a restore, wherever there is room. */
-async function resultWithRestore({ guard, directory, copies }: Run, { lang, format }: Options) {
-  const settings = { lang, commonOnly: format !== "json" };
+async function resultWithRestore({ guard, directory, copies }: Run, { lang }: Options) {
   for (const place of [() => join(directory, "restore"), () => mkdtempSync(join(tmpdir(), "restore-"))]) {
     try {
       const restore = place();
-      const result = guard.result(copies, { ...settings, restore });
-      if (result.diff?.restore) await writeRestore(restore, result.diff.restore);
-      return result;
+      const outcome = guard.result(copies, { lang, restore });
+      if (outcome.result.restore) await writeRestore(restore, outcome.result.restore);
+      return outcome;
     } catch (error) {
       log((error as Error).message);
     }
   }
-  return guard.result(copies, settings);
+  return guard.result(copies, { lang });
 }

@@ -1,10 +1,10 @@
 import { Command } from "commander";
-import { correctAnswer, course, lessonDiagnoses, lessons } from "../../lib/internal.js";
+import { core } from "../../lib/core.js";
+import { correctAnswer, course, lessons } from "../../lib/internal.js";
 import { language as currentLanguage, sentence } from "../../lib/messages.js";
-import { heading, title } from "../document.ts";
+import { readAll, title } from "../document.ts";
 import { ExitCode, print, printResult } from "../output.ts";
 import { invalidValue, type Language, parseInteger, UsageError } from "../usage.ts";
-import { answerBlocks, asSection } from "../views/answer.ts";
 
 interface Options {
   answer?: string;
@@ -29,35 +29,35 @@ async function learn(wanted: string | undefined, options: Options): Promise<void
     printCourse(all, language);
     return;
   }
-  const lesson = all.find(({ name }, index) => name === wanted || String(index + 1) === wanted);
+  const lesson = all.find(({ name }) => name === wanted);
   if (lesson === undefined) throw invalidValue("lesson", wanted, all.map(({ name }) => name).join(", "));
   if (options.answer === undefined) {
     printQuestion(lesson, language);
     return;
   }
   await checkAnswer(lesson, parseInteger(options.answer, "--answer", 1, lesson.answers.length) - 1, language);
-  print(`\n${whatFollows(all, all.indexOf(lesson) + 1)}\n`);
+  print(`\n${whatFollows(lesson.name)}\n`);
 }
 
 /** The first chapter leads to the drills on kaas, and the last to the others. */
-function whatFollows(all: Lesson[], number: number): string {
-  const [path, ...others] = course().map(([, , numbers]) => numbers);
-  const order = path.includes(number) ? path : others.flat();
-  const next = order[order.indexOf(number) + 1];
-  if (next !== undefined) return sentence("learn-next", { name: all[next - 1].name });
+function whatFollows(name: string): string {
+  const [path, ...others] = course().map(([, , names]) => names);
+  const order = path.includes(name) ? path : others.flat();
+  const next = order[order.indexOf(name) + 1];
+  if (next !== undefined) return sentence("learn-next", { name: next });
   return sentence("drill-next", { seed: order === path ? "1 --flavor kaas" : "1" });
 }
 
 function printCourse(all: Lesson[], language: Language): void {
   const chapters = course();
   const width = Math.max(...all.map(({ name }) => name.length));
-  const row = (number: number) => `  ${all[number - 1].name.padEnd(width)}  ${all[number - 1].title[language]}`;
+  const row = (name: string) => `  ${name.padEnd(width)}  ${all.find((one) => one.name === name)?.title[language]}`;
   const [[, , [first]]] = chapters;
   printParagraphs(
-    ...chapters.map(([title, length, numbers]) =>
-      [sentence("learn-chapter", { title, length }), ...numbers.map(row)].join("\n"),
+    ...chapters.map(([title, length, names]) =>
+      [sentence("learn-chapter", { title, length }), ...names.map(row)].join("\n"),
     ),
-    sentence("learn-begin", { name: all[first - 1].name }),
+    sentence("learn-begin", { name: first }),
   );
 }
 
@@ -78,7 +78,7 @@ async function checkAnswer(
 ): Promise<void> {
   const correct = correctAnswer(name);
   const answer = answers[correct].text[language];
-  const diagnoses = lessonDiagnoses(name, language);
+  const diagnoses = readAll(core().lessonDiagnoses(name));
   printParagraphs(
     sentence(chosen === correct ? "learn-correct" : "learn-incorrect", { answer }, language),
     cause[language],
@@ -87,10 +87,7 @@ async function checkAnswer(
   );
   if (diagnoses.length > 0) {
     print("\n");
-    await printResult({ format: "text" }, diagnoses, () => [
-      title(sentence("drill-diagnosis")),
-      ...diagnoses.flatMap(([caption, one]) => [heading(caption), ...asSection(answerBlocks(one, false))]),
-    ]);
+    await printResult({ format: "text" }, diagnoses, () => [title(sentence("drill-diagnosis")), ...diagnoses]);
   }
   if (chosen !== correct) process.exitCode = ExitCode.checkFailed;
 }

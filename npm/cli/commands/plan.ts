@@ -3,13 +3,13 @@ import { Command } from "commander";
 import { refuse } from "../../lib/error.js";
 import { changesOfStep, invalidStep, splitRestartFlag, unknownGroups } from "../../lib/internal.js";
 import { sentence } from "../../lib/messages.js";
-import { planWithFigure } from "../../lib/plan.js";
+import { openPlan } from "../../lib/plan.js";
 import type { BrokerChange, PlanConsumers, VolumeFile } from "../../types.d.ts";
 import { type IgnoreFlags, ignoreFileOption, ignoreOption, readIgnored } from "../ignore-options.ts";
 import { loadVolume, readCluster, readGroupIds, withVolume } from "../input.ts";
 import { orrery } from "../library.ts";
 import { firstFew } from "../lists.ts";
-import { type OutputOptions, print, printResult, REDACTED_PATH, reportGate, warn } from "../output.ts";
+import { type OutputOptions, print, printOpened, REDACTED_PATH, reportGate, warn } from "../output.ts";
 import { progress } from "../terminal.ts";
 import {
   allOption,
@@ -22,7 +22,6 @@ import {
   redactOption,
   UsageError,
 } from "../usage.ts";
-import { planDocument } from "../views/plan.ts";
 import { safe } from "../words.js";
 
 interface Options extends OutputOptions, IgnoreFlags {
@@ -95,7 +94,7 @@ async function runPlan(paths: string[], steps: Step[], options: Options): Promis
   const style = options.format === "svg" ? "{}" : undefined;
   const planned = withVolume(volume, (files) => {
     try {
-      return planWithFigure(files, changes, { active, consumers, failOn, ignore, redact, flavor, lang, paths }, style);
+      return openPlan(files, changes, { active, consumers, failOn, ignore, redact, flavor, lang, paths }, style);
     } catch (error) {
       if (!(error instanceof orrery.OrreryError) || error.file !== undefined) throw error;
       if (flavor === "kafka" || changes.length === 1) throw error;
@@ -104,14 +103,13 @@ async function runPlan(paths: string[], steps: Step[], options: Options): Promis
       throw error;
     }
   });
-  const { plan, svg } = planned;
   // A lone assignment.json has no offsets files, so most groups would look unknown.
   if (Array.isArray(active) && volume.single === undefined && !volume.tables)
     warnUnknown(unknownGroups(volume.files, active), redact);
   const path = redact ? REDACTED_PATH : paths.join(", ");
-  if (style) print(svg);
-  else await printResult(options, plan, () => planDocument(planned, path, options, flavor === "kafka"), []);
-  reportGate(plan.gate, options);
+  if (style) print(planned.output.svg() ?? "");
+  else await printOpened(options, planned, [path], []);
+  reportGate(planned.result.gate, options);
 }
 
 function parseChanges(steps: Step[], options: Options): BrokerChange[] {

@@ -11,7 +11,6 @@ import { orrery, type RunReport, scenarios } from "../library.ts";
 import { ExitCode, escapeLines, print, printProblems, printResult, warn } from "../output.ts";
 import { progress } from "../terminal.ts";
 import { parseInteger, UsageError } from "../usage.ts";
-import { answerBlocks } from "../views/answer.ts";
 import { safe } from "../words.js";
 import { writeFiles } from "../write-files.ts";
 
@@ -116,8 +115,8 @@ function isScenarioName(name: string): boolean {
 /** Failed expectations come last, so that they stay in view. */
 async function answerFile(file: string, seed: number | undefined, all: boolean): Promise<RunReport> {
   const { text, ...context } = await loadScenario(file);
-  const { report, answer, phases } = scenarios.answer(text, { ...context, file, seed, lang: language() });
-  if (!report.stopped) await printResult({}, answer, () => answerBlocks(answer, all, sentence("run-simulated")));
+  const { report, output, phases } = scenarios.answer(text, { ...context, file, seed, lang: language() });
+  if (!report.stopped) await printResult({}, {}, () => output.document(all, false, [sentence("run-simulated")]));
   if (phases.length > 0) {
     print("\n");
     await printResult({}, phases, () => table([">", ""], phases, (phase) => phase, all, PHASES_MAX));

@@ -1,6 +1,5 @@
 import { Command } from "commander";
 
-import { lessons } from "../../lib/internal.js";
 import { language, sentence } from "../../lib/messages.js";
 import type { RunbookEntry } from "../../types.d.ts";
 import { apart, type Block, commands, heading, items, line, omitted, title } from "../document.ts";
@@ -53,7 +52,7 @@ function* matches(entries: RunbookEntry[]): Generator<Block> {
     yield* list("runbook-remedies", entry.remedies);
     yield* list("learn-checks", entry.checks);
     if (entry.lesson === null) continue;
-    yield* apart([line(sentence("runbook-lesson", { name: lessons()[entry.lesson - 1].name }), "dim")]);
+    yield* apart([line(sentence("runbook-lesson", { name: entry.lesson }), "dim")]);
   }
 }
 

@@ -1,16 +1,25 @@
 import { Command } from "commander";
-
 import { compareDesignWithProgress } from "../../lib/design.js";
 import { sentence } from "../../lib/messages.js";
+import { answerTwins } from "../../lib/scenarios.js";
 import type { DesignRules } from "../../types.d.ts";
+import { readAll } from "../document.ts";
 import { loadScenario, loadScenarioOrVolume, loadSnapshot } from "../input.ts";
 import { orrery } from "../library.ts";
-import { ExitCode, type OutputOptions, print, printProblems, printResult, reportGate, warn } from "../output.ts";
+import {
+  ExitCode,
+  type OutputOptions,
+  print,
+  printOpened,
+  printProblems,
+  printResult,
+  reportGate,
+  warn,
+} from "../output.ts";
 import { parseRules, type RuleFlags, ruleOption } from "../rule-option.ts";
 import { progress } from "../terminal.ts";
 import { allOption, collect, figureFormatOption, parseConditions, UsageError } from "../usage.ts";
-import { designDocument } from "../views/design.ts";
-import { twinDocument } from "../views/twin.ts";
+import { responses } from "../views/twin.ts";
 
 type Options = OutputOptions & RuleFlags & { failOn?: string[] };
 
@@ -45,7 +54,10 @@ async function compareWithKafka(file: string, options: Options): Promise<void> {
   if (snapshot.length > 0) warn(sentence("twin-snapshot"));
   progress("progress-simulating");
   const result = orrery.twins(text, { lang: options.lang });
-  await printResult(options, result, (all) => twinDocument(result, all));
+  await printResult(options, result, (all) => [
+    ...readAll(answerTwins(text, "en").document(all, false, [])),
+    ...responses(result, all),
+  ]);
 }
 
 async function compareWithDesign(path: string, rules: DesignRules, options: Options): Promise<void> {
@@ -53,8 +65,9 @@ async function compareWithDesign(path: string, rules: DesignRules, options: Opti
   const snapshot = typeof cluster === "string" ? await loadSnapshot(path, cluster) : undefined;
   const onProgress = (done: number, total: number) => progress("progress-comparing", { done, total });
   const settings = { rules, snapshot, failOn: options.failOn && parseConditions(options.failOn), lang: options.lang };
-  const { svg, ...result } = compareDesignWithProgress(cluster, settings, onProgress, options.format === "svg");
+  const opened = compareDesignWithProgress(cluster, settings, onProgress, options.format === "svg");
+  const svg = opened.output.svg();
   if (svg) print(svg);
-  else await printResult(options, result, (all) => designDocument(result, all));
-  reportGate(result.gate, options);
+  else await printOpened(options, opened, []);
+  reportGate(opened.result.gate, options);
 }

@@ -1,5 +1,5 @@
 import { sentence } from "../../lib/messages.js";
-import type { Explored } from "../../types.d.ts";
+import type { Explored, Search } from "../../types.d.ts";
 import { type Block, heading, items, line, steps, title } from "../document.ts";
 import { count } from "../words.js";
 
@@ -32,7 +32,7 @@ export function exploredDocument(result: Explored, source: string, all: boolean)
     ),
     ...traded("explore-newly-broken", againstKaas?.broken).map((text) => line(text, "error")),
     ...traded("explore-repaired", againstKaas?.repaired).map((text) => line(text, "ok")),
-    ...(result.remarks ?? []).map((remark) => line(remark, "warning")),
+    ...result.remarks.map((remark) => line(remark, "warning")),
     ...searches.flatMap(({ subject, search }) => (search ? [boundsLine(subject, search)] : [])),
     ...violated.flatMap((verdict) => [
       heading(sentence("explore-violated", { invariant: verdict.sentence }), "error"),
@@ -44,7 +44,7 @@ export function exploredDocument(result: Explored, source: string, all: boolean)
   ];
 }
 
-function boundsLine(subject: string, { brokers, groups, levels, states }: Explored): Block {
+function boundsLine(subject: string, { brokers, groups, levels, states }: Search): Block {
   const depth = levels.length - 1;
   return line(sentence("explore-bounds", { subject, states: count(states), depth, brokers, groups }));
 }

@@ -2,11 +2,10 @@ import { sentence } from "../../lib/messages.js";
 import type { Twins } from "../../types.d.ts";
 import { type Block, columns, heading, line, table } from "../document.ts";
 import { count } from "../words.js";
-import { answerBlocks } from "./answer.ts";
 
 const SYSTEMS = { kaas: "kaas", kafka: "Apache Kafka" };
 
-export function twinDocument({ answer, flavors, heard, leftOut }: Twins, all: boolean): Block[] {
+export function responses({ flavors, heard, leftOut }: Twins, all: boolean): Block[] {
   const [first, second] = flavors.map((flavor) => SYSTEMS[flavor]);
   const row = ({ request, error, times, differs, rules }: Twins["heard"][number]) => [
     request,
@@ -16,7 +15,6 @@ export function twinDocument({ answer, flavors, heard, leftOut }: Twins, all: bo
     differs === null ? "" : rules.join(", "),
   ];
   return [
-    ...answerBlocks(answer, all),
     heading(sentence("twin-summary")),
     ...(leftOut.length === 0
       ? []

@@ -1,8 +1,9 @@
 //! The Wasm module of `kaas-orrery/lab`. The TypeScript files beside it supply the sockets and the clock.
 
-use orrery::scenario::{self, ParseOptions};
-use orrery::volume::{File, Volume};
+use orrery_analysis::volume::{File, Volume};
 use orrery_lab::{self as lab, Conditions, ConnectionId, Fault, Options, Output, Source};
+use orrery_scenario as scenario;
+use orrery_scenario::ParseOptions;
 use wasm_bindgen::prelude::*;
 
 use orrery_shared::convert::to_json;

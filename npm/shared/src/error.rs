@@ -1,6 +1,6 @@
 //! Errors are thrown as plain objects, from which error.js builds an `OrreryError`.
 
-use orrery::analysis::arguments::{ArgumentError, Problem};
+use orrery_analysis::arguments::{ArgumentError, Problem};
 use serde::Serialize;
 use wasm_bindgen::JsValue;
 
@@ -33,10 +33,7 @@ struct ProblemDetails {
 
 impl ThrownError {
     /// Attributes `error` to the argument named `about`.
-    #[expect(
-        clippy::disallowed_fields,
-        reason = "the id of the key is the released code"
-    )]
+    #[expect(clippy::disallowed_fields, reason = "the id of the key is the code")]
     pub fn new(about: &'static str, error: impl Into<ArgumentError>) -> Self {
         let details = |problem: &Problem| ProblemDetails {
             code: problem.message.key.id,

@@ -1,6 +1,6 @@
 //! Events as JavaScript receives them.
 
-use orrery::protocol::event::Event;
+use orrery_model::protocol::event::Event;
 use serde::Serialize;
 use wasm_bindgen::JsValue;
 

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use orrery::analysis::arguments;
-use orrery::assignment::Assignment;
-use orrery::input::copy::{Extras, is_manifest};
-use orrery::volume::{File, FileKind, Volume};
+use orrery_analysis::arguments;
+use orrery_analysis::volume::{File, FileKind, Volume};
+use orrery_input::copy::{Extras, is_manifest};
+use orrery_model::kaas::assignment::Assignment;
 use wasm_bindgen::prelude::*;
 
 use crate::error::ThrownError;
@@ -71,12 +71,7 @@ pub fn accepted_assignment(
     volume: &Volume,
     about: &'static str,
 ) -> Result<Arc<Assignment>, JsValue> {
-    let root: Vec<&str> = volume
-        .root
-        .split_terminator('/')
-        .chain(["assignment.json"])
-        .collect();
-    let in_file = |error| ThrownError::new(about, error).in_file(root.join("/"));
+    let in_file = |error| ThrownError::new(about, error).in_file(volume.assignment_path());
     Ok(arguments::assignment_of(volume)
         .map_err(in_file)?
         .assignment

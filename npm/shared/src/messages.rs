@@ -2,7 +2,7 @@
 
 use std::cell::Cell;
 
-use orrery::base::messages::{Arg, Catalogue, Locale, Translations};
+use orrery_model::base::messages::{Arg, Catalogue, Locale, Translations};
 use wasm_bindgen::prelude::*;
 
 macro_rules! embed {

@@ -1,8 +1,8 @@
 //! What the argument checks in npm/lib need to know about a text.
 
-use orrery::base::duration;
-use orrery::input::Text;
-use orrery::scenario;
+use orrery_input::Text;
+use orrery_model::base::duration;
+use orrery_scenario as scenario;
 use wasm_bindgen::prelude::*;
 
 use crate::convert::to_js;

@@ -129,7 +129,18 @@ impl Answer {
             .first()
             .filter(|step| step.heading.is_some() && !step.is_routine)?;
         let action = Message::new(keys::ANSWER_FIRST).with("rest", vec![first.action.clone()]);
-        Some(first.condition.clone().into_iter().fold(action, then))
+        // The first line of a gate already says whether the rollout may go on.
+        let is_silent = self.urgency.is_some() && !self.is_of_gate;
+        let holds = is_silent && self.harms.iter().any(|harm| harm.holds_restart);
+        let hold = holds.then(|| keys::ANSWER_HOLD.into());
+        Some(
+            first
+                .condition
+                .clone()
+                .into_iter()
+                .chain(hold)
+                .fold(action, then),
+        )
     }
 
     /// The harms to show, by urgency. There are none if they would only repeat the conclusion.

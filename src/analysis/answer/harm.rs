@@ -22,6 +22,8 @@ pub struct Harm {
     pub is_described: bool,
     /// Whether its steps are shown even if the conclusion does not describe it.
     pub is_pressing: bool,
+    /// Whether no rollout may go on until it is repaired.
+    pub holds_restart: bool,
     /// What its steps achieve.
     pub repair: Message,
     /// [`Answer::with_harms`](super::Answer::with_harms) moves them to the steps of the answer.
@@ -40,6 +42,7 @@ impl Harm {
             stage: kind.stage,
             // The longer a loss goes unrepaired, the more is skipped.
             is_pressing: kind.is_loss(),
+            holds_restart: kind.holds_restart(),
             ..Self::of_log(kind.name, words, kind.urgency, tone, facts)
         }
     }
@@ -66,6 +69,7 @@ impl Harm {
             facts,
             is_described: false,
             is_pressing: false,
+            holds_restart: false,
             repair,
             steps: Vec::new(),
         }

@@ -2,6 +2,7 @@
 //!
 //! A fact stands in one part only. What must be done before a remedy is a step of its own.
 
+mod blocks;
 mod command;
 mod compose;
 mod costs;
@@ -9,8 +10,7 @@ mod exec;
 mod fields;
 mod guarded;
 mod harm;
-
-mod markdown;
+mod layout;
 mod metric;
 mod remedy;
 mod shell;
@@ -32,6 +32,8 @@ pub use self::fields::{Entered, Fields, Filled};
 pub use self::guarded::{BrokerAction, Election, Guarded};
 pub use self::harm::Harm;
 
+pub use self::blocks::step_blocks;
+pub use self::layout::{Layout, count};
 pub use self::metric::Metric;
 pub use self::remedy::{
     Action, CauseRemedy, OffsetsRepair, Operation, Procedure, Remedy, Throttle, shared, steps_of,
@@ -53,6 +55,8 @@ pub struct Answer {
     pub is_plain_pass: bool,
     /// Whether to act, for input from a real cluster.
     pub urgency: Option<Urgency>,
+    /// Whether the urgency is the result of a gate.
+    pub is_of_gate: bool,
     /// The worst effect on consumers, without a full stop. In a comparison: the worse side.
     pub conclusion: Message,
     /// One sentence on why.
@@ -78,7 +82,7 @@ pub struct Answer {
 }
 
 /// How a conclusion bears on consumers, worst first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, ts_rs::TS)]
 #[serde(rename_all = "lowercase")]
 pub enum Tone {
     /// Consumers are or will be harmed.
@@ -99,6 +103,7 @@ impl Answer {
             tone,
             is_plain_pass: false,
             urgency: None,
+            is_of_gate: false,
             conclusion: conclusion.into(),
             reason: None,
             harms: Vec::new(),

@@ -39,8 +39,6 @@ pub struct StepParts {
     pub command: Option<Command>,
     /// Whether this step is part of an alternative to the preceding steps. Its heading then begins with "Or".
     pub is_alternative: bool,
-    /// Whether the preceding steps are safe without this step.
-    pub is_further: bool,
     /// Whether it repairs nothing, as when it carries out a plan or accepts a problem.
     pub is_routine: bool,
     /// Whether it is shown only on request, because it would hide a harm that more evidence can show.
@@ -68,7 +66,6 @@ impl Step {
             action: text.part(Part::Action).unwrap_or(text),
             command: None,
             is_alternative: false,
-            is_further: false,
             is_routine: false,
             is_detail: false,
             is_deferred: false,
@@ -103,7 +100,7 @@ impl Step {
 
     /// Makes it a step of the alternative whose headings this message has.
     pub(super) fn instead(mut self, choice: &Message) -> Self {
-        (self.0.is_alternative, self.0.is_further) = (true, true);
+        self.0.is_alternative = true;
         (self.0.either, self.0.heading) = (choice.part(Part::Either), choice.part(Part::Or));
         self
     }
@@ -176,15 +173,6 @@ impl Step {
             .rfold(text, |text, first| then(first, text))
     }
 
-    /// How its number in a [`Section`] is written. An alternative has letters, so that no number stands twice.
-    #[must_use]
-    pub fn marker(&self, number: usize) -> String {
-        match ('a'..='z').nth(number - 1).filter(|_| self.is_alternative) {
-            Some(letter) => letter.to_string(),
-            None => number.to_string(),
-        }
-    }
-
     /// Whether it is shown without a request.
     #[must_use]
     pub fn is_shown(&self) -> bool {
@@ -219,12 +207,16 @@ pub fn sections(steps: &[Step]) -> Vec<Section<'_>> {
         .count();
     for (run, first) in runs.filter_map(|run| Some((run, run.first()?))) {
         let mut heading = first.heading.clone();
-        let (start, is_alone) = match first.is_alternative {
-            true => (0, run.len() == 1),
-            false => (count, usual == 1),
-        };
+        let (start, is_alone) = (
+            count,
+            if first.is_alternative {
+                run.len() == 1
+            } else {
+                usual == 1
+            },
+        );
+        count += if is_alone { 0 } else { run.len() };
         if !first.is_alternative {
-            count += run.len();
             if repair.replace(&first.heading) == Some(&first.heading) {
                 heading = Some(keys::HEADING_EITHER_CASE.into());
             }

@@ -45,7 +45,6 @@ impl<'o> Standing<'o> {
 impl DeploymentComparison {
     /// The outcomes that the conclusion names as the best. It is empty if no outcome is clearly better than another.
     #[must_use]
-    #[doc(hidden)]
     pub fn best_outcomes(&self) -> Vec<&Outcome> {
         let ranked = self.ranked();
         let Some(best) = ranked.first().copied() else {
@@ -71,7 +70,6 @@ impl DeploymentComparison {
 
     /// What the comparison means for the consumers.
     #[must_use]
-    #[doc(hidden)]
     pub fn answer(&self) -> Answer {
         let ranked = self.ranked();
         let mut unrecovered =
@@ -296,7 +294,6 @@ impl DeploymentComparison {
     }
 
     /// The amount that the conclusion states for an outcome.
-    #[doc(hidden)]
     #[must_use]
     pub fn mean_pause(&self, outcome: &Outcome) -> Amount {
         pause(self.mean_pause_ms(outcome))

@@ -1,13 +1,12 @@
 //! Compares one rolling deployment of consumers under the eager, cooperative and consumer protocols.
 //!
 //! ```
-//! # mod orrery { pub use {orrery_analysis as analysis, orrery_model::base}; }
-//! use orrery::analysis::deployment::{Deployment, compare};
+//! use orrery_analysis::deployment::{Deployment, compare};
 //!
 //! let comparison = compare(&Deployment { consumers: 3, ..Deployment::default() })?;
 //! let (eager, cooperative) = (&comparison.outcomes[0], &comparison.outcomes[1]);
 //! assert!(cooperative.revoked < eager.revoked);
-//! # Ok::<(), orrery::base::error::ModelError>(())
+//! # Ok::<(), orrery_model::base::error::ModelError>(())
 //! ```
 
 mod answer;
@@ -32,12 +31,9 @@ use orrery_scenario::Flavor;
 pub use orrery_scenario::RebalanceProtocol;
 use serde::Serialize;
 
-#[doc(hidden)]
 pub use self::batches::{POLL_VARIATION_PERCENT, best_with_opposite_variation, opposite_variation};
-#[doc(hidden)]
 pub use self::options::Options;
 pub use self::parse::parse_deployment;
-#[doc(hidden)]
 pub use self::parse::parse_options;
 pub use self::script::GROUP;
 pub use self::turn::{Turn, find_turn};
@@ -112,18 +108,19 @@ impl Default for Deployment {
 }
 
 /// The result of [`compare`].
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, ts_rs::TS)]
+#[ts(rename = "DeploymentOutcomes")]
 pub struct DeploymentComparison {
     /// Names the protocols with the least unconsumed time, of those under which the group recovers.
     /// Protocols whose ranges overlap are a tie, and a winner that depends on how batches vary is
     /// named with that condition. It also states the [turn](Self::turn).
-    #[serde(serialize_with = "Message::as_text")]
+    #[serde(skip)]
     pub headline: Message,
     /// One for each protocol under which the group does not recover.
-    #[serde(serialize_with = "Message::as_texts")]
+    #[serde(skip)]
     pub warnings: Vec<Message>,
     /// What was simulated.
-    #[serde(serialize_with = "Message::as_texts")]
+    #[serde(skip)]
     pub assumptions: Vec<Message>,
     /// Eager, cooperative and consumer, in this order. With `compare_static`, first with dynamic
     /// members and then with static ones.
@@ -138,7 +135,7 @@ pub struct DeploymentComparison {
 localize_fields!(DeploymentComparison: headline, warnings, assumptions);
 
 /// The time to take over a partition at which another protocol becomes the best.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
 pub struct ProtocolTurn {
     /// The value of [`Deployment::assign_ms`], interpolated between runs at 0, 100 and 1,000 ms.
@@ -153,8 +150,9 @@ pub struct ProtocolTurn {
 ///
 /// The deployment runs with several phases of the consumers' timers. Except for the range, the
 /// fields describe the run with the median unconsumed time, or a run that did not recover.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
+#[ts(rename = "DeploymentOutcome")]
 pub struct Outcome {
     /// The protocol.
     pub protocol: RebalanceProtocol,
@@ -228,7 +226,6 @@ impl Outcome {
     /// The records that are processed twice in that run. `None` without auto-commit, or if the
     /// topic is empty, the group does not recover, or the run is too large.
     #[must_use]
-    #[doc(hidden)]
     pub const fn repeated_records(&self) -> Option<u64> {
         self.repeated_records
     }
@@ -286,7 +283,6 @@ pub fn compare_by_run(
 }
 
 /// Like [`compare_by_run`] and [`compare_with_progress`], with all options.
-#[doc(hidden)]
 pub async fn compare_options<P: Progress>(
     options: &Options,
     progress: &P,

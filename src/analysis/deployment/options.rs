@@ -1,4 +1,4 @@
-//! Everything that can be set for a comparison. [`Deployment`] is released, and cannot take more fields.
+//! Everything that can be set for a comparison.
 
 use super::{Deployment, DeploymentComparison, POLL_VARIATION_PERCENT};
 
@@ -25,7 +25,6 @@ impl From<Deployment> for Options {
 
 impl DeploymentComparison {
     /// What was simulated.
-    #[doc(hidden)]
     #[must_use]
     pub fn options(&self) -> Options {
         let deployment = self.deployment;

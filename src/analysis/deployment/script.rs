@@ -91,7 +91,6 @@ impl Deployment {
         }
     }
 
-    #[doc(hidden)]
     #[must_use]
     pub fn is_long(&self) -> bool {
         self.heartbeats() > SHORT_HEARTBEATS_MAX

@@ -13,13 +13,13 @@ const NONE: &str = "none";
 /// What makes a comparison fail: these trends, lost offsets, or all that a step has made worse.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TrendConditions {
-    pub(super) trends: Vec<Trend>,
-    pub(super) fails_on_loss: bool,
-    pub(crate) fails_on_worse: bool,
+    pub trends: Vec<Trend>,
+    pub fails_on_loss: bool,
+    pub fails_on_worse: bool,
 }
 
 impl TrendConditions {
-    pub(crate) const ONLY_WORSE: Self = Self {
+    pub const ONLY_WORSE: Self = Self {
         trends: Vec::new(),
         fails_on_loss: false,
         fails_on_worse: true,
@@ -76,7 +76,6 @@ impl TrendConditions {
     }
 
     /// Whether a condition needs the lag, which a volume does not show.
-    #[doc(hidden)]
     pub fn needs_lag(&self) -> bool {
         self.trends.iter().any(|trend| *trend != Trend::Reset)
     }

@@ -20,6 +20,12 @@ pub struct Judgement {
 }
 
 impl Judgement {
+    /// Whether something has happened that no later snapshot undoes.
+    pub fn has_past_problem(&self) -> bool {
+        let mut problems = self.worse.iter().flat_map(|worse| &worse.problems);
+        problems.any(|problem| problem.kind.is_past() || problem.kind.is_loss())
+    }
+
     /// Checks the conditions against two sets of tables. `worse` is the result of `--fail-on worse`, if that was requested.
     pub(crate) fn of_tables(
         conditions: &TrendConditions,

@@ -10,6 +10,7 @@ mod judgement;
 pub mod overview;
 mod restore;
 mod tables;
+mod trends;
 mod volumes;
 
 use orrery_model::base::messages::Message;
@@ -23,12 +24,14 @@ use crate::keys;
 use crate::problem::{Problem, Standing};
 
 pub use self::judgement::Judgement;
-pub use self::restore::Restore;
+pub use self::restore::{LeftOut, Restore, RestoreFile};
 pub use self::tables::ComparedTables;
+pub use self::trends::GroupTrend;
 pub use self::volumes::ComparedVolumes;
 pub use crate::detectors::changes::ProblemReport;
 pub use crate::evidence::changes::history::OffsetHistory;
 pub use crate::evidence::changes::offsets::{OffsetChange, OffsetDiff};
+pub use crate::evidence::changes::trend::GroupLag;
 
 /// How two snapshots are compared.
 #[derive(Clone, Debug, Default)]

@@ -56,7 +56,7 @@ pub(crate) struct GroupOffsets {
 }
 
 /// A partition whose offset is not restored.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
 pub struct LeftOut {
     pub group_id: Arc<str>,
@@ -65,13 +65,12 @@ pub struct LeftOut {
     pub reason: Obstacle,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum Obstacle {
     TopicDeleted,
     TopicRecreated,
-    /// The log of this partition is shorter, and the topic has kept its id. Released programs know no such reason.
-    #[serde(rename = "topic-recreated")]
+    /// The log of this partition is shorter, and the topic has kept its id.
     LogTruncated,
     NotInFirstCopy,
     /// The name of the offsets file can stand for two groups.
@@ -79,7 +78,7 @@ pub enum Obstacle {
     Ignored,
 }
 
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
 pub struct RestoreFile {
     pub name: String,

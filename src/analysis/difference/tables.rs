@@ -19,7 +19,7 @@ use crate::{detectors, keys};
 
 /// The comparison of two sets of tables, without what is exempt.
 pub struct ComparedTables {
-    pub(crate) changes: TableChanges,
+    pub changes: TableChanges,
     /// The groups of both tables, worst trend and largest lag first.
     pub groups: Vec<GroupLag>,
     pub offsets: OffsetDiff,

@@ -10,7 +10,7 @@ use crate::file_names::decoded;
 
 /// The times of a snapshot, in Unix milliseconds on the brokers' clock.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Clock {
+pub struct Clock {
     /// The assignment's `generatedAt`.
     pub assignment_ms: Option<i64>,
     /// The time that the user gave, or else the last write. `None` if neither is known.

@@ -5,7 +5,7 @@ use orrery_model::localize_fields;
 use serde::Serialize;
 
 /// What one verdict has read, lacks and assumes.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
 pub struct Coverage {
     /// What was read and checked.
     #[serde(serialize_with = "Message::as_texts")]

@@ -10,7 +10,6 @@ const UNREAD_NAMED_MAX: usize = 5;
 
 /// The checks that could not run, worst first.
 #[must_use]
-#[doc(hidden)]
 pub fn unchecked(tables: &Tables) -> Vec<Unchecked> {
     use GroupData::{Members, Offsets, Owners, State, Streams};
 

@@ -1,7 +1,7 @@
 //! What the snapshots of a cluster show, and what changed between them. Nothing here calls anything a problem.
 
 pub(crate) mod changes;
-pub(crate) mod clock;
+pub mod clock;
 pub(crate) mod controllers;
 
 pub mod coverage;

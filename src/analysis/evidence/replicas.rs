@@ -16,7 +16,6 @@ use crate::answer::Throttle;
 /// Each throttle is removed by a step of its own.
 const THROTTLES_MAX: usize = 5;
 
-#[doc(hidden)]
 pub struct Replicas {
     /// The partitions of `__consumer_offsets` come first, and the others are sorted by topic.
     pub partitions: Vec<Partition>,
@@ -39,9 +38,21 @@ pub struct Partition {
 }
 
 /// How a partition fails, mildest first.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, strum::IntoStaticStr)]
+#[derive(
+    Debug,
+    Clone,
+    Copy,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    serde::Serialize,
+    strum::IntoStaticStr,
+    ts_rs::TS,
+)]
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
+#[ts(rename = "PartitionState")]
 pub enum State {
     BelowMinIsr,
     Offline,

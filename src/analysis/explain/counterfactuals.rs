@@ -5,17 +5,16 @@ use std::sync::Arc;
 
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::{Assignment, BrokerRow, GroupEntry, Health};
-use orrery_model::kaas::controller::{Inputs, recompute_under};
+use orrery_model::kaas::controller::{Inputs, recompute};
 use orrery_model::kaas::ownership::View;
 use orrery_model::localize_fields;
-use orrery_model::protocol::design::Design;
 use orrery_model::protocol::rules::{ListedBrokers, Rules};
 use serde::Serialize;
 
 use crate::keys;
 
 /// A minimal set of changes that gives the group another coordinator.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
 pub struct Counterfactual {
     /// The changes, all of them needed.
@@ -33,9 +32,12 @@ localize_fields!(Counterfactual: text);
 ///
 /// A health change takes effect through a recompute. The group counts as reported if it is pinned
 /// to a running broker.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, strum::VariantNames)]
+#[derive(
+    Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, strum::VariantNames, ts_rs::TS,
+)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
+#[ts(rename = "CounterfactualChange")]
 pub enum Change {
     /// Sets a broker's health.
     Health {
@@ -62,7 +64,7 @@ pub enum Change {
 /// which neither suffices alone. Sorted by number of changes, kind and broker.
 #[must_use]
 pub fn counterfactual(view: &View, group: &str, rules: &Rules) -> Vec<Counterfactual> {
-    let design = design_of(view, rules);
+    let design = *rules;
     let now = view.owner(group).broker.map(ToOwned::to_owned);
     // The group's entries are looked up once, because a file may have a million entries.
     let entries: Vec<GroupEntry> = view.assignment().entries_of(group).cloned().collect();
@@ -95,14 +97,6 @@ pub fn counterfactual(view: &View, group: &str, rules: &Rules) -> Vec<Counterfac
         }
     }
     found
-}
-
-/// The given rules, with the proposed ones under which the view was made.
-pub(super) fn design_of(view: &View, rules: &Rules) -> Design {
-    Design {
-        rules: *rules,
-        ..view.design()
-    }
 }
 
 pub(super) fn candidates(view: &View, group: &str) -> Vec<Change> {
@@ -153,7 +147,7 @@ pub(super) fn coordinator_after(
     group: &str,
     entries: &[GroupEntry],
     changes: &[Change],
-    design: Design,
+    design: Rules,
 ) -> Option<String> {
     let mut rows = view.assignment().brokers.clone();
     let mut entries = entries.to_vec();
@@ -187,7 +181,7 @@ pub(super) fn coordinator_under(
     consumer_groups: Vec<GroupEntry>,
     is_recomputed: bool,
     group: &str,
-    design: Design,
+    design: Rules,
 ) -> Option<String> {
     let edited = Assignment {
         brokers,
@@ -199,21 +193,21 @@ pub(super) fn coordinator_under(
     } else {
         edited
     };
-    View::under(Arc::new(next), design)
+    View::new(Arc::new(next), &design)
         .owner(group)
         .broker
         .map(ToOwned::to_owned)
 }
 
 /// Runs the controller's recompute on an edited assignment.
-fn next_version(edited: Assignment, group: &str, design: Design) -> Assignment {
+fn next_version(edited: Assignment, group: &str, design: Rules) -> Assignment {
     // Brokers use the first entry, so its broker holds and reports the group while running.
     let holder = edited.consumer_groups.first().map(|entry| &*entry.broker);
     let runs = edited
         .brokers
         .iter()
         .any(|row| Some(row.id.as_str()) == holder && row.health != Health::Dead);
-    let rows = match design.rules.listed_brokers {
+    let rows = match design.listed_brokers {
         ListedBrokers::All => edited.brokers.clone(),
         ListedBrokers::AliveOnly => edited
             .brokers
@@ -222,7 +216,7 @@ fn next_version(edited: Assignment, group: &str, design: Design) -> Assignment {
             .cloned()
             .collect(),
     };
-    recompute_under(
+    recompute(
         Inputs {
             previous: Some(&edited),
             rows,
@@ -233,7 +227,7 @@ fn next_version(edited: Assignment, group: &str, design: Design) -> Assignment {
             generated_at: String::new(),
             controller: String::new(),
         },
-        design,
+        &design,
     )
     .assignment
 }

@@ -83,10 +83,7 @@ pub struct BrokerChoice {
 
 /// `{code, args, text, rule}`.
 impl Serialize for Step {
-    #[expect(
-        clippy::disallowed_fields,
-        reason = "the id of the key is the released code"
-    )]
+    #[expect(clippy::disallowed_fields, reason = "the id of the key is the code")]
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut out = serializer.serialize_struct("Step", 4)?;
         out.serialize_field("code", self.message.key.id)?;
@@ -210,7 +207,7 @@ fn hash_steps(view: &View, group: &str) -> Vec<Step> {
         .zip(route.coordinator.and_then(|index| brokers.id(index)));
     let (message, finding) = match alternate {
         Some((index, broker)) => (
-            match view.design().proposals.fallback {
+            match view.design().fallback {
                 Fallback::BySlot => Message::new(keys::EXPLAIN_ALTERNATE).with("slot", slot),
                 Fallback::ById => {
                     Message::new(keys::EXPLAIN_ALTERNATE_BY_ID).with("hash", route.hash)

@@ -18,11 +18,10 @@ pub use self::notes::notes;
 pub use self::trials::{Trial, TrialChange, trials};
 
 /// How the coordinator of one group is selected.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
+#[ts(rename = "KaasLookup")]
 pub struct Explanation {
-    /// The system that the answer is for: `"kaas"`.
-    pub system: &'static str,
     /// The group.
     pub group_id: String,
     /// Whether an entry or the hash selects the coordinator.
@@ -38,15 +37,18 @@ pub struct Explanation {
     /// Whether both tiers name the same broker, so that losing the entry would move nothing.
     pub agrees: bool,
     /// FNV-1a 32 of the id.
+    #[serde(skip)]
     pub hash: u32,
     /// Hash modulo the divisor; `None` without brokers.
     pub slot: Option<u32>,
     /// The broker that the hash selects when all brokers are alive.
-    pub home_broker: Option<String>,
+    pub preferred: Option<String>,
     /// Assignment version; serialized as a decimal string from 2^53.
     #[serde(serialize_with = "orrery_model::base::json::safe")]
+    #[ts(type = "number | string")]
     pub assignment_version: i64,
     /// The steps of the lookup, in order.
+    #[ts(type = "{ code: string; args: MessageArgs; text: string; rule: RuleId }[]")]
     pub steps: Vec<Step>,
     /// Every minimal change that would give another coordinator, each verified by computing it.
     pub counterfactual: Vec<Counterfactual>,
@@ -77,7 +79,6 @@ pub fn explain_lookup(view: &View, group: &str) -> Explanation {
     let owner = view.owner(group);
     let route = view.route(group);
     Explanation {
-        system: "kaas",
         group_id: group.to_owned(),
         tier: owner.tier,
         coordinator: owner.broker.map(ToOwned::to_owned),
@@ -87,7 +88,7 @@ pub fn explain_lookup(view: &View, group: &str) -> Explanation {
         agrees: owner.agrees(),
         hash: route.hash,
         slot: route.slot,
-        home_broker: view.home(group).map(ToOwned::to_owned),
+        preferred: view.home(group).map(ToOwned::to_owned),
         assignment_version: view.assignment().assignment_version,
         steps: lookup::steps(view, group, owner),
         counterfactual: Vec::new(),

@@ -4,7 +4,7 @@ use orrery_model::kaas::assignment::{BrokerRow, GroupEntry, Health};
 use orrery_model::kaas::ownership::View;
 use orrery_model::protocol::rules::Rules;
 
-use super::counterfactuals::{Change, candidates, coordinator_after, coordinator_under, design_of};
+use super::counterfactuals::{Change, candidates, coordinator_after, coordinator_under};
 
 /// A hypothetical change and its result.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,7 +38,7 @@ pub enum TrialChange {
 pub fn trials(view: &View, group: &str, rules: &Rules, newcomer: &str) -> Vec<Trial> {
     let entries: Vec<GroupEntry> = view.assignment().entries_of(group).cloned().collect();
     let rows = &view.assignment().brokers;
-    let design = design_of(view, rules);
+    let design = *rules;
     let mut trials: Vec<Trial> = candidates(view, group)
         .into_iter()
         .map(|change| Trial {

@@ -9,9 +9,10 @@ use orrery_input::volume::Volume;
 use crate::evidence::Snapshot;
 
 /// What a snapshot holds.
+#[derive(Clone)]
 pub enum Contents {
     Volume(Rc<Volume>),
-    Tables(Box<Tables>),
+    Tables(Rc<Tables>),
 }
 
 pub(super) struct ClusterCopy {

@@ -49,7 +49,7 @@ struct Entry {
 }
 
 /// What one entry has exempted.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 pub struct Ignored {
     pub entry: String,
     /// The exempted subjects, each written as the entry that matches it exactly.

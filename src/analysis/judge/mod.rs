@@ -1,8 +1,7 @@
 //! Decides whether the user may go on. A command only chooses the problems, and the conditions under which they stop it.
 //!
 //! ```
-//! # mod orrery { pub use {orrery_analysis as analysis}; }
-//! use orrery::analysis::judge::{Condition, GateStatus, judge};
+//! use orrery_analysis::judge::{Condition, GateStatus, judge};
 //!
 //! // Finding no problem in nothing is no pass.
 //! assert_eq!(judge([], Default::default(), &[Condition::Worse]).status, GateStatus::Unknown);
@@ -21,7 +20,7 @@ use crate::registry::{Kind, Severity};
 const REASONS_MAX: usize = 20;
 
 /// Whether the conditions hold, worst first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, ts_rs::TS)]
 #[serde(rename_all = "lowercase")]
 pub enum GateStatus {
     /// The input shows that a condition is violated.
@@ -51,8 +50,8 @@ pub enum Condition {
     Unpredictable,
 }
 
-/// What [`judge`] decides.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+/// Whether a pipeline may go on.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
 pub struct Gate {
     /// The result.

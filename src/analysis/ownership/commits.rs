@@ -12,7 +12,6 @@ use orrery_model::sim::System;
 
 /// A new committed offset of a partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct Commit {
     pub at: Millis,
     /// `None` if it was deleted or lost.
@@ -20,12 +19,10 @@ pub struct Commit {
 }
 
 /// The changes by partition, oldest first.
-#[doc(hidden)]
 pub type Commits = BTreeMap<Partition, Vec<Commit>>;
 
 /// Replays the commits, loads and deletions among `events`. A transactional commit counts when its
 /// transaction commits, and one that kaas' fence rejects does not count.
-#[doc(hidden)]
 pub fn commits<'e>(events: impl IntoIterator<Item = &'e Event>, group: &str) -> Commits {
     let is_own = |event: &&Event| match &event.what {
         EventKind::FileRemoved { path } => offsets_group(path) == Some(group),
@@ -74,7 +71,6 @@ pub fn commits<'e>(events: impl IntoIterator<Item = &'e Event>, group: &str) -> 
 }
 
 /// Whether kaas rejected a write because the offsets file has a newer fence.
-#[doc(hidden)]
 pub fn is_fenced(event: &Event) -> bool {
     matches!(event.what, EventKind::FileWriteFailed { .. }) && event.rule.as_str() == FENCE.id
 }

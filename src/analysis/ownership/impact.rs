@@ -13,7 +13,7 @@ use serde::Serialize;
 use super::{Ownership, RecordCounts};
 
 /// The impact on all simulated consumers so far.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
 pub struct RunImpact {
     /// The virtual time up to which it is counted.
@@ -24,7 +24,7 @@ pub struct RunImpact {
     pub groups: Vec<GroupImpact>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
 pub struct GroupImpact {
     pub group_id: Arc<str>,
@@ -33,8 +33,9 @@ pub struct GroupImpact {
 }
 
 /// Records are counted only where they are [simulated](Ownership::workload), and the history is whole.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
+#[ts(rename = "ImpactTotals")]
 pub struct Harm {
     pub repeated_records: Option<u64>,
     pub skipped_records: Option<u64>,

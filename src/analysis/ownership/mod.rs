@@ -3,11 +3,8 @@
 mod assumed;
 mod build;
 mod commits;
-#[doc(hidden)]
 pub mod disruption;
-#[doc(hidden)]
 pub mod impact;
-#[doc(hidden)]
 pub mod interruption;
 mod lag;
 mod observed;
@@ -27,11 +24,9 @@ use orrery_model::sim::Simulation;
 use orrery_scenario::Playback;
 use serde::{Deserialize, Serialize};
 
-#[doc(hidden)]
 pub use self::commits::{Commit, Commits, commits, is_fenced};
 pub use self::lag::{Backlog, Lag, Workload};
 pub use self::observed::{Observed, ObservedMember, ObservedRow};
-#[doc(hidden)]
 pub use self::records::{PartitionRecords, RecordCounts};
 pub use self::records::{Read, Records};
 pub use self::timers::TimerWait;
@@ -60,7 +55,6 @@ pub struct Ownership {
     /// The rates of the run, if all consumers read partitions that have an end offset. Positions
     /// and commits are then those of the simulation. Otherwise they are assumed.
     pub workload: Option<Workload>,
-    #[doc(hidden)]
     pub states: states::States,
     /// Whether every consumer has `auto.offset.reset=latest`.
     starts_at_end: bool,
@@ -140,7 +134,6 @@ impl Row {
 
     /// The intervals in which the partition is not consumed, each with whether it had an owner that did not poll. An
     /// interval that has not ended lasts until [`Millis::MAX`].
-    #[doc(hidden)]
     #[must_use]
     pub fn pauses(&self) -> Vec<(Range<Millis>, bool)> {
         let ends = self.spans.iter().skip(1).map(|next| next.start);
@@ -162,7 +155,6 @@ impl Row {
     }
 
     /// Whether its records still wait at the end. A pause can end at that instant, which no interval covers.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_waiting(&self) -> bool {
         let last = self.spans.last();
@@ -181,7 +173,6 @@ impl Ownership {
     }
 
     /// The history of each group that `counts` accepts, without timers and commits.
-    #[doc(hidden)]
     pub fn of_groups(
         simulation: &Simulation,
         counts: impl Fn(&str) -> bool,
@@ -304,7 +295,6 @@ impl Ownership {
     }
 
     /// When the first partition was assigned.
-    #[doc(hidden)]
     #[must_use]
     pub fn first_assignment(&self) -> Option<Millis> {
         self.rows
@@ -314,7 +304,6 @@ impl Ownership {
     }
 
     /// The times in which any partition waits. What has not ended lasts to [`Millis::MAX`].
-    #[doc(hidden)]
     #[must_use]
     pub fn pauses(&self) -> Vec<Range<Millis>> {
         let mut times =

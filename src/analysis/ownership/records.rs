@@ -76,7 +76,6 @@ pub struct RecordCounts {
 
 impl Row {
     /// Whether the partition is first created after a time.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_created_after(&self, at: Millis) -> bool {
         self.lifetimes
@@ -93,7 +92,6 @@ impl Ownership {
     }
 
     /// The records of the partition that exists at a time.
-    #[doc(hidden)]
     #[must_use]
     pub fn partition_records(&self, row: &Row, at: Millis) -> Option<PartitionRecords> {
         let produced = self.workload?.produced;
@@ -108,7 +106,6 @@ impl Ownership {
     }
 
     /// The totals up to a time, under every topic id that the partition has had.
-    #[doc(hidden)]
     #[must_use]
     pub fn record_counts(&self, row: &Row, at: Millis) -> Option<RecordCounts> {
         let produced = self.workload?.produced;

@@ -32,11 +32,9 @@ impl TimerWait {
     /// The consumers rejoined at a new coordinator, and no timer of theirs explains the time.
     pub const COORDINATOR_MOVED: &'static str = "coordinator-moved";
     /// The group's leader had not learned of new partitions.
-    #[doc(hidden)]
     pub const METADATA: &'static str = "metadata.max.age.ms";
 
     /// Whether `event` is the expiry of a session that neither starts nor ends a rebalance.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_incidental(event: &Event, events: &[Event]) -> bool {
         use EventKind::{GroupEpochBumped, StateChanged};

@@ -32,14 +32,12 @@ impl StepKind {
 }
 
 impl PlanStep {
-    #[doc(hidden)]
     #[must_use]
     pub fn is_drain(&self) -> bool {
         self.code == StepKind::Drain.describe().0
     }
 
     /// Why the failover takes longer than that of another broker.
-    #[doc(hidden)]
     #[must_use]
     pub fn delay(&self) -> Option<Message> {
         let mut kinds = self.bill.failovers.keys();
@@ -56,7 +54,6 @@ impl PlanStep {
 
 impl PlanStart {
     /// The brokers that are draining. A plan's loads do not tell them from those that are down.
-    #[doc(hidden)]
     #[must_use]
     pub fn draining(&self) -> Vec<String> {
         let brokers = self.assignment.brokers.iter();
@@ -70,7 +67,6 @@ impl PlanStart {
 impl Plan {
     /// Describes the rule changes with the names that `label` gives to a rule and its variant.
     /// `changes` are those that the plan was made from.
-    #[doc(hidden)]
     pub fn label_rules(&mut self, changes: &[Change], label: fn(&str, &str) -> [String; 2]) {
         let mut rule_steps = self.steps.iter_mut().filter(|step| step.brokers.is_empty());
         for change in changes {

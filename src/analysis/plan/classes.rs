@@ -16,8 +16,7 @@ use orrery_model::kaas::assignment::{Assignment, GroupEntry, Health};
 use orrery_model::kaas::cluster::DEFAULT_BROKERS;
 use orrery_model::kaas::files::is_file_name;
 use orrery_model::kaas::movement::Move;
-use orrery_model::protocol::design::Design;
-use orrery_model::protocol::rules::{Divisor, ListedBrokers};
+use orrery_model::protocol::rules::{Divisor, ListedBrokers, Rules};
 
 use super::impact::GroupCount;
 use super::{Active, Change, GroupFacts, LastUse, PlanOptions, PlanStart, ShutdownMode};
@@ -47,12 +46,31 @@ struct Group<'g> {
     partitions: u32,
 }
 
+impl GroupFacts {
+    const fn seems_active(self, is_pinned: bool) -> bool {
+        is_pinned || matches!(self.last_use, LastUse::Current | LastUse::Previous)
+    }
+}
+
+impl PlanStart {
+    /// The groups that a plan assumes to have consumers, by default.
+    #[must_use]
+    pub fn active_groups(&self) -> Vec<String> {
+        let pins = self.assignment.consumer_groups.iter();
+        let pinned = BTreeSet::from_iter(pins.map(|pin| &*pin.group_id));
+        let active = self
+            .groups
+            .iter()
+            .filter(|(id, facts)| facts.seems_active(pinned.contains(&***id)));
+        active.map(|(id, _)| id.to_string()).collect()
+    }
+}
+
 impl<'g> Group<'g> {
     fn new(id: &'g Arc<str>, facts: GroupFacts, pinned_to: usize, options: &PlanOptions) -> Self {
         let is_pinned = pinned_to != UNPINNED;
-        let is_recent = matches!(facts.last_use, LastUse::Current | LastUse::Previous);
         let (has_members, is_certain) = match &options.active {
-            Active::Inferred => (is_pinned || is_recent, false),
+            Active::Inferred => (facts.seems_active(is_pinned), false),
             Active::Entries => (is_pinned, false),
             Active::All => (true, true),
             // An empty list is what a failed export leaves behind.
@@ -168,7 +186,7 @@ pub(super) fn reduced_assignment(given: &Assignment, entries: Vec<GroupEntry>) -
 }
 
 impl<'g> GroupClasses<'g> {
-    pub(super) fn for_changes(groups: &'g Groups<'g>, changes: &[Change], design: Design) -> Self {
+    pub(super) fn for_changes(groups: &'g Groups<'g>, changes: &[Change], design: Rules) -> Self {
         Self::of(
             groups,
             hash_period(&groups.start.assignment, changes, design),
@@ -270,7 +288,7 @@ impl<'g> GroupClasses<'g> {
 /// congruent modulo this value always share a slot.
 ///
 /// Returns `None` if the rules use more of the group id than its hash.
-pub(super) fn hash_period(given: &Assignment, changes: &[Change], design: Design) -> Option<u64> {
+pub(super) fn hash_period(given: &Assignment, changes: &[Change], design: Rules) -> Option<u64> {
     let batch_size = |batch: NonZeroU32| usize_of(batch.get().min(BROKERS_MAX));
     let mut designs = vec![design];
     let (mut added, mut gone, mut down, mut away) = (0, 0, 0, 0);
@@ -292,15 +310,15 @@ pub(super) fn hash_period(given: &Assignment, changes: &[Change], design: Design
             }
         }
     }
-    let any = |is: fn(&Design) -> bool| designs.iter().any(is);
+    let any = |is: fn(&Rules) -> bool| designs.iter().any(is);
     if any(|design| !design.places_by_slot()) {
         return None;
     }
     let rows = given.brokers.iter();
     let ids: BTreeSet<&str> = rows.clone().map(|row| row.id.as_str()).collect();
     let (mut least, mut most) = (ids.len(), given.brokers.len());
-    if any(|design| design.rules.divisor != Divisor::default())
-        || any(|design| design.rules.listed_brokers != ListedBrokers::default())
+    if any(|design| design.divisor != Divisor::default())
+        || any(|design| design.listed_brokers != ListedBrokers::default())
     {
         // A broker may be listed more than once.
         let others = rows.filter(|row| row.health != Health::Alive);
@@ -338,9 +356,9 @@ mod tests {
             brokers: ["a", "b", "c", "c", "c"].map(row).to_vec(),
             ..Assignment::default()
         };
-        let mut design = Design::default();
+        let mut design = Rules::default();
         assert_eq!(hash_period(&given, &[], design), Some(60));
-        design.rules.divisor = Divisor::AliveCount;
+        design.divisor = Divisor::AliveCount;
         assert_eq!(hash_period(&given, &[], design), Some(60));
     }
 }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use orrery_model::kaas::cluster::{Caches, Cluster, Committer};
 use orrery_model::kaas::movement::Move;
-use orrery_model::protocol::design::{Design, Proposals};
+use orrery_model::protocol::rules::Rules;
 
 use super::classes::{GroupClasses, Groups};
 use super::kaas::predict;
@@ -46,7 +46,7 @@ impl Exposure {
 pub(super) async fn if_pods_are_replaced<P: Progress>(
     groups: &Groups<'_>,
     changes: &[Change],
-    design: Design,
+    design: Rules,
     exposure: Exposure,
     progress: &P,
 ) -> Result<Option<(Vec<Arc<str>>, u32)>, P::Error> {
@@ -76,7 +76,7 @@ pub(super) async fn if_pods_are_replaced<P: Progress>(
 pub fn exposed_by_restart(
     start: &PlanStart,
     brokers: Vec<String>,
-    design: Design,
+    design: Rules,
     exposure: Exposure,
 ) -> Result<Vec<Arc<str>>, ModelError> {
     let changes = [Change::Restart {
@@ -96,13 +96,7 @@ pub fn exposed_by_restart(
 pub(crate) fn exposed_by(start: &PlanStart, changes: &[Change]) -> Result<Vec<String>, ModelError> {
     let options = PlanOptions::default();
     let groups = Groups::of(start, &options);
-    let predicted = predict(
-        &groups,
-        changes,
-        &options,
-        Proposals::default(),
-        &Uninterrupted,
-    );
+    let predicted = predict(&groups, changes, &options, &Uninterrupted);
     Ok(complete(predicted)?.1.exposed)
 }
 
@@ -121,7 +115,7 @@ pub struct StepRisk {
 pub fn steps_with_risk(
     start: &PlanStart,
     changes: &[Change],
-    design: Design,
+    design: Rules,
     exposure: Exposure,
 ) -> Result<Vec<StepRisk>, ModelError> {
     let options = PlanOptions::default();

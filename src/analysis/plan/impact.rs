@@ -16,8 +16,9 @@ use crate::answer::{Costs, Metric};
 use crate::keys;
 
 /// The estimated impact on the consumers of all affected groups.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
+#[ts(rename = "PlanBill")]
 pub struct Impact {
     /// Active groups that rejoin at a new coordinator.
     pub rebalances: u32,
@@ -35,7 +36,7 @@ pub struct Impact {
 }
 
 /// The number of responses with one error.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 pub struct ErrorCount {
     /// The Kafka error name, or `DISCONNECTED` for a lost connection.
     pub error: &'static str,
@@ -46,7 +47,6 @@ pub struct ErrorCount {
 /// How much a plan knows of a number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase", tag = "kind", content = "value")]
-#[doc(hidden)]
 pub enum Amount {
     /// Everything is counted.
     Exact(u64),
@@ -87,7 +87,6 @@ impl Impact {
     /// The partition-seconds unconsumed. A plan does not know how long an outage lasts, so it cannot
     /// count the time of the `unserved` groups.
     #[must_use]
-    #[doc(hidden)]
     pub const fn unconsumed(&self, unserved: u32) -> Amount {
         let is_complete = unserved == 0 && self.unmeasured_rebalances == 0;
         Amount::new(self.unowned_seconds, is_complete)
@@ -95,7 +94,6 @@ impl Impact {
 
     /// The number of error responses. Those of the `unserved` groups cannot be counted either.
     #[must_use]
-    #[doc(hidden)]
     pub fn errors(&self, unserved: u32) -> Amount {
         let count = self.refusals.iter().map(|errors| errors.count).sum();
         Amount::new(count, unserved == 0)
@@ -104,7 +102,6 @@ impl Impact {
     /// The moves, rebalances, groups without a coordinator, error responses and unconsumed partition-seconds of a
     /// step or a plan. None of them is exact if the answer's `costs` cannot count every group.
     #[must_use]
-    #[doc(hidden)]
     pub fn figures(&self, moves: u64, unserved: u32, costs: &Costs) -> [Amount; 5] {
         let exact = [moves, self.rebalances.into(), unserved.into()].map(Amount::Exact);
         let [moves, rebalances, groups] = exact;
@@ -154,7 +151,7 @@ impl Impact {
             .into_iter()
             .map(|(error, count)| ErrorCount { error, count })
             .collect();
-        // The released order has this error last.
+        // This error comes last.
         self.refusals
             .sort_by_key(|errors| errors.error == "NOT_COORDINATOR");
     }

@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use orrery_input::volume::Gap;
 use orrery_model::base::messages::Message;
-use orrery_model::protocol::design::{Design, Proposals};
 use orrery_model::sim::Progress;
 
 use super::classes::{GroupClasses, Groups};
@@ -25,11 +24,10 @@ pub(super) async fn predict<P: Progress>(
     groups: &Groups<'_>,
     changes: &[Change],
     options: &PlanOptions,
-    proposals: Proposals,
     progress: &P,
 ) -> Result<(Plan, Facts), P::Error> {
     let (start, rules) = (groups.start, options.rules);
-    let (design, exposure) = (Design { rules, proposals }, Exposure::OF_SNAPSHOT);
+    let (design, exposure) = (rules, Exposure::OF_SNAPSHOT);
     let classes = GroupClasses::for_changes(groups, changes, design);
     let played = play(&classes, changes, design, Some(exposure), progress).await?;
     let (mut plan, step_kinds) = (played.plan, played.kinds);

@@ -33,34 +33,29 @@ use orrery_model::base::error::ModelError;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::movement::Move;
 use orrery_model::localize_fields;
-use orrery_model::protocol::design::Proposals;
 use orrery_model::protocol::rules::Rules;
 use orrery_model::sim::{Uninterrupted, complete};
 use serde::Serialize;
 
 use self::impact::Impact;
+use crate::evidence::changes::causes::causes;
 use crate::ignore::Ignore;
-use crate::released::moves::causes;
 
 pub use orrery_model::sim::Progress;
 
-#[doc(hidden)]
 pub use self::answer::kaas::PlanInputs;
 pub use self::changes::{StepError, check_steps, parse_changes};
 pub use self::decision::{Decision, Verdict};
 pub(crate) use self::exposure::exposed_by;
-#[doc(hidden)]
 pub use self::exposure::{Exposure, StepRisk, exposed_by_restart, steps_with_risk};
 pub use self::failover::Consumers;
 pub use self::gate::{Gate, Limit, Metric};
 
 pub use self::kafka::KafkaPlanner;
-#[doc(hidden)]
 pub use self::kafka::Unavailable;
 pub use self::order::Order;
 
-#[doc(hidden)]
-pub use self::rollout::{AnsweredRollout, answered_rollout, rollout_under};
+pub use self::rollout::{AnsweredRollout, answered_rollout};
 pub use self::rollout::{
     Rollout, VariantOutcome, rollout, rollout_of_volume, rollout_with_progress,
 };
@@ -272,7 +267,6 @@ pub struct Cost {
 
 impl PlanOptions {
     /// Removes the exempt groups from the list of active groups, which would add them to the plan again.
-    #[doc(hidden)]
     #[must_use]
     pub fn ignoring(mut self, ignore: &mut Ignore) -> Self {
         if let Active::These(ids) = &mut self.active {
@@ -309,7 +303,6 @@ impl PlanStep {
 impl Plan {
     /// Whether the cluster has one broker from its start to its end.
     #[must_use]
-    #[doc(hidden)]
     pub fn has_one_broker(&self) -> bool {
         self.load.len() == 1 && self.steps.iter().all(|step| step.load.len() <= 1)
     }
@@ -378,7 +371,6 @@ pub async fn plan_with_progress<P: Progress>(
         start,
         changes,
         options,
-        proposals: Proposals::default(),
     };
     Ok(inputs.answered(progress).await?.0)
 }

@@ -7,7 +7,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::{Assignment, Health};
 use orrery_model::localize_fields;
 use orrery_model::protocol::api::node_id;
-use orrery_model::protocol::design::Design;
+use orrery_model::protocol::rules::Rules;
 use orrery_model::sim::Progress;
 use serde::Serialize;
 
@@ -18,7 +18,8 @@ use super::{BrokerSelection, Change, Load};
 use crate::keys;
 
 /// The restart order with the fewest moves.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[ts(rename = "PlanOrder")]
 pub struct Order {
     /// The brokers in restart order. The requested order wins ties.
     pub brokers: Vec<String>,
@@ -44,7 +45,7 @@ pub(super) fn rollout_order<'a>(ids: impl Iterator<Item = &'a str>) -> Vec<Strin
 pub(super) async fn search_orders<P: Progress>(
     groups: &Groups<'_>,
     changes: &[Change],
-    design: Design,
+    design: Rules,
     progress: &P,
 ) -> Result<Option<Order>, P::Error> {
     let Some((

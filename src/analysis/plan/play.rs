@@ -12,7 +12,7 @@ use orrery_model::kaas::cluster::{ASSIGNMENT, Cluster, offsets_path};
 use orrery_model::kaas::command::{Command, Setup};
 use orrery_model::kaas::movement::{self, Move};
 use orrery_model::kaas::ownership::{Tier, View};
-use orrery_model::protocol::design::Design;
+use orrery_model::protocol::rules::Rules;
 use orrery_model::sim::Progress;
 
 use super::action::StepKind;
@@ -28,7 +28,7 @@ use super::{BrokerSelection, Change, Load, Plan, PlanStep, ShutdownMode};
 pub(super) async fn simulate<P: Progress>(
     classes: &GroupClasses<'_>,
     changes: &[Change],
-    design: Design,
+    design: Rules,
     progress: &P,
 ) -> Result<Plan, P::Error> {
     Ok(play(classes, changes, design, None, progress).await?.plan)
@@ -46,7 +46,7 @@ pub(super) struct Played {
 pub(super) async fn play<P: Progress>(
     classes: &GroupClasses<'_>,
     changes: &[Change],
-    design: Design,
+    design: Rules,
     exposure: Option<Exposure>,
     progress: &P,
 ) -> Result<Played, P::Error> {
@@ -101,7 +101,7 @@ pub(super) async fn play<P: Progress>(
 fn start_cluster<'g>(
     assignment: &Assignment,
     stored: impl IntoIterator<Item = &'g Arc<str>>,
-    design: Design,
+    design: Rules,
 ) -> Result<Cluster, ModelError> {
     let paths = stored.into_iter().filter_map(|group| offsets_path(group));
     let files = paths.map(|path| (path, r#"{"offsets":{}}"#.to_owned()));
@@ -109,10 +109,10 @@ fn start_cluster<'g>(
         volume: files
             .chain([(ASSIGNMENT.to_owned(), assignment.to_text())])
             .collect(),
-        rules: design.rules,
+        rules: design,
         ..Setup::default()
     };
-    Cluster::with_proposals(&setup, design.proposals)
+    Cluster::new(&setup)
 }
 
 pub(super) fn check_step_count(steps: usize) -> Result<(), ModelError> {
@@ -130,7 +130,7 @@ impl DryRun {
         let cluster = start_cluster(
             &reduced_assignment(assignment, Vec::new()),
             [],
-            Design::default(),
+            Rules::default(),
         )?;
         Ok(Self { cluster, steps: 0 })
     }

@@ -7,8 +7,7 @@ use orrery_model::base::collect::grouped;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::messages::Message;
 use orrery_model::localize_fields;
-use orrery_model::protocol::design::{Design, Proposals};
-use orrery_model::protocol::rules::faulty_variants;
+use orrery_model::protocol::rules::{Rules, faulty_variants};
 use orrery_model::sim::{Progress, Uninterrupted, complete};
 use serde::Serialize;
 
@@ -106,7 +105,8 @@ impl Rollout {
 }
 
 /// The outcome of a plan under an incorrect variant of one rule.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[ts(rename = "WrongPlan")]
 pub struct VariantOutcome {
     /// One of [`RULES`](orrery_model::protocol::rules::RULES).
     pub rule: &'static str,
@@ -125,7 +125,6 @@ localize_fields!(VariantOutcome: text);
 
 impl VariantOutcome {
     /// Sets the summary, which compares the outcome with `plan` and uses these two names.
-    #[doc(hidden)]
     pub fn describe(&mut self, plan: &Plan, [rule, variant]: [String; 2]) {
         let baseline = plan.unserved();
         let text = match self.moves.zip(self.unserved) {
@@ -174,7 +173,6 @@ pub fn rollout_of_volume(
         &Extras::default(),
         changes,
         options,
-        Proposals::default(),
         &mut Ignore::default(),
         None,
     )?
@@ -182,21 +180,18 @@ pub fn rollout_of_volume(
 }
 
 /// Like [`rollout_of_volume`], with the answer, and without what is exempt. `redaction` applies to both.
-#[doc(hidden)]
 pub fn answered_rollout(
     volume: &Volume,
     extras: &Extras,
     changes: &[Change],
     options: &PlanOptions,
-    proposals: Proposals,
     ignore: &mut Ignore,
     redaction: Option<&mut Redaction>,
 ) -> Result<AnsweredRollout, ArgumentError> {
     assignment_of(volume)?;
     let mut start = PlanStart::of(Snapshot::of_volume(volume, extras), ignore)
         .ok_or(Message::new(keys::REQUEST_ASSIGNMENT_MISSING))?;
-    let (mut rollout, mut facts) =
-        complete(compare(&start, changes, options, proposals, &Uninterrupted))?;
+    let (mut rollout, mut facts) = complete(compare(&start, changes, options, &Uninterrupted))?;
     let (mut draining, is_redacted) = (start.draining(), redaction.is_some());
     if let Some(redaction) = redaction {
         redaction.plan(&mut rollout);
@@ -207,7 +202,6 @@ pub fn answered_rollout(
         start: &start,
         changes,
         options,
-        proposals,
     }
     .judge(&rollout.plan, &facts);
     let held = extras
@@ -232,23 +226,11 @@ pub async fn rollout_with_progress<P: Progress>(
     options: &PlanOptions,
     progress: &P,
 ) -> Result<Rollout, P::Error> {
-    rollout_under(start, changes, options, Proposals::default(), progress).await
-}
-
-/// Like [`rollout_with_progress`], with the proposed rules too.
-pub async fn rollout_under<P: Progress>(
-    start: &PlanStart,
-    changes: &[Change],
-    options: &PlanOptions,
-    proposals: Proposals,
-    progress: &P,
-) -> Result<Rollout, P::Error> {
-    let (rollout, facts) = compare(start, changes, options, proposals, progress).await?;
+    let (rollout, facts) = compare(start, changes, options, progress).await?;
     let judged = PlanInputs {
         start,
         changes,
         options,
-        proposals,
     }
     .judge(&rollout.plan, &facts);
     Ok(AnsweredRollout::new(rollout, &facts, judged).rollout)
@@ -258,13 +240,12 @@ async fn compare<P: Progress>(
     start: &PlanStart,
     changes: &[Change],
     options: &PlanOptions,
-    proposals: Proposals,
     progress: &P,
 ) -> Result<(Rollout, Facts), P::Error> {
     let rules = options.rules;
-    let design = Design { rules, proposals };
+    let design = rules;
     let groups = &Groups::of(start, options);
-    let (plan, facts) = predict(groups, changes, options, proposals, progress).await?;
+    let (plan, facts) = predict(groups, changes, options, progress).await?;
     let rollout = Rollout {
         wrong: compare_variants(groups, changes, design, &plan, progress).await?,
         order: search_orders(groups, changes, design, progress).await?,
@@ -276,7 +257,7 @@ async fn compare<P: Progress>(
 async fn compare_variants<P: Progress>(
     groups: &Groups<'_>,
     changes: &[Change],
-    design: Design,
+    design: Rules,
     plan: &Plan,
     progress: &P,
 ) -> Result<Vec<VariantOutcome>, P::Error> {

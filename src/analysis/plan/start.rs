@@ -108,7 +108,6 @@ impl PlanStart {
     }
 
     /// Like [`Self::of_volume`], with the pods that the snapshot shows, and without what is exempt.
-    #[doc(hidden)]
     pub fn of(snapshot: Snapshot<'_>, ignore: &mut Ignore) -> Option<Self> {
         let mut start = Self::without_problems(snapshot)?;
         start.problems = detectors::of_snapshot(snapshot, ignore);

@@ -262,7 +262,7 @@ impl Problem {
         self.with("transaction", transaction)
     }
 
-    /// Unlike the other setters, it leaves the released arguments of the message as they are.
+    /// Unlike the other setters, it leaves the arguments of the message as they are.
     pub(crate) fn set_coordinator(&mut self, coordinator: Option<&str>) {
         self.facts_mut().coordinator = coordinator.map(Arc::from);
     }

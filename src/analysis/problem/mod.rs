@@ -2,12 +2,15 @@
 //!
 //! The facts (`facts.rs`) select its steps (`remedy.rs`) and fill in their commands (`command.rs`).
 
+mod advice;
 mod command;
 pub(crate) mod facts;
+mod finding;
 mod headline;
 pub(crate) mod preconditions;
 mod remedy;
 mod standing;
+mod stored;
 mod subjects;
 
 use std::cmp::Ordering;
@@ -20,8 +23,6 @@ use orrery_model::base::names::first_few;
 use orrery_model::kaas::assignment::JsonIndex;
 use orrery_model::kaas::offsets::OffsetsFile;
 use orrery_model::localize_fields;
-use serde::ser::SerializeStruct;
-use serde::{Serialize, Serializer};
 
 use self::facts::Facts;
 use crate::answer::{Step, then};
@@ -32,6 +33,7 @@ pub(crate) use self::facts::Skew;
 pub(crate) use self::headline::{WorstProblem, worst_problem};
 pub(crate) use self::preconditions::Precondition;
 
+pub use self::finding::Finding;
 pub(crate) use self::standing::Detail;
 pub use self::standing::Standing;
 
@@ -123,7 +125,6 @@ impl Problem {
     }
 
     /// A problem without a place in a file.
-    #[doc(hidden)]
     pub fn of(kind: &'static Kind, standing: Standing, message: impl Into<Message>) -> Self {
         Self {
             kind,
@@ -228,7 +229,6 @@ impl Problem {
     }
 
     /// The affected offsets partitions.
-    #[doc(hidden)]
     pub fn partitions(&self) -> &[u32] {
         self.partitions.as_deref().unwrap_or_default()
     }
@@ -349,30 +349,7 @@ impl Problem {
     }
 }
 
-impl Serialize for Problem {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let fields = 12 + usize::from(self.partitions.is_some());
-        let mut out = serializer.serialize_struct("Problem", fields)?;
-        out.serialize_field("code", self.code())?;
-        out.serialize_field("kind", self.kind.name)?;
-        out.serialize_field("severity", &self.kind.severity)?;
-        out.serialize_field("file", &self.file)?;
-        out.serialize_field("path", &self.path)?;
-        out.serialize_field("line", &self.at.map(|at| at.line))?;
-        out.serialize_field("column", &self.at.map(|at| at.column))?;
-        out.serialize_field("message", &self.message.text())?;
-        out.serialize_field("advice", &self.advice())?;
-        out.serialize_field("command", &self.command())?;
-        out.serialize_field("groups", &self.groups)?;
-        if let Some(partitions) = &self.partitions {
-            out.serialize_field("partitions", partitions)?;
-        }
-        out.serialize_field("args", &self.message)?;
-        out.end()
-    }
-}
-
-/// The released value of a broker argument when there is no such broker. Messages select on it.
+/// The value of a broker argument when there is no such broker. Messages select on it.
 pub(crate) const NO_BROKER: &str = "nobody";
 /// Maximum number of items listed in one message.
 const ITEMS_MAX: usize = 20;

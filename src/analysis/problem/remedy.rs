@@ -7,7 +7,6 @@ use crate::registry::TRANSACTION_OWES_MARKERS;
 impl Problem {
     /// The advice as steps, each with its command.
     #[must_use]
-    #[doc(hidden)]
     pub fn steps(&self) -> Vec<Step> {
         if let Some(steps) = &self.repair {
             return steps.clone();

@@ -12,7 +12,6 @@ use crate::registry::{
 impl Problem {
     /// One subject for each affected group or partition, with the name of the kind as its code.
     #[must_use]
-    #[doc(hidden)]
     pub fn subjects(&self) -> Vec<Subject> {
         if let Some(subjects) = &self.subjects {
             return subjects.clone();

@@ -24,7 +24,7 @@ impl Redaction {
         self.replace(&mut explanation.group_id);
         self.replace_optional(&mut explanation.coordinator);
         self.replace_optional(&mut explanation.hash_coordinator);
-        self.replace_optional(&mut explanation.home_broker);
+        self.replace_optional(&mut explanation.preferred);
         for step in &mut explanation.steps {
             self.message(&mut step.message);
             for (name, value) in &mut step.message.args {

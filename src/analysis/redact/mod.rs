@@ -131,10 +131,13 @@ impl Redaction {
     /// Redacts one group of a report.
     pub fn group(&self, group: &mut GroupReport) {
         self.replace(&mut group.group_id);
+        if let Some(file) = &mut group.file {
+            file.path = format!("__consumer_offsets/{}.json", group.group_id);
+        }
         for broker in [
             &mut group.coordinator,
-            &mut group.hash_answer,
-            &mut group.home_broker,
+            &mut group.hash_coordinator,
+            &mut group.preferred,
         ] {
             self.replace_optional(broker);
         }

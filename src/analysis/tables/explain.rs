@@ -14,7 +14,6 @@ use orrery_model::protocol::api::offsets_topic::partition_for;
 use serde::Serialize;
 
 use super::{GroupReport, Lag};
-use crate::answer::Command;
 use crate::detectors::kafka::{self, Input};
 use crate::evidence::lacking_tables::unread;
 use crate::ignore::{Field, Ignore};
@@ -24,13 +23,14 @@ use crate::volume::Problem;
 use crate::wording::listed;
 
 /// The result of [`explain`].
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[serde(tag = "system", rename = "kafka", rename_all = "camelCase")]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[serde(rename_all = "camelCase")]
+#[ts(rename = "KafkaLookup")]
 pub struct Explanation {
     /// The group id.
     pub group_id: String,
     /// The answer in one line.
-    #[serde(serialize_with = "Message::as_text")]
+    #[serde(skip)]
     pub headline: Message,
     /// The id of the coordinator; `None` if it is unknown or there is none.
     pub coordinator: Option<String>,
@@ -51,21 +51,21 @@ pub struct Explanation {
     /// The calculation.
     pub steps: Vec<ExplanationStep>,
     /// The findings about the group or its offsets partition.
+    #[ts(as = "Vec<crate::problem::Finding>")]
     pub findings: Vec<Problem>,
     /// What would move the group, and whether the tables lack it.
-    #[serde(serialize_with = "Message::as_texts")]
+    #[serde(skip)]
     pub notes: Vec<Message>,
     /// What was assumed, ignored or could not be read.
-    #[serde(serialize_with = "Message::as_texts")]
+    #[serde(skip)]
     pub unchecked: Vec<Message>,
-    /// The command that shows the partition's current leader.
-    pub command: String,
 }
 
 localize_fields!(Explanation: headline, steps, findings, notes, unchecked);
 
 /// One step of the calculation.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[ts(rename = "KafkaLookupStep")]
 pub struct ExplanationStep {
     /// The step as a sentence.
     #[serde(serialize_with = "Message::as_text")]
@@ -198,7 +198,6 @@ fn explain_as(
         .flatten()
         .collect(),
         unchecked,
-        command: Command::OffsetsPartition(partition).released(),
     }
 }
 

@@ -7,23 +7,17 @@ mod verdict;
 
 pub use self::assign::{AssignorInput, assignor_input};
 pub use self::explain::{Explanation, ExplanationStep, explain, explain_redacted};
-#[doc(hidden)]
 pub use self::report::Analysis;
 pub use self::report::{BrokerReport, GroupReport, Report, Totals, analyze};
 pub(crate) use self::verdict::skipped;
 
-#[doc(hidden)]
 pub use crate::detectors::kafka::lag::has_lag;
 pub use crate::detectors::kafka::lag::{Lag, MemberLag, PartitionLag, TopicLag};
 
 pub use crate::difference::conditions::TrendConditions;
 pub use crate::evidence::changes::trend::Trend;
-#[doc(hidden)]
 pub use crate::evidence::lacking_tables::unchecked;
-#[doc(hidden)]
 pub use crate::evidence::replicas::Replicas;
 pub use crate::evidence::unseen;
 
-pub use crate::released::tables_diff::{Diff, GroupTrend, diff};
-#[doc(hidden)]
 pub use crate::verdict::{GroupData, Unchecked};

@@ -14,8 +14,8 @@ use crate::detectors::kafka::{self, Input};
 use crate::evidence::replicas::Replicas;
 use crate::evidence::tally;
 use crate::ignore::Ignore;
-use crate::released::verdict::Verdict;
 use crate::tables::unseen;
+use crate::verdict::Verdict;
 use crate::verdict::{Assessment, Draft, Sample};
 use crate::volume::{Problem, Severity};
 
@@ -42,7 +42,8 @@ pub struct Report {
 localize_fields!(Report: verdict, findings);
 
 /// The number of groups, and of findings by severity.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[ts(rename = "KafkaCounts")]
 pub struct Totals {
     /// Groups that the tables name.
     pub groups: u32,
@@ -55,8 +56,9 @@ pub struct Totals {
 }
 
 /// A broker. A count is `None` without the table that shows it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
+#[ts(rename = "KafkaBrokerLoad")]
 pub struct BrokerReport {
     /// The broker id.
     pub id: String,
@@ -73,8 +75,9 @@ pub struct BrokerReport {
 }
 
 /// A group. A value is `None` without the table that shows it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
+#[ts(rename = "KafkaGroupState")]
 pub struct GroupReport {
     /// The group id.
     pub group_id: String,
@@ -108,7 +111,6 @@ pub fn analyze(tables: &Tables) -> Report {
 }
 
 /// One analysis, which gives the report, the gate and the answer.
-#[doc(hidden)]
 pub struct Analysis<'t> {
     pub report: Report,
     /// The tables that a gate judges: those given, without the exempt groups, topics and lags.

@@ -40,7 +40,6 @@ fn restart(start: &PlanStart, batch: u32, limits: &[&str]) -> (Verdict, Answer) 
         start,
         changes: &[change],
         options: &options,
-        proposals: Default::default(),
     };
     let (forecast, answer) = complete(inputs.answered(&Uninterrupted)).unwrap();
     (forecast.verdict, answer)

@@ -78,9 +78,14 @@ fn a_frozen_broker_is_found_despite_clock_skew() {
         let found = report.group_findings(&volume, "search");
         assert_eq!(found.len(), 1);
         assert_eq!(found[0].groups, ["billing", "search"]);
+        let command = found[0]
+            .steps()
+            .iter()
+            .find_map(|step| step.command.clone())
+            .unwrap();
         assert_eq!(
-            found[0].command().unwrap(),
-            "kubectl describe pod \"$RELEASE-kaas-1\""
+            command.text(&Default::default()),
+            "kubectl describe pod \"${RELEASE:?}-kaas-1\""
         );
         assert_eq!(report.group_findings(&volume, "nightly-report"), []);
     }

@@ -6,8 +6,8 @@ use orrery_analysis::answer::{Answer, Step, Target};
 use orrery_analysis::arguments::ArgumentError;
 use orrery_analysis::plan::{PlanOptions, parse_changes, rollout_of_volume};
 use orrery_analysis::redact::Redaction;
-use orrery_analysis::volume::report::{LazyReport, Options};
-use orrery_analysis::volume::{File, FileKind, Volume, diff::diff, report::analyze};
+use orrery_analysis::volume::report::{LazyReport, Options, analyze};
+use orrery_analysis::volume::{File, FileKind, Volume};
 use orrery_testing as support;
 use serde_json::Value;
 
@@ -26,9 +26,10 @@ fn removes_all_names_and_preserves_structure() {
         compare(&names, &before, &serde_json::to_value(&report).unwrap());
 
         let empty = Volume::default();
-        let mut moved = diff(&volume, &empty);
+        let mut moved =
+            orrery_analysis::volume::diff::LazyDiff::of(&volume, &empty).moves(0..usize::MAX);
         let before = serde_json::to_value(&moved).unwrap();
-        Redaction::of(&[&volume, &empty]).diff(&mut moved);
+        Redaction::of(&[&volume, &empty]).moves(&mut moved);
         compare(&names, &before, &serde_json::to_value(&moved).unwrap());
 
         let changes = r#"[{"restart":"all","batch":2},{"add":"acme-9"},{"down":"acme-9"}]"#;

@@ -322,7 +322,6 @@ fn part_of(
 impl Problem {
     /// The finding alone, under the name of its kind.
     #[must_use]
-    #[doc(hidden)]
     pub fn answer(&self) -> Answer {
         let tone = match self.kind.severity {
             Severity::Error => Tone::Error,

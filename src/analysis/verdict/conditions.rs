@@ -21,10 +21,11 @@ const SKEW_SHARE: u64 = 10;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Conditions {
     /// The lowest severity that fails, if one was given; `Some(None)` for `none`.
-    severity: Option<Option<Severity>>,
+    pub severity: Option<Option<Severity>>,
     /// The largest acceptable lag of a group, in records.
-    lag: Option<u64>,
-    require_healthy: bool,
+    pub lag: Option<u64>,
+    /// Passes only with the status `healthy`.
+    pub require_healthy: bool,
 }
 
 impl Conditions {

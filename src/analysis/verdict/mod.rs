@@ -1,12 +1,13 @@
 //! The verdict on a volume or on admin tables, as facts.
 //!
-//! Each kind of input has an `assess` function that finds them. Both the answer and the released
+//! Each kind of input has an `assess` function that finds them. Both the answer and the
 //! [`Verdict`](crate::volume::report::Verdict) are derived from its result.
 
 mod answer;
 mod conditions;
 mod harms;
 mod headline;
+mod overall;
 mod problem;
 
 mod summary;
@@ -24,6 +25,7 @@ pub use self::answer::{Draft, Redact, ReportAnswer};
 pub use self::conditions::{Conditions, Judged};
 pub(crate) use self::harms::{Sample, found};
 pub(crate) use self::headline::Headline;
+pub use self::overall::Verdict;
 pub(crate) use self::problem::{NAMES_MAX, SAMPLE_MAX, listing};
 
 pub(crate) use self::summary::{Line, Outage};
@@ -47,8 +49,9 @@ pub(crate) struct Assessment {
 }
 
 /// The result of an analysis.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "lowercase")]
+#[ts(rename = "SnapshotStatus")]
 pub enum Status {
     /// At least one finding is an error.
     Errors,

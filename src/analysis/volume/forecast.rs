@@ -40,7 +40,6 @@ pub fn next_recompute(volume: &Volume, analyzed: &LazyReport, range: Range<usize
 
 /// The groups that have a coordinator and that the next recompute can move, if they are known.
 #[derive(Debug)]
-#[doc(hidden)]
 pub struct RecomputeForecast(Option<Vec<String>>);
 
 impl RecomputeForecast {

@@ -1,7 +1,7 @@
 //! Analysis of a snapshot of the shared volume.
 //!
 //! [`Volume::read`] decodes the files, [`report::analyze`] lists groups, transactions and findings,
-//! and [`diff::diff`] compares two snapshots. The input types are re-exported from
+//! and [`diff::LazyDiff`] compares two snapshots. The input types are re-exported from
 //! [`orrery_input`].
 
 pub(crate) mod forecast;
@@ -14,19 +14,16 @@ pub use orrery_input::volume::{
     Reader, SlotFile, Stray, StrayKind, Volume,
 };
 
-pub use crate::detectors::kaas::assignment::{lint, lint_under};
+pub use crate::detectors::kaas::assignment::lint;
 pub use crate::detectors::kaas::list::KindSummary;
 pub use crate::problem::Problem;
 pub use crate::registry::Severity;
-pub use crate::released::commands::command_legend;
 pub use crate::wording::shell_word;
 pub use forecast::{RecomputeForecast, next_recompute};
 
 /// Compares two volumes: which groups change coordinator, and why.
 pub mod diff {
     pub use crate::evidence::changes::volumes::LazyDiff;
-    #[doc(hidden)]
     pub use crate::evidence::changes::volumes::is_older;
     pub use crate::evidence::changes::{DiffGaps, DiffTotals};
-    pub use crate::released::volume_diff::{Diff, diff};
 }

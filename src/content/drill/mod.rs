@@ -93,25 +93,9 @@ impl Drill {
         self.choices(Some(self.cause()), others, "causes")
     }
 
-    /// The fixes to choose from, with their descriptions. At least one resolves the incident.
+    /// The fix that works, among those that engineers try first for any trouble with a group.
     #[must_use]
     pub fn fixes(&self) -> Vec<(Fix, Message)> {
-        let described = |fix| (fix, self.incident.describe(fix));
-        let proposed = self.incident.proposed_fix().map(described);
-        let kafka_fixes = KAFKA_FIXES
-            .into_iter()
-            .filter(|_| self.incident.flavor() == Flavor::Kafka);
-        let others = CLIENT_FIXES.into_iter().chain(kafka_fixes).map(described);
-        let others =
-            others.filter(|(_, text)| proposed.as_ref().is_none_or(|(_, own)| own != text));
-        self.choices(proposed.clone(), others, "fixes")
-    }
-
-    /// The fix that works, among those that engineers try first for any trouble with a group.
-    ///
-    /// [`Self::fixes`] cannot become this list, because scripts name the choices of a seed.
-    #[must_use]
-    pub fn usual_fixes(&self) -> Vec<(Fix, Message)> {
         let described = |fix| (fix, self.incident.describe(fix));
         let own = self.incident.proposed_fix().map(described);
         let others = USUAL_FIXES
@@ -179,7 +163,6 @@ impl Drill {
     }
 
     /// Says that a fix brings no skipped record back, because it is tried on a second run. `None` if none were skipped.
-    #[doc(hidden)]
     #[must_use]
     pub fn unrecovered(&self) -> Option<Message> {
         let scenario =
@@ -192,7 +175,6 @@ impl Drill {
     }
 
     /// The facts from which [`Self::try_fix`] is derived.
-    #[doc(hidden)]
     pub fn trial(&self, fix: Fix) -> Result<FixTrial, Message> {
         self.incident.try_fix(fix, self.measures())
     }
@@ -255,22 +237,6 @@ const KINDS: [(Cause, Option<Detail>, &[System], Key); 13] = [
     (Cause::DuplicateMemberId, None, &[KAAS], keys::DRILL_ALERT_DUPLICATES),
 ];
 
-/// The fixes that can be applied to every incident.
-const CLIENT_FIXES: [Fix; 5] = [
-    Fix::RaisePollInterval,
-    Fix::RaiseSessionTimeout,
-    Fix::LowerHeartbeatInterval,
-    Fix::SmallerBatches,
-    Fix::CommonAssignor,
-];
-/// The fixes that can be applied to every incident on Kafka.
-const KAFKA_FIXES: [Fix; 5] = [
-    Fix::UniqueInstanceIds,
-    Fix::RaiseRetention,
-    Fix::RaiseGroupSize,
-    Fix::RestartBrokers,
-    Fix::CompactOffsets,
-];
 /// Other timeouts, smaller batches and a restart.
 const USUAL_FIXES: [Fix; 5] = [
     Fix::RaisePollInterval,

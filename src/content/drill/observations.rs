@@ -13,13 +13,14 @@ use serde::Serialize;
 use crate::keys;
 
 /// One source of evidence, as a table.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 pub struct Observation {
     /// A stable kebab-case id.
     pub id: &'static str,
     /// The heading.
     pub title: String,
     /// The column names, in the style of Kafka's admin tools.
+    #[ts(type = "string[]")]
     pub columns: &'static [&'static str],
     /// The cells.
     pub rows: Vec<Vec<String>>,

@@ -6,7 +6,6 @@ use orrery_input::log::{KafkaError, errors_named_in};
 use orrery_model::base::messages::Locale;
 
 use super::RunbookEntry;
-use crate::lessons;
 
 /// A part of an error text is one too, if it has this many words or is a name in code.
 const PART_WORDS_MIN: usize = 2;
@@ -128,7 +127,7 @@ impl RunbookEntry {
         let mut texts: Vec<&str> = vec![&self.title, &self.explanation];
         texts.extend(self.errors.iter().copied());
         texts.extend(self.remedies.iter().map(String::as_str));
-        if let Some(lesson) = self.lesson.and_then(|number| lessons().get(number - 1)) {
+        if let Some(lesson) = self.lesson.and_then(crate::lesson) {
             texts.extend([lesson.title.get(locale), lesson.symptom.get(locale)]);
         }
         let text = texts.join(" ").to_lowercase();

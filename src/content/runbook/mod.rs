@@ -8,9 +8,7 @@ mod terms;
 
 use orrery_analysis::answer::{Procedure, Step, System, Target, shared, steps_of};
 use orrery_analysis::registry::{self, Kind, RequiredInput};
-use orrery_diagnose::incident::{
-    Cause, ScopedAdvice, essential_remedies, remedies, remedies_of_entry,
-};
+use orrery_diagnose::incident::{Cause, ScopedAdvice, remedies, remedies_of_entry};
 use orrery_input::log::{KafkaError, Program};
 use orrery_model::base::messages::{Catalogue, Locale, Message};
 use orrery_scenario::Flavor;
@@ -29,7 +27,6 @@ pub fn runbook(query: &str, locale: Locale) -> Vec<RunbookEntry> {
 }
 
 #[derive(Debug)]
-#[doc(hidden)]
 pub struct RunbookMatches {
     pub entries: Vec<RunbookEntry>,
     /// Whether even the first entry has only some words of the question.
@@ -38,7 +35,6 @@ pub struct RunbookMatches {
 
 /// Like [`runbook`], and says whether the entries are a guess.
 #[must_use]
-#[doc(hidden)]
 pub fn search_runbook(query: &str, locale: Locale) -> RunbookMatches {
     let (query, all) = (query.trim(), entries(locale));
     let ranked = || {
@@ -79,13 +75,8 @@ fn entries(locale: Locale) -> Vec<RunbookEntry> {
         .map(|cause| RunbookEntry::of_cause(*cause, locale))
         .collect();
     for section in Section::ALL {
-        let lessons = section
-            .lessons()
-            .filter(|(_, lesson)| lesson.explains.is_none());
-        entries.extend(
-            lessons
-                .map(|(number, lesson)| RunbookEntry::of_lesson(section, number, lesson, locale)),
-        );
+        let lessons = section.lessons().filter(|lesson| lesson.explains.is_none());
+        entries.extend(lessons.map(|lesson| RunbookEntry::of_lesson(section, lesson, locale)));
     }
     entries.extend(ALERTS.map(|(id, name, steps)| RunbookEntry::of_alert(id, name, steps, locale)));
     entries.extend(tasks::entries(locale));
@@ -118,7 +109,8 @@ const ALERTS: [(&str, &str, Procedure); 8] = [
 ];
 
 /// One cause or symptom. Its texts mark code with backticks.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[ts(rename = "RunbookText")]
 pub struct RunbookEntry {
     /// The id of a cause or an alert, or the name of a lesson or an error.
     pub id: &'static str,
@@ -134,8 +126,8 @@ pub struct RunbookEntry {
     pub remedies: Vec<String>,
     /// How to confirm it.
     pub checks: Vec<String>,
-    /// The number of a lesson that demonstrates it.
-    pub lesson: Option<usize>,
+    /// The name of a lesson that demonstrates it.
+    pub lesson: Option<&'static str>,
 }
 
 fn scoped(ScopedAdvice { scope, text }: ScopedAdvice, locale: Locale) -> String {
@@ -153,10 +145,10 @@ pub(crate) fn paragraphs(steps: &[Step], locale: Locale) -> Vec<String> {
     steps.iter().map(text).collect()
 }
 
-/// The number of the first lesson that explains an entry.
-fn lesson_about(id: &str) -> Option<usize> {
-    let found = course().find(|(_, lesson)| lesson.explains.as_deref() == Some(id));
-    found.map(|(number, _)| number)
+/// The name of the first lesson that explains an entry.
+fn lesson_about(id: &str) -> Option<&'static str> {
+    let found = course().find(|lesson| lesson.explains.as_deref() == Some(id));
+    found.map(|lesson| &*lesson.name)
 }
 
 /// Clients that have the same remedy share a line.
@@ -174,19 +166,7 @@ fn shared_remedies(cause: Cause) -> Vec<ScopedAdvice> {
 }
 
 impl RunbookEntry {
-    /// The remedies that a summary must show.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn essential_remedies(&self, locale: Locale) -> Vec<String> {
-        let Some(cause) = Cause::ALL.iter().find(|cause| cause.id() == self.id) else {
-            return self.remedies.clone();
-        };
-        let essential = essential_remedies(*cause).into_iter();
-        essential.map(|remedy| scoped(remedy, locale)).collect()
-    }
-
     /// The remedies, beginning with those that are only for this client library.
-    #[doc(hidden)]
     #[must_use]
     pub fn remedies_for(&self, client: &str, locale: Locale) -> Vec<String> {
         let Some(cause) = Cause::ALL.iter().find(|cause| cause.id() == self.id) else {
@@ -299,7 +279,7 @@ impl RunbookEntry {
         }
     }
 
-    fn of_lesson(section: Section, number: usize, lesson: &'static Lesson, locale: Locale) -> Self {
+    fn of_lesson(section: Section, lesson: &'static Lesson, locale: Locale) -> Self {
         let systems = match section {
             Section::Basics | Section::Incidents => keys::RUNBOOK_BOTH,
             Section::Kaas => keys::RUNBOOK_KAAS,
@@ -320,7 +300,7 @@ impl RunbookEntry {
                 .iter()
                 .map(|check| check.get(locale).to_owned())
                 .collect(),
-            lesson: Some(number),
+            lesson: Some(&lesson.name),
         }
     }
 }

@@ -8,7 +8,7 @@ use orrery_model::base::messages::{Locale, Message};
 
 use super::terms::{self, Word, is_chinese, is_of_kafka};
 use super::{RunbookEntry, entries};
-use crate::{keys, lessons};
+use crate::keys;
 
 /// The weight of an entry's whole text. Its closest line and its summary each have 1.
 const TEXT_WEIGHT: f32 = 0.5;
@@ -267,7 +267,7 @@ fn text(entry: &RunbookEntry, locale: Locale) -> String {
             .chain(&entry.checks)
             .map(String::as_str),
     );
-    if let Some(lesson) = entry.lesson.and_then(|number| lessons().get(number - 1)) {
+    if let Some(lesson) = entry.lesson.and_then(crate::lesson) {
         parts.extend([lesson.title.get(locale), lesson.symptom.get(locale)]);
     }
     parts.join(" ")

@@ -97,11 +97,8 @@ fn neither_position_nor_title_reveals_the_answer() {
 }
 
 #[test]
-fn every_file_is_embedded_in_order() {
-    let embedded: Vec<String> = (1..)
-        .zip(lessons())
-        .map(|(number, lesson)| format!("{number:02}-{}", lesson.name))
-        .collect();
+fn every_file_is_embedded_under_its_name() {
+    let embedded = Vec::from_iter(lessons().iter().map(|lesson| lesson.name.as_str()));
     let files = files("../src/content/lessons");
     let names: Vec<&str> = files.iter().map(|file| stem(file)).collect();
     assert_eq!(embedded, names);
@@ -125,9 +122,11 @@ fn lessons_are_translated() {
 
 #[test]
 fn the_course_has_every_lesson_once() {
-    let mut numbers: Vec<_> = course().map(|(number, _)| number).collect();
-    numbers.sort_unstable();
-    assert_eq!(numbers, Vec::from_iter(1..=lessons().len()));
+    let mut names = Vec::from_iter(course().map(|lesson| &lesson.name));
+    let mut all = Vec::from_iter(lessons().iter().map(|lesson| &lesson.name));
+    names.sort_unstable();
+    all.sort_unstable();
+    assert_eq!(names, all);
 }
 
 fn scenario_file(answer: &Answer) -> Value {
@@ -143,7 +142,7 @@ fn passes(file: &Value) -> bool {
 fn the_path_takes_twenty_minutes_and_each_lesson_has_the_answer_of_the_product() {
     let path = Chapter::on_call();
     assert_eq!(path.length().text(), "6 lessons, about 20 minutes");
-    let kinds = path.lessons.iter().map(|(_, lesson)| {
+    let kinds = path.lessons.iter().map(|lesson| {
         let harms = lesson
             .diagnoses(Locale::English)
             .into_iter()
@@ -163,8 +162,8 @@ fn the_path_takes_twenty_minutes_and_each_lesson_has_the_answer_of_the_product()
     );
     assert!(
         course()
-            .map(|(number, _)| number)
+            .map(|lesson| &lesson.name)
             .take(6)
-            .eq(path.lessons.iter().map(|(number, _)| *number))
+            .eq(path.lessons.iter().map(|lesson| &lesson.name))
     );
 }

@@ -276,7 +276,7 @@ kaas-orrery copy --release "${RELEASE:?}" -o .
                 "No error message",
                 "What to do",
                 "How to confirm",
-                "Lesson: `kaas-orrery learn N`"
+                "Lesson: `kaas-orrery learn NAME`"
             ]
         )
     );
@@ -329,8 +329,8 @@ fn body(locale: Locale, [no_error, remedies, checks, lesson]: [&str; 4]) -> Stri
             list(&entry.remedies),
             list(&entry.checks)
         );
-        if let Some(number) = entry.lesson {
-            out += &format!("\n{}\n", lesson.replace('N', &number.to_string()));
+        if let Some(name) = entry.lesson {
+            out += &format!("\n{}\n", lesson.replace("NAME", name));
         }
     }
     out

@@ -1,9 +1,9 @@
 //! The answer to a diagnosis, and to each cause in it.
 
+mod blocks;
 mod candidates;
 mod effect;
 mod limits;
-mod markdown;
 mod sections;
 mod snapshots;
 mod steps;

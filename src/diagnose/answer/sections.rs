@@ -1,19 +1,15 @@
 //! The lines that are no evidence of a cause, and whether the answer rests on them.
 
 use orrery_model::base::messages::Message;
-use orrery_model::localize_fields;
-use serde::Serialize;
 
 use crate::headline::Headline;
 use crate::remark_kind::RemarkKind;
 use crate::{Investigation, Remark, keys};
 
 /// Remarks of one kind.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "camelCase")]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Section {
     /// The heading.
-    #[serde(serialize_with = "Message::as_text")]
     pub title: Message,
     /// A section has at least one remark.
     pub remarks: Vec<Remark>,
@@ -22,8 +18,6 @@ pub struct Section {
     /// Whether it is shown only on request.
     pub is_detail: bool,
 }
-
-localize_fields!(Section: title, remarks);
 
 impl Investigation {
     /// The remarks that follow the causes, most important first.

@@ -9,7 +9,7 @@ use crate::incident::Purpose::{
     Alternative, AlternativeReset, Precaution, Remark, Reset, ResetMethod,
 };
 use crate::incident::{Advice, Cause, Facts, Tool};
-use crate::{Confidence, DiagnosedCause, keys};
+use crate::{DiagnosedCause, keys};
 
 /// One remedy, before it is put in words.
 struct Action {
@@ -33,17 +33,8 @@ pub(super) fn of(found: &DiagnosedCause, values: Vec<CauseRemedy>) -> (Vec<Step>
         }
     }
     actions.extend(restart);
-    // A guess needs no remedy before it is confirmed.
-    let mut has_enough = !values.is_empty() || found.diagnosis.confidence == Confidence::Low;
     let mut remedies = values;
-    for action in &actions {
-        let is_further = has_enough && !action.all().any(Advice::is_essential);
-        remedies.push(CauseRemedy {
-            is_further,
-            ..action.remedy(found)
-        });
-        has_enough = true;
-    }
+    remedies.extend(actions.iter().map(|action| action.remedy(found)));
     set_headings(&mut remedies, found);
     let others = candidates::besides(found)
         .into_iter()

@@ -72,18 +72,6 @@ impl Advice {
         all
     }
 
-    /// Whether a summary needs it, wherever it stands.
-    pub const fn is_essential(&self) -> bool {
-        matches!(
-            self,
-            Self::RestartConsumer
-                | Self::Remedy(Instruction {
-                    is_caution: true,
-                    ..
-                })
-        )
-    }
-
     pub const fn purpose(&self) -> Purpose {
         match self {
             Self::Remedy(instruction) => instruction.purpose,
@@ -150,7 +138,6 @@ impl Advice {
 }
 
 /// The remedies of the cases that name this entry of the runbook, in the order in which to follow them.
-#[doc(hidden)]
 #[must_use]
 pub fn remedies_of_entry(id: &str) -> Vec<Message> {
     let (facts, target) = (Facts::default(), Target::default());
@@ -166,29 +153,6 @@ pub fn remedies_of_entry(id: &str) -> Vec<Message> {
 #[must_use]
 pub fn remedies(cause: Cause) -> Vec<ScopedAdvice> {
     listed(cause).into_iter().map(scoped).collect()
-}
-
-/// The [`remedies`] that a summary must show: the usual one for each system, and the cautions.
-#[doc(hidden)]
-#[must_use]
-pub fn essential_remedies(cause: Cause) -> Vec<ScopedAdvice> {
-    let all = listed(cause);
-    let usual = [Flavor::Kafka, Flavor::Kaas].map(|flavor| {
-        let is_foreign =
-            |condition: &Condition| matches!(condition, Condition::System(own) if *own != flavor);
-        all.iter().position(|remedy| {
-            !remedy
-                .conditions
-                .iter()
-                .any(|one| is_rare(one) || is_foreign(one))
-        })
-    });
-    let essential = all.into_iter().enumerate().filter(|(index, remedy)| {
-        // A reset on kaas is safe only with its method, and a summary has no room for a second reset.
-        let is_reset = remedy.reset.is_some() || remedy.purpose == Purpose::Reset;
-        *index == 0 || remedy.is_caution || (usual.contains(&Some(*index)) && !is_reset)
-    });
-    essential.map(|(_, remedy)| scoped(remedy)).collect()
 }
 
 fn is_rare(condition: &Condition) -> bool {

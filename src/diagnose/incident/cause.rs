@@ -13,10 +13,21 @@ use super::catalogue::{confirmation, entry};
 
 /// The root cause of an incident. Up to `DuplicateMemberId`, the commonest come first.
 #[derive(
-    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, IntoStaticStr, VariantArray,
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Serialize,
+    IntoStaticStr,
+    VariantArray,
+    ts_rs::TS,
 )]
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
+#[ts(rename = "CauseId")]
 pub enum Cause {
     /// A consumer took too long between polls.
     PollTimeout,

@@ -57,7 +57,6 @@ pub struct Facts {
     /// Structured Streaming query, or `SparkJob` for any other job of Spark.
     pub offset_keeper: Option<&'static str>,
     /// Whether the consumer has ended on the error, and the log shows no restart.
-    #[doc(hidden)]
     pub has_given_up: bool,
 }
 

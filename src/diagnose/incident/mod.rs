@@ -3,8 +3,7 @@
 //! Diagnoses, the runbook and drills all use this catalogue. Its texts are in `causes.ftl`.
 //!
 //! ```
-//! # mod orrery { pub use {orrery_diagnose as diagnose}; }
-//! use orrery::diagnose::incident::{Cause, Facts, replay};
+//! use orrery_diagnose::incident::{Cause, Facts, replay};
 //!
 //! let facts = Facts { max_poll_interval_ms: Some(30_000), ..Facts::default() };
 //! let replay = replay(Cause::PollTimeout, &facts).unwrap();
@@ -21,6 +20,7 @@ mod facts;
 mod faults;
 mod fix;
 mod instruction;
+mod measured;
 mod parameters;
 mod replay;
 mod run;
@@ -28,25 +28,20 @@ mod script;
 
 pub use orrery_input::log::ClientLibrary;
 
-pub(crate) use self::advice::{Advice, about, with_reset};
+pub(crate) use self::advice::{Advice, about};
 pub(crate) use self::catalogue::{Case, Ending, STATEMENTS};
 pub(crate) use self::instruction::{Purpose, Tool};
-pub use crate::released::replay::{FixedReplay, Replay, replay};
+pub use self::measured::{FixedReplay, Replay, replay};
+pub use advice::remedies_of_entry;
 pub use advice::{ScopedAdvice, advice, remedies};
-#[doc(hidden)]
-pub use advice::{essential_remedies, remedies_of_entry};
 
 pub use cause::Cause;
-#[doc(hidden)]
 pub use comparison::costs;
 pub use facts::{Detail, Facts, Protocol};
 pub use fix::Fix;
-#[doc(hidden)]
 pub use parameters::Incident;
 pub(crate) use replay::{FixEffect, introduction};
-#[doc(hidden)]
 pub use replay::{FixTrial, Reproduction};
 pub use run::Measures;
-#[doc(hidden)]
 pub use run::{Run, timer};
 pub use script::FAULT_AT;

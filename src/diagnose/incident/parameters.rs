@@ -12,7 +12,6 @@ use crate::keys;
 
 /// An incident to simulate, with or without a fix.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct Incident {
     pub cause: Cause,
     pub facts: Facts,

@@ -8,7 +8,6 @@ use super::{Cause, Facts, Fix, Incident, Measures};
 use crate::keys;
 
 /// The attempt to reproduce a diagnosed incident in the simulation.
-#[doc(hidden)]
 pub struct Reproduction {
     pub scenario: Value,
     /// `None` if there is no fix or no symptom.
@@ -101,7 +100,6 @@ fn mismatch(run: &Run, facts: &Facts) -> Option<Mismatch> {
 
 /// The simulation of an incident with one fix.
 #[derive(Clone)]
-#[doc(hidden)]
 pub struct FixTrial {
     pub scenario: Value,
     pub measures: Measures,

@@ -21,7 +21,6 @@ use super::{Cause, Incident};
 use crate::keys;
 
 /// A simulated incident.
-#[doc(hidden)]
 pub struct Run {
     pub scenario: Value,
     /// The final state.
@@ -35,8 +34,9 @@ pub struct Run {
 }
 
 /// The impact on the group from the beginning of the fault.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
+#[ts(rename = "ReplayMeasures")]
 pub struct Measures {
     /// How often a rebalance began or, under the consumer protocol, a target assignment was computed.
     pub rebalances: u64,
@@ -254,7 +254,6 @@ impl Measures {
 }
 
 /// The name of the timer that caused an event, or `none`.
-#[doc(hidden)]
 pub fn timer(event: &Event) -> &'static str {
     event.because.timer().map_or("none", Timer::as_str)
 }

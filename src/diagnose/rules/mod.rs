@@ -174,7 +174,6 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
 }
 
 /// The names of the rules, in the order of their precedence.
-#[doc(hidden)]
 pub fn rule_names() -> impl Iterator<Item = &'static str> {
     PRECEDENCE.iter().map(|rule| rule.name)
 }

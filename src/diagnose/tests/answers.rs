@@ -8,7 +8,7 @@ use orrery_input::log::client_of;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_scenario::Flavor;
 
-use super::{assert_none, case, diagnose, inputs, investigate, sample, tests};
+use super::{assert_none, case, inputs, investigate, sample, tests};
 
 fn texts(messages: &[Message]) -> Vec<String> {
     messages.iter().map(Message::text).collect()
@@ -126,12 +126,13 @@ fn urgency_follows_recovery_and_is_never_nothing_for_unread_input() {
 }
 
 #[test]
-fn markdown_quotes_masked_evidence_as_code() {
+fn markdown_quotes_masked_evidence_as_text() {
     let log = "Member m in group g has failed, removing it from the group ``` <b> password=hunter2";
     let text = investigate(&[log]).markdown(Locale::English);
-    let quote = text.lines().find(|line| line.contains("<b>")).unwrap();
+    let quote = text.lines().find(|line| line.contains("&lt;b>")).unwrap();
     assert!(
-        quote.starts_with("    input-0:1 ") && quote.ends_with("password=[hidden]"),
+        quote.starts_with("- input-0:1 ")
+            && quote.ends_with("\\`\\`\\` &lt;b> password=\\[hidden\\]"),
         "{text}"
     );
 }
@@ -226,9 +227,9 @@ fn the_steps_keep_all_advice_and_only_alternatives_stand_under_or() {
                             "{all}"
                         );
                     }
-                    assert!(!answer.steps[0].is_alternative && !answer.steps[0].is_further);
+                    assert!(!answer.steps[0].is_alternative);
                     let is_restart = |text: String| text.starts_with("Restart the consumer once");
-                    let mut kept = answer.steps.iter().filter(|step| !step.is_further);
+                    let mut kept = answer.steps.iter();
                     assert!(kept.any(|step| is_restart(step.prose().text())));
                     for locale in [Locale::English, Locale::Chinese] {
                         assert!(!answer.markdown(1, locale).contains("{$"));
@@ -253,10 +254,7 @@ fn each_action_of_a_remedy_is_a_step_and_a_summary_keeps_those_of_the_first() {
     ];
     assert_eq!(answer.steps.len(), starts.len());
     for (step, start) in answer.steps.iter().zip(starts) {
-        assert!(
-            step.action.text().starts_with(start) && !step.is_further,
-            "{start}"
-        );
+        assert!(step.action.text().starts_with(start), "{start}");
     }
     assert!(
         answer.steps[0].warnings[0]
@@ -466,11 +464,9 @@ fn a_case_is_not_replayed_as_the_usual_incident_of_its_cause() {
 }
 
 #[test]
-fn a_released_report_keeps_the_case_and_the_partitions_for_its_advice() {
+fn the_reset_names_the_added_partition() {
     let files = [case("on-call/added-a.log"), case("on-call/added-b.log")];
-    let [released, direct] = [diagnose(&files).advised(), investigate(&files).advised()]
-        .map(|report| serde_json::to_string(&report).unwrap());
-    assert_eq!(released, direct);
+    let direct = investigate(&files).markdown(Locale::English);
     assert!(direct.contains("--topic=invoices:4 --to-earliest"));
 }
 
@@ -491,17 +487,17 @@ fn a_rebalance_is_drawn_whatever_its_reason() {
 }
 
 #[test]
-fn markdown_says_where_it_cuts_a_list() {
+fn markdown_names_every_group() {
     for message in [
         "consumer poll timeout has expired.",
         "Attempt to heartbeat failed with UNKNOWN_MEMBER_ID",
     ] {
         let line = |id| format!("09:00:00 [Consumer clientId=c, groupId=g{id}] {message}\n");
-        let [whole, cut] = [20, 21].map(|count| {
-            investigate(&[String::from_iter((0..count).map(line))]).markdown(Locale::English)
-        });
-        assert!(!whole.contains("the first 20"));
-        assert!(cut.contains("These are the first 20 of 21."), "{cut}");
+        let text = investigate(&[String::from_iter((0..21).map(line))]).markdown(Locale::English);
+        assert!(
+            (1..=21).all(|number| text.contains(&format!("input-0:{number} "))),
+            "{text}"
+        );
     }
 }
 

@@ -103,10 +103,17 @@ fn a_quoted_message_after_the_word_error_is_the_real_one() {
 fn shared(lines: &str) -> [String; 2] {
     let joined = "09:00:00 INFO [Consumer clientId=c, groupId=g] Successfully joined group";
     let found = super::investigate(&[format!("{joined}\n{lines}")]);
-    [
-        found.markdown(Locale::English),
-        serde_json::to_string(&found.advised()).unwrap(),
-    ]
+    [found.markdown(Locale::English), {
+        let report = found.report(|_, one| [one.diagnosis.evidence, one.diagnosis.consequences]);
+        serde_json::to_string(&(
+            report.diagnoses,
+            report.unexplained,
+            report.unknown_lines,
+            report.harmless,
+            report.timeline,
+        ))
+        .unwrap()
+    }]
 }
 
 #[test]

@@ -80,16 +80,7 @@ impl Recorded {
         let planned = match &self.0 {
             Contents::Volume(volume) => {
                 let changes = plan::parse_changes(restart, volume.accepted()?).ok()?;
-                plan::answered_rollout(
-                    volume,
-                    &self.1,
-                    &changes,
-                    &options,
-                    Default::default(),
-                    none,
-                    None,
-                )
-                .ok()?
+                plan::answered_rollout(volume, &self.1, &changes, &options, none, None).ok()?
             }
             Contents::Tables(tables) => {
                 let planner =

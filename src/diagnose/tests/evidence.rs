@@ -88,9 +88,8 @@ fn the_evidence_chooses_the_action() {
         ([4, 5, 6].map(timed_out).join("\n"), "check that broker"),
     ];
     for (log, action) in cases {
-        let report = serde_json::to_value(diagnose(&[&log]).advised()).unwrap();
-        let found = report["diagnoses"][0]["action"].to_string();
-        assert!(found.contains(action), "{log}\n{found}");
+        let found = super::advice(&log).join(" ").to_lowercase();
+        assert!(found.contains(&action.to_lowercase()), "{log}\n{found}");
     }
     let report = diagnose(&[out_of_range]);
     assert!(
@@ -105,9 +104,7 @@ fn a_member_id_names_the_client() {
     let member = "rdkafka-07826acb-8327-4629-81ec-5dc4c5f6c633";
     let log =
         format!("09:00:00 INFO Member {member} in group g has failed, removing it from the group");
-    let advice =
-        serde_json::to_value(diagnose(&[log]).advised()).unwrap()["diagnoses"][0]["advice"]
-            .to_string();
+    let advice = super::advice(log).join(" ");
     assert!(
         advice.contains("session.timeout.ms") && !advice.contains("which client"),
         "{advice}"

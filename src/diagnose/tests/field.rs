@@ -24,11 +24,7 @@ fn is_called_harmless(report: &Report) -> bool {
 }
 
 fn advice(name: &str) -> String {
-    let report = json!(diagnose(&[case(&format!("logs/field/{name}/input.log"))]).advised());
-    report["diagnoses"][0]["advice"]
-        .as_str()
-        .unwrap()
-        .to_owned()
+    super::advice(case(&format!("logs/field/{name}/input.log"))).join(" ")
 }
 
 #[test]

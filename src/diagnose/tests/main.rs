@@ -90,3 +90,16 @@ fn outline(report: &Report) -> String {
 fn assert_none(differences: &[String]) {
     assert!(differences.is_empty(), "\n{}", differences.join("\n"));
 }
+
+/// The steps and the notes of the first cause.
+fn advice(log: impl AsRef<[u8]>) -> Vec<String> {
+    let answer = investigate(&[log]).causes[0].answer();
+    let steps = answer
+        .steps
+        .iter()
+        .map(|step| step.paragraph(&answer.target));
+    steps
+        .chain(answer.notes.clone())
+        .map(|text| text.text())
+        .collect()
+}

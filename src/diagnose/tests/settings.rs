@@ -1,6 +1,6 @@
 //! Settings reach the advice, and secrets reach nothing.
 
-use orrery_model::base::messages::{Locale, Localize};
+use orrery_model::base::messages::Locale;
 use serde_json::json;
 
 use super::{diagnose, outline, sample};
@@ -31,20 +31,20 @@ fn a_dump_supplies_the_facts_in_any_layout() {
 
 #[test]
 fn secrets_reach_no_output() {
-    let report = diagnose(&[
+    let files = [
         "group.id=g\nssl.key.password=hunter2\nsasl.jaas.config=Module required \\\n  group.id=hunter2;\nsession.timeout.ms=5000 # hunter2\n",
         "group.id=h, password=hunter2\nsession.timeout.ms=${env:hunter2}\n",
         DUMP,
         "password=hunter2 [Consumer clientId=c, groupId=i] Member m sending LeaveGroup request to coordinator user:hunter2@host due to consumer poll timeout has expired token=hunter2",
         "ERROR [Consumer clientId=d, groupId=j] login failed for password=\"hunter2\"",
-    ]);
+    ];
+    let report = diagnose(&files);
     assert_eq!(
         outline(&report),
         "g invalid-session-timeout - Medium; i poll-timeout c High; unexplained-error"
     );
     for locale in [Locale::English, Locale::Chinese] {
-        let json = json!(report.clone().advised().localized(locale));
-        let output = format!("{report:?} {json}");
+        let output = format!("{report:?} {}", super::investigate(&files).markdown(locale));
         assert!(
             !output.contains("hunter2") && !output.contains("{$"),
             "{output}"

@@ -1,17 +1,10 @@
 //! The advice and the confirmation fit the variant of a cause that the lines show.
 
 use orrery_diagnose::incident::Detail;
-use serde_json::json;
 
 use super::diagnose;
 
 const CONTEXT: &str = "[Consumer clientId=c, groupId=g]";
-
-/// A text of the first diagnosis.
-fn text(log: &str, field: &str) -> String {
-    let report = json!(diagnose(&[log]).advised());
-    report["diagnoses"][0][field].as_str().unwrap().to_owned()
-}
 
 #[test]
 fn only_the_context_of_another_kind_of_member_shows_a_group_without_records() {
@@ -54,7 +47,15 @@ fn the_confirmation_fits_the_variant() {
         ("We get TOPIC_AUTHORIZATION_FAILED", "--list --topic"),
         (malformed, "kafka-broker-api-versions.sh"),
     ] {
-        assert!(text(log, "fetch").contains(words), "{log}");
+        assert!(
+            diagnose(&[log]).diagnoses[0]
+                .fetch
+                .as_ref()
+                .unwrap()
+                .text()
+                .contains(words),
+            "{log}"
+        );
     }
 }
 
@@ -73,7 +74,7 @@ fn the_acl_command_names_the_topic_if_there_is_one_that_needs_no_quotes() {
             unknown,
         ),
     ] {
-        let advice = text(&log, "advice");
+        let advice = super::advice(&log).join(" ");
         assert!(
             advice.contains(&format!("Read --topic {topic}`")),
             "{advice}"

@@ -121,7 +121,6 @@ impl Track {
     }
 
     /// Marks the time that an answer covers.
-    #[doc(hidden)]
     #[must_use]
     pub fn within(self, stretch: Option<Range<Millis>>) -> Self {
         Self { stretch, ..self }
@@ -202,14 +201,12 @@ pub fn title() -> Message {
 }
 
 /// Like [`title`], with the group's name.
-#[doc(hidden)]
 #[must_use]
 pub fn title_of(group: &str) -> Message {
     Message::new(keys::FIGURE_CHART_OF).with("group", shown(group))
 }
 
 /// The least height at which the chart of runs with these numbers of partitions is clear, and the most that is useful.
-#[doc(hidden)]
 #[must_use]
 pub fn height_range(frame: Frame, partitions: &[usize]) -> (i32, i32) {
     let (heading, notes) = if frame.width < NARROW_WIDTH {
@@ -381,7 +378,6 @@ impl Chart {
     }
 
     /// The time axis.
-    #[doc(hidden)]
     #[must_use]
     pub const fn scale(&self) -> &TimeScale {
         &self.scale

@@ -103,7 +103,6 @@ impl Track {
     }
 
     /// Leaves out totals of records that are 0. Unless it `explains`, it names no timer and no reason for skipped records.
-    #[doc(hidden)]
     #[must_use]
     pub fn for_drill(mut self, explains: bool) -> Self {
         self.measures

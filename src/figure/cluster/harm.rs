@@ -51,7 +51,6 @@ impl ClusterState<'_> {
     }
 
     /// What is wrong with a group, in a few words.
-    #[doc(hidden)]
     #[must_use]
     pub fn harm_label(&self, group: &str) -> Option<Message> {
         Some(self.harm(group)?.label)

@@ -29,7 +29,6 @@ use serde::{Deserialize, Serialize};
 
 use self::card::Card;
 pub use self::cells::Cells;
-#[doc(hidden)]
 pub use self::inputs::{FileControl, Input};
 pub(crate) use self::layout::fits_full;
 use self::layout::{FULL_HEIGHT_MIN, Layout};
@@ -105,7 +104,6 @@ struct Context<'a> {
 
 impl Density {
     /// Up to this many groups have their names by default.
-    #[doc(hidden)]
     pub const NAMED_GROUPS_MAX: usize = 60;
 
     /// The requested density if it can show this many groups, or else the one that suits them.
@@ -167,7 +165,6 @@ pub fn content_height(state: &ClusterState<'_>, options: ClusterOptions<'_>) -> 
 
 /// The least height at which one run's figure has its best form, and the most that it can use.
 /// The fullest card has `rows` groups.
-#[doc(hidden)]
 #[must_use]
 pub fn height_range(frame: Frame, brokers: usize, rows: usize) -> (i32, i32) {
     /// Every card has room for this many rows of groups.
@@ -228,7 +225,6 @@ pub fn run_summary(scene: &Scene, baseline: Option<&Scene>) -> Message {
 }
 
 /// What the mark of [`ClusterState::marking_risk`] means.
-#[doc(hidden)]
 #[must_use]
 pub fn risk_label() -> Message {
     keys::FIGURE_CAN_LOSE.into()

@@ -83,14 +83,12 @@ impl<'a> ClusterState<'a> {
     }
 
     /// Marks the groups and brokers that the diagnosis of a snapshot finds harmed.
-    #[doc(hidden)]
     #[must_use]
     pub const fn marking(self, diagnosed: Option<&'a Diagnosed>) -> Self {
         Self { diagnosed, ..self }
     }
 
     /// Names the present phase where it happens.
-    #[doc(hidden)]
     #[must_use]
     pub const fn naming(self, phase_name: Option<&'a PhaseName>) -> Self {
         Self { phase_name, ..self }
@@ -102,7 +100,6 @@ impl<'a> ClusterState<'a> {
     }
 
     /// Marks the groups that can lose offsets.
-    #[doc(hidden)]
     #[must_use]
     pub const fn marking_risk(self, at_risk: Option<&'a BTreeSet<Arc<str>>>) -> Self {
         Self { at_risk, ..self }
@@ -116,7 +113,6 @@ impl<'a> ClusterState<'a> {
     }
 
     /// Gives a group the same size as in the figures of these scenes.
-    #[doc(hidden)]
     #[must_use]
     pub fn compared_with<'s>(self, scenes: impl Iterator<Item = &'s Scene>) -> Self {
         let scenes = Vec::from_iter(scenes);
@@ -225,7 +221,6 @@ impl<'a> ClusterState<'a> {
     }
 
     /// The group that was followed, unless the action concerns the [notable one](Self::notable_group) and not it.
-    #[doc(hidden)]
     #[must_use]
     pub fn group_after(&self, followed: Option<&str>) -> Option<&'a Arc<str>> {
         let (scene, notable) = (self.scene, self.notable_group()?);

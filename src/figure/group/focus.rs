@@ -111,7 +111,6 @@ impl GroupState {
     }
 
     /// Names the present phase where it happens.
-    #[doc(hidden)]
     #[must_use]
     pub fn naming(mut self, phase_name: Option<PhaseName>) -> Self {
         self.focus.phase_name = phase_name;

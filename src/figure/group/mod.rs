@@ -93,7 +93,6 @@ pub fn draw(state: &GroupState, options: GroupOptions<'_>) -> Figure {
 }
 
 /// The least height at which the figure has all its rows at any time, and the most that it can use.
-#[doc(hidden)]
 #[must_use]
 pub fn heights(ownership: &Ownership, width: i32) -> (i32, i32) {
     let rows = ownership.rows.len().min(state::PARTITION_ROWS_MAX);

@@ -94,7 +94,6 @@ impl Track {
     }
 
     /// The run of another session, which plays by the clock of `session`.
-    #[doc(hidden)]
     #[must_use]
     pub fn compared(title: Option<String>, session: &Session, other: &Session) -> Self {
         Self {
@@ -104,7 +103,6 @@ impl Track {
     }
 
     /// The actions that a plan has added to the session `before`, with times from the first of them.
-    #[doc(hidden)]
     #[must_use]
     pub fn of_planned(
         title: Option<String>,
@@ -137,14 +135,12 @@ impl Track {
     }
 
     /// Marks the time that an answer covers.
-    #[doc(hidden)]
     #[must_use]
     pub fn within(self, stretch: Range<Millis>) -> Self {
         Self { stretch, ..self }
     }
 
     /// Leaves the groups that can lose offsets to a figure beside the chart.
-    #[doc(hidden)]
     #[must_use]
     pub fn without_risk(mut self) -> Self {
         self.sole_action = self.sole_action.map(SoleAction::without_risk);

@@ -7,9 +7,10 @@ use std::collections::BTreeMap;
 use orrery_analysis::answer::value;
 use orrery_figure::{Figure, Frame, review};
 use orrery_model::base::messages::Locale;
-use orrery_model::protocol::design::{Design, proposed_variants};
-use orrery_model::protocol::rules::faulty_variants;
-use orrery_scenario::{self as scenario, Action};
+use orrery_model::protocol::design::proposed_variants;
+use orrery_model::protocol::rules::{Rules, faulty_variants};
+use orrery_scenario as scenario;
+use orrery_scenario::Action;
 use orrery_session::review::Picture;
 use orrery_verify::counterexample::Searched;
 use orrery_verify::explore::{Bounds, TwoSearches};
@@ -22,11 +23,11 @@ use crate::lettering::collisions;
 
 type Offsets = Vec<i64>;
 
-fn designs() -> Vec<Design> {
+fn designs() -> Vec<Rules> {
     let changed = proposed_variants()
         .chain(faulty_variants())
-        .map(|(rule, variant)| Design::only(rule, variant).unwrap());
-    [Design::default()].into_iter().chain(changed).collect()
+        .map(|(rule, variant)| Rules::only(rule, variant).unwrap());
+    [Rules::default()].into_iter().chain(changed).collect()
 }
 
 /// The figure in English. It is checked in both languages, and also at 1280 px and on a phone.
@@ -223,7 +224,7 @@ fn every_counterexample_about_ownership_with_a_scenario_has_a_row_for_each_event
 
 #[test]
 fn each_cell_of_the_table_has_a_figure_that_ends_as_the_cell_says() {
-    for outcome in Table::of(Design::default())
+    for outcome in Table::of(Rules::default())
         .unwrap()
         .columns
         .into_iter()
@@ -237,7 +238,7 @@ fn each_cell_of_the_table_has_a_figure_that_ends_as_the_cell_says() {
 
 #[test]
 fn the_figure_of_the_readme_is_current() {
-    let table = Table::of(Design::only("offsetsLoad", "always").unwrap()).unwrap();
+    let table = Table::of(Rules::only("offsetsLoad", "always").unwrap()).unwrap();
     let outcome = table.main_outcome().unwrap();
     let title = value::name("How kaas loses an offset, and a proposal that keeps it");
     let svg = review::svg(

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use orrery_figure::walkthrough::{review_slides, show_all};
 use orrery_figure::{Frame, review};
 use orrery_model::base::messages::Locale;
-use orrery_model::protocol::design::Design;
+use orrery_model::protocol::rules::Rules;
 use orrery_session::Session;
 use orrery_session::review::{Picture, Population, Review, Shares};
 use orrery_verify::offsets::situation::Table;
@@ -41,9 +41,9 @@ fn drawings(picture: &Picture) -> impl Iterator<Item = Drawing> {
 
 #[test]
 fn the_table_has_all_its_cells_at_every_width() {
-    let mut combined = Design::only("offsetsLoad", "after-move").unwrap();
+    let mut combined = Rules::only("offsetsLoad", "after-move").unwrap();
     combined.set("commitCheck", "member").unwrap();
-    for design in [Design::default(), combined] {
+    for design in [Rules::default(), combined] {
         let table = Table::of(design).unwrap();
         let outcomes = table.columns.iter().flat_map(|column| &column.outcomes);
         let kept = outcomes.filter(|outcome| outcome.loss.is_none()).count();

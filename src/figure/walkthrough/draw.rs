@@ -62,14 +62,12 @@ impl ShownStep {
     }
 
     /// Whether the reader picks one compared run at a time, to be drawn below the step's own run.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_choice(&self) -> bool {
         self.runs.len() > 2 && (self.step.choose || !self.fits(0, self.runs.len()))
     }
 
     /// The indexes of the runs that are drawn while the reader has picked this one of the compared runs.
-    #[doc(hidden)]
     #[must_use]
     pub fn drawn_runs(&self, choice: usize) -> Vec<usize> {
         if self.has_choice() {
@@ -113,7 +111,6 @@ impl ShownStep {
     }
 
     /// Magnifies the figures as far as they fit. A room of height 0 leaves them at their natural size.
-    #[doc(hidden)]
     #[must_use]
     pub fn fitted(&self, room: Frame, indexes: &[usize]) -> Fitted {
         let at = |zoom: i32| {

@@ -66,7 +66,6 @@ pub fn with_warnings(scenario: &Scenario, locale: Locale) -> Result<Export, Mess
 ///
 /// # Errors
 /// As for [`of_scenario`].
-#[doc(hidden)]
 pub fn checked(scenario: &Scenario, locale: Locale) -> Result<(Export, RunReport), Message> {
     let mut export = with_warnings(scenario, locale)?;
     let report = orrery_scenario::run(scenario, None);

@@ -1,15 +1,14 @@
 //! Shows the captioned steps of a session. A caption's numbers and names come from the run.
 //!
 //! ```
-//! # mod orrery { pub use {orrery_figure::walkthrough, orrery_model::base, orrery_scenario as scenario, orrery_session as session}; }
-//! use orrery::base::messages::Locale;
-//! use orrery::session::Session;
+//! use orrery_model::base::messages::Locale;
+//! use orrery_session::Session;
 //!
-//! let scenario = orrery::scenario::parse(r#"{"scenario":1,"name":"s","title":"A join","flavor":"kafka",
+//! let scenario = orrery_scenario::parse(r#"{"scenario":1,"name":"s","title":"A join","flavor":"kafka",
 //!     "walkthrough":[{"title":"{coordinator} coordinates {group}","group":"g"}],
 //!     "steps":[{"client":"start","id":"c1","group":"g"}]}"#)?;
 //! let session = Session::open(&scenario, None)?.finish()?;
-//! let steps = orrery::walkthrough::show_all(&session).map_err(|error| error.text())?;
+//! let steps = orrery_figure::walkthrough::show_all(&session).map_err(|error| error.text())?;
 //! assert_eq!(steps[0].title(Locale::English), "b0 coordinates g");
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
@@ -41,7 +40,6 @@ use orrery_session::{Contrast, Job, Run, Scene, Session};
 
 pub use self::draw::Drawn;
 use self::picture::Placeholder;
-#[doc(hidden)]
 pub use self::{
     arrange::add_slides,
     code::{CodeBlock, CodeKind, code_blocks, marked_parts},
@@ -192,7 +190,6 @@ impl ShownStep {
     }
 
     /// The paragraphs of [`Self::text`]. None of them is empty.
-    #[doc(hidden)]
     #[must_use]
     pub fn paragraphs(&self, locale: Locale) -> Vec<String> {
         let written = caption::paragraphs(self.step.text.get(locale));
@@ -233,14 +230,12 @@ impl ShownStep {
     }
 
     /// What a command answers about a snapshot of the run, if the caption asks for that.
-    #[doc(hidden)]
     #[must_use]
     pub fn answer(&self) -> Option<&Answer> {
         self.answer.as_deref()
     }
 
     /// Whether neither code nor an answer takes the place of its figure.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_figure(&self) -> bool {
         self.step.code.is_empty() && self.answer.is_none()

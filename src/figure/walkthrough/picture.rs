@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use orrery_model::base::messages::{Locale, Message};
-use orrery_model::protocol::design::Design;
+use orrery_model::protocol::rules::Rules;
 use orrery_scenario::walkthrough::{Step, Text};
 use orrery_session::Session;
 use orrery_session::review::{Comparison, Line, Picture, Population, Shares};
@@ -19,7 +19,7 @@ use crate::keys;
 pub(super) enum Placeholder {
     Repairs,
     /// Without a design of its own, it has that of the session.
-    Situation(Situation, Option<Design>),
+    Situation(Situation, Option<Rules>),
     Shares(Population),
 }
 
@@ -31,7 +31,7 @@ impl Placeholder {
             ["situation", name] => Self::Situation(name.parse().ok()?, None),
             ["situation", name, change] => {
                 let (rule, variant) = change.split_once('=')?;
-                Self::Situation(name.parse().ok()?, Some(Design::only(rule, variant)?))
+                Self::Situation(name.parse().ok()?, Some(Rules::only(rule, variant)?))
             }
             ["shares", population] => Self::Shares(population.parse().ok()?),
             _ => return None,

@@ -19,7 +19,6 @@ const CHART_ROWS_MAX: usize = 8;
 impl ShownStep {
     /// The slides of the whole history, with this step's comparison. If this step shows a group's figure, so do they.
     /// `ranking` is the conclusion of the comparison, if it has one of its own.
-    #[doc(hidden)]
     pub fn slides(&self, ranking: Option<Answer>) -> impl Iterator<Item = Step> {
         let session = self.runs.first().map(|run| &run.session);
         let ends = session.map(ends).unwrap_or_default();
@@ -43,7 +42,6 @@ impl ShownStep {
     }
 
     /// Whether it shows the result of an action, which has [details](Self::details).
-    #[doc(hidden)]
     #[must_use]
     pub fn has_details(&self) -> bool {
         let has_phases = |run: &ShownRun| !run.session.phases().is_empty();
@@ -51,7 +49,6 @@ impl ShownStep {
     }
 
     /// The slides that lead up to this one: the phases of its action, or the actions of its rolling restart.
-    #[doc(hidden)]
     pub fn details(&self) -> impl Iterator<Item = Step> {
         let (actions, phases) = match self.runs.first() {
             Some(run) if self.has_details() => match run.session.ended_restart() {

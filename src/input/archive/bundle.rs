@@ -14,7 +14,6 @@ use crate::keys;
 type Visitor<'a> = &'a mut dyn FnMut(&str, &mut dyn Read) -> Option<()>;
 
 #[derive(Clone, Copy)]
-#[doc(hidden)]
 pub enum Bundle {
     Tar,
     Zip,

@@ -16,7 +16,6 @@ use orrery_model::base::messages::Locale;
 
 pub use rawzip::ReaderAt;
 
-#[doc(hidden)]
 pub use self::bundle::Bundle;
 use self::collector::Collector;
 pub(super) use self::tarball::is_tar;

@@ -1,4 +1,4 @@
-//! What a copy of a cluster shows beyond the released [`Volume`](crate::volume::Volume) and
+//! What a copy of a cluster shows beyond the [`Volume`](crate::volume::Volume) and
 //! [`Tables`](crate::tables::Tables). docs/INPUT.md describes the archive of `kaas-orrery copy`.
 
 mod calls;

@@ -8,7 +8,6 @@ use super::{Program, VALUE_BYTES_MAX};
 
 /// Some partitions of a consumer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct Partitions<'a> {
     pub by_topic: BTreeMap<&'a str, BTreeSet<u32>>,
     /// The number of those that the line does not name.

@@ -11,7 +11,6 @@ use super::writers::CONTEXTS;
 use super::{Pattern, Program};
 
 #[derive(Clone, Debug)]
-#[doc(hidden)]
 pub enum Author {
     /// A broker, a client, or the Kafka module of a framework.
     Kafka,

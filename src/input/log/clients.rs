@@ -38,7 +38,6 @@ pub enum ClientLibrary {
     SmallRye,
 }
 
-#[doc(hidden)]
 pub struct Client {
     pub library: ClientLibrary,
     pub name: &'static str,
@@ -316,7 +315,6 @@ const CLIENTS: &[Client] = &[
 ];
 
 impl ClientLibrary {
-    #[doc(hidden)]
     pub fn client(self) -> &'static Client {
         CLIENTS
             .iter()
@@ -339,7 +337,6 @@ impl ClientLibrary {
     }
 
     /// The library whose default client id a member id or a client id starts with.
-    #[doc(hidden)]
     pub fn of_id(id: &str) -> Option<Self> {
         let defaults = [
             ("rdkafka", Self::Librdkafka),

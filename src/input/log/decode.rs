@@ -3,6 +3,7 @@
 use std::io::Write;
 use std::mem;
 
+use encoding_rs::Encoding;
 use flate2::write::MultiGzDecoder;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
@@ -10,7 +11,6 @@ use orrery_model::base::messages::Message;
 use crate::archive::Bundle;
 use crate::keys;
 use crate::signature::{HEAD_BYTES, LAYERS_MAX, Signature};
-use crate::text::WideEncoding;
 
 /// Tar, zip and zstd files are held in memory, up to this size.
 const ARCHIVE_BYTES_MAX: usize = 128 << 20;
@@ -18,7 +18,6 @@ const ARCHIVE_BYTES_MAX: usize = 128 << 20;
 type Sink<'a> = &'a mut dyn FnMut(&[u8]);
 
 /// What a file turned out to be.
-#[doc(hidden)]
 pub enum Ending {
     /// Text, and why a part of it is lost, if one is.
     Text(Option<Message>),
@@ -28,13 +27,12 @@ pub enum Ending {
     Unread(Message),
 }
 
-#[doc(hidden)]
 pub enum Decoder {
     /// Not identified yet; inside this many layers of gzip.
     Head(Vec<u8>, u32),
     Utf8,
-    /// With the bytes of an incomplete character.
-    Wide(WideEncoding, Vec<u8>),
+    /// Text that begins with a byte order mark.
+    Marked(encoding_rs::Decoder),
     /// Reads whatever text has survived the conversion of an archive.
     Reencoded(Box<Self>),
     Gzip(Box<MultiGzDecoder<Vec<u8>>>, Box<Self>),
@@ -58,9 +56,12 @@ impl Decoder {
                 }
             }
             Self::Utf8 => sink(bytes),
-            Self::Wide(encoding, pending) => {
-                pending.extend_from_slice(bytes);
-                sink(encoding.take_text(pending).as_bytes());
+            Self::Marked(decoder) => {
+                let mut text =
+                    String::with_capacity(decoder.max_utf8_buffer_length(bytes.len()).unwrap_or(0));
+                // It has room for all, and replaces what is invalid.
+                let _ = decoder.decode_to_string(bytes, &mut text, false);
+                sink(text.as_bytes());
             }
             Self::Reencoded(text) => text.push(bytes, sink),
             Self::Gzip(gzip, inner) => {
@@ -88,7 +89,7 @@ impl Decoder {
     pub fn finish(mut self, sink: Sink<'_>) -> Ending {
         self.identify(sink);
         match self {
-            Self::Head(..) | Self::Utf8 | Self::Wide(..) => Ending::Text(None),
+            Self::Head(..) | Self::Utf8 | Self::Marked(_) => Ending::Text(None),
             Self::Reencoded(_) => Ending::Text(Some(Message::new(keys::INPUT_REENCODED))),
             Self::Gzip(mut gzip, mut inner) => {
                 let is_complete = gzip.try_finish().is_ok();
@@ -112,7 +113,9 @@ impl Decoder {
         let (bytes, layers) = (mem::take(bytes), *layers);
         let (signature, notices) = Signature::of(&bytes);
         let data = bytes.get(notices..).unwrap_or_default();
-        let wide = |encoding| Self::Wide(encoding, Vec::new());
+        let text = Encoding::for_bom(data).map_or(Self::Utf8, |(encoding, _)| {
+            Self::Marked(encoding.new_decoder())
+        });
         *self = match signature {
             Signature::Gzip if layers < LAYERS_MAX => {
                 let inner = Self::Head(Vec::new(), layers + 1);
@@ -125,12 +128,9 @@ impl Decoder {
             Signature::Unsupported(format) => Self::Ended(Ending::Unread(
                 Message::new(keys::INPUT_UNSUPPORTED).with("format", format),
             )),
-            Signature::Reencoded => {
-                Self::Reencoded(Box::new(WideEncoding::of(data).map_or(Self::Utf8, wide)))
-            }
-            Signature::Wide(encoding) => wide(encoding),
+            Signature::Reencoded => Self::Reencoded(Box::new(text)),
             Signature::Binary => Self::Ended(Ending::Binary),
-            Signature::Zeros | Signature::Text => Self::Utf8,
+            Signature::Zeros | Signature::Text => text,
         };
         // In plain text, notices are lines like any other.
         let is_plain = matches!(self, Self::Utf8);
@@ -149,7 +149,6 @@ impl Ending {
 }
 
 /// Says that an archive is too large or nested too deeply.
-#[doc(hidden)]
 pub fn archive_limit() -> Message {
     Message::new(keys::FILE_ARCHIVE_LIMIT).with("limit", u64_of(ARCHIVE_BYTES_MAX >> 20))
 }

@@ -10,7 +10,6 @@ use super::{
 /// A value in a message or in its logging context.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString, IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
-#[doc(hidden)]
 pub enum Field {
     Group,
     Member,
@@ -52,7 +51,6 @@ impl Field {
 }
 
 #[derive(Clone, Debug)]
-#[doc(hidden)]
 pub struct Event {
     pub pattern: &'static Pattern,
     pub(super) signal: Signal,
@@ -193,7 +191,6 @@ impl Event {
 }
 
 /// The client id or instance id with which a classic member id starts.
-#[doc(hidden)]
 pub fn client_of(member: &str) -> Option<&str> {
     let (client, uuid) = member.split_at_checked(member.len().checked_sub(36)?)?;
     uuid::Uuid::try_parse(uuid).ok()?;

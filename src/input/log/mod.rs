@@ -34,40 +34,28 @@ mod vocabulary;
 mod wrapped;
 mod writers;
 
-#[doc(hidden)]
 pub use self::assignment::Partitions;
-#[doc(hidden)]
 pub use self::author::Author;
-#[doc(hidden)]
 pub use self::clients::Client;
 pub use self::clients::ClientLibrary;
-#[doc(hidden)]
 pub use self::decode::{Decoder, Ending, archive_limit};
 pub(crate) use self::dump::{DUMP_HEADER, is_dumped};
 pub use self::errors::{KafkaError, errors_named_in, kafka_errors};
-#[doc(hidden)]
 pub use self::event::{Event, Field, client_of};
 pub(crate) use self::level::Level;
 pub use self::pattern::{Pattern, Program};
 pub use self::scan::LINE_BYTES_MAX;
-#[doc(hidden)]
 pub use self::scan::Scanner;
-#[doc(hidden)]
 pub use self::search::OFFSET_KEEPERS;
-#[doc(hidden)]
 pub use self::signal::{Kind, Signal};
 pub use self::store::GROUPS_MAX;
-#[doc(hidden)]
 pub use self::store::Store;
 pub(crate) use self::template::{VALUE_BYTES_MAX, token};
-#[doc(hidden)]
 pub use self::timestamp::DAY_MS;
-#[doc(hidden)]
 pub use self::timestamp::Timestamp;
-#[doc(hidden)]
+pub(crate) use self::timestamp::month;
 pub use self::unknown::Tally;
 pub use self::vocabulary::patterns;
-#[doc(hidden)]
 pub use super::settings::{Setting, Settings};
 
 /// Whether the first megabyte of a text has a known log message or a group setting.

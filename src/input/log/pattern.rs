@@ -54,7 +54,6 @@ pub struct Pattern {
     pub(crate) signal: Signal,
     pub(super) kind: Option<Kind>,
     /// Whether only the consumer protocol (KIP-848) has the message.
-    #[doc(hidden)]
     pub is_consumer_protocol: bool,
     /// Whether it is the name of an error in another spelling than Kafka's.
     pub(super) is_respelled: bool,
@@ -242,14 +241,12 @@ impl Pattern {
     }
 
     /// The major and minor number of the oldest checked release that has the message.
-    #[doc(hidden)]
     pub fn oldest_release(&self) -> Option<(u32, u32)> {
         let mut numbers = self.versions.split(['.', '-']).map(str::parse);
         numbers.next()?.ok().zip(numbers.next()?.ok())
     }
 
     /// Writes the message with the given values.
-    #[doc(hidden)]
     pub fn render(&self, value: impl FnMut(Field) -> String) -> String {
         self.template.render(value)
     }

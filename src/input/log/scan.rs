@@ -17,7 +17,6 @@ use crate::paste;
 pub const LINE_BYTES_MAX: usize = 1 << 20;
 
 #[derive(Clone, Copy, Debug, Default)]
-#[doc(hidden)]
 pub struct Counts {
     pub lines: u64,
     pub events: u64,
@@ -39,7 +38,6 @@ pub struct Counts {
 
 /// Reads one file.
 #[derive(Default)]
-#[doc(hidden)]
 pub struct Scanner {
     counts: Counts,
     /// The start of a line that the previous chunk did not complete.

@@ -20,7 +20,6 @@ use super::{
 
 /// Parts of the loggers and group ids of frameworks that keep offsets outside Kafka, with their names.
 /// If a log has several, the first applies. `Spark` is a Structured Streaming query, and `SparkJob` any other job.
-#[doc(hidden)]
 pub const OFFSET_KEEPERS: [(&str, &str); 14] = [
     ("apache.druid.", "Druid"),
     ("io.druid.", "Druid"),

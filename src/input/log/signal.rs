@@ -5,7 +5,6 @@ use strum::EnumString;
 /// The class of a message: the first column of `vocabulary.tsv`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, EnumString)]
 #[strum(serialize_all = "kebab-case")]
-#[doc(hidden)]
 pub enum Signal {
     /// A line of a producer or another coordinator, which may quote the same errors.
     Unrelated,
@@ -277,7 +276,6 @@ impl Signal {
 /// What a rule needs to know about a message besides its class. In `vocabulary.tsv` it follows the class and a colon.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString)]
 #[strum(serialize_all = "kebab-case")]
-#[doc(hidden)]
 pub enum Kind {
     /// Only a group with `group.protocol=streams` has the message.
     Streams,

@@ -18,7 +18,6 @@ const EXCERPT_BYTES_MAX: usize = 16 << 20;
 const FIRST_EXCERPTS: usize = 8;
 
 #[derive(Clone)]
-#[doc(hidden)]
 pub struct Store {
     /// Events without a group are under the empty id.
     groups: BTreeMap<Box<str>, BTreeMap<Signal, Series>>,

@@ -4,7 +4,6 @@ use std::fmt;
 
 use time::{Date, Duration, Month, UtcDateTime};
 
-#[doc(hidden)]
 pub const DAY_MS: i64 = 86_400_000;
 
 /// A date with a bracket and a separator, which leaves no room for a key.
@@ -13,7 +12,6 @@ const DATE_BYTES_MAX: usize = 14;
 /// Milliseconds since 1970, or since midnight if the line has no date. A time without a zone is
 /// taken as UTC.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct Timestamp {
     pub ms: i64,
     pub has_date: bool,
@@ -176,17 +174,21 @@ fn numeric_date(text: &str) -> Option<Date> {
     Date::from_calendar_date(year.try_into().ok()?, month, day.try_into().ok()?).ok()
 }
 
+/// The number of a month with an English name of three letters.
+pub(crate) fn month(name: &str) -> Option<u8> {
+    let names = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(' ');
+    names
+        .zip(1..)
+        .find_map(|(own, number)| (own == name).then_some(number))
+}
+
 /// Kibana's `Mar 9, 2026 @` or log4j's `09 Mar 2026`, at the end of the text.
 fn named_date(text: &str) -> Option<Date> {
-    const MONTHS: &str = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec";
     let words = text.rsplit(|mark: char| !mark.is_ascii_alphanumeric());
     let mut words = words.filter(|word| !word.is_empty());
     let year = words.next().filter(|year| year.len() == 4)?.parse().ok()?;
     let (second, first) = (words.next()?, words.next()?);
-    let (_, month) = MONTHS
-        .split(' ')
-        .zip(1_u8..)
-        .find(|(name, _)| [first, second].contains(name))?;
+    let month = month(first).or_else(|| month(second))?;
     let day = first.parse().or_else(|_| second.parse()).ok()?;
     Date::from_calendar_date(year, Month::try_from(month).ok()?, day).ok()
 }

@@ -21,7 +21,6 @@ const LASTING_LINES: u64 = 100;
 
 /// The lines with one template.
 #[derive(Clone)]
-#[doc(hidden)]
 pub struct Tally {
     pub example: Event,
     pub count: u64,

@@ -1,24 +1,8 @@
-//! Reads the output of `date` in other locales than C.
+//! Reads the output of `date` in other orders than that of the C locale.
 
-use crate::log::Timestamp;
+use crate::log::{Timestamp, month};
 
-/// How each month starts in English, German, Dutch, French, Spanish, Portuguese, Italian, Polish and Russian.
-const MONTHS: [&str; 12] = [
-    "jan jän ene gen sty янв",
-    "feb fév fev lut фев",
-    "mar mär mrz mrt мар",
-    "apr avr abr kwi апр",
-    "may mai mei mag maj мая май",
-    "jun juin giu cze июн",
-    "jul juil lug lip июл",
-    "aug aoû ago sie авг",
-    "sep set wrz сен",
-    "oct okt out ott paź окт",
-    "nov lis ноя",
-    "dec dez déc dic gru дек",
-];
-
-/// The time in milliseconds. The year comes first, or else the weekday does and the month has a name.
+/// The time in milliseconds. The year comes first, or else the weekday does and the month has its English name.
 pub(super) fn parse(words: &[&str]) -> Option<i64> {
     let at = words
         .iter()
@@ -34,7 +18,7 @@ pub(super) fn parse(words: &[&str]) -> Option<i64> {
                 None => (number(second)?, first),
             };
             let mut others = rest.iter().chain(after).copied();
-            (others.find(is_year)?, month(name)?, day)
+            (others.find(is_year)?, u32::from(month(name)?), day)
         }
         _ => return None,
     };
@@ -47,11 +31,4 @@ pub(super) fn parse(words: &[&str]) -> Option<i64> {
 fn number(word: &str) -> Option<u32> {
     let digits = word.trim_end_matches(['.', ',', '年', '月', '日']);
     digits.parse().ok()
-}
-
-fn month(name: &str) -> Option<u32> {
-    let name = name.to_lowercase();
-    let is_named = |starts: &&str| starts.split(' ').any(|start| name.starts_with(start));
-    let (number, _) = (1..).zip(MONTHS).find(|(_, starts)| is_named(starts))?;
-    Some(number)
 }

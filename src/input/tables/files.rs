@@ -56,7 +56,6 @@ pub fn may_hold_tables(name: &str) -> bool {
 
 /// Whether the last word of the name says what a table lists, as in `consumer-groups-2.txt`.
 #[must_use]
-#[doc(hidden)]
 pub fn is_table_name(path: &str) -> bool {
     let name = plain_name(path).to_lowercase();
     let mut words = name.rsplit(|ch: char| !ch.is_alphabetic());
@@ -66,7 +65,6 @@ pub fn is_table_name(path: &str) -> bool {
 
 /// Whether a file is read with the tables. Beside a manifest, a part counts whatever it contains.
 #[must_use]
-#[doc(hidden)]
 pub fn belongs_to_tables(path: &str, text: &str, has_manifest: bool) -> bool {
     if is_manifest(path) {
         return !Manifest::parse(text)
@@ -83,7 +81,6 @@ pub fn belongs_to_tables(path: &str, text: &str, has_manifest: bool) -> bool {
 
 /// Whether the tables of a folder and of its subfolders are one set. A manifest or a repeated name shows another snapshot.
 #[must_use]
-#[doc(hidden)]
 pub fn is_one_set<'a>(paths: impl IntoIterator<Item = &'a str>) -> bool {
     let mut names = BTreeSet::new();
     (paths.into_iter()).all(|path| !is_manifest(path) && names.insert(plain_name(path)))
@@ -91,7 +88,6 @@ pub fn is_one_set<'a>(paths: impl IntoIterator<Item = &'a str>) -> bool {
 
 /// Whether `kaas-orrery copy` gives a tool's output this name.
 #[must_use]
-#[doc(hidden)]
 pub fn is_part(path: &str) -> bool {
     PARTS.contains(&plain_name(path))
 }

@@ -86,7 +86,6 @@ pub struct Offset {
 
 impl Offset {
     /// Whether the committed offset is higher than the log end offset, which the tools read after it.
-    #[doc(hidden)]
     pub fn is_beyond_end(&self) -> bool {
         self.end.is_some() && self.committed > self.end
     }
@@ -142,7 +141,6 @@ impl Group {
     }
 
     /// Whether its rows name this many members, and each of those owns a partition.
-    #[doc(hidden)]
     pub fn has_only_owners(&self, count: u32) -> bool {
         let mut owners = Vec::from_iter(self.offsets.iter().filter_map(|row| row.member.as_ref()));
         owners.dedup();
@@ -194,7 +192,6 @@ impl Group {
     /// Whether the tables have all of its rows, with their committed offsets. An error in them may have cut
     /// any short, and the tool prints no table for a group without offsets. A Streams group has rows only for
     /// its assigned partitions.
-    #[doc(hidden)]
     pub fn has_known_offsets(&self, tables: &super::Tables) -> bool {
         let lacks_column = |row: &Offset| row.committed.is_none() && row.lag.is_some();
         tables.failures.is_empty()
@@ -221,13 +218,11 @@ impl Group {
     }
 
     /// Whether the tables show that it has no members, and have no row of it.
-    #[doc(hidden)]
     pub fn is_unused(&self) -> bool {
         self.offsets.is_empty() && !self.is_partial && self.is_stopped() && !self.is_streams()
     }
 
     /// Whether it has `group.protocol=streams`, so that only `kafka-streams-groups` describes it.
-    #[doc(hidden)]
     pub fn is_streams(&self) -> bool {
         self.kind.as_deref() == Some(STREAMS)
     }

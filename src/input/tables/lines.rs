@@ -45,7 +45,6 @@ pub fn is_table(text: &str) -> bool {
 
 /// Whether the text starts as a JSON object does, and not as a block of Jira.
 #[must_use]
-#[doc(hidden)]
 pub fn is_json(text: &str) -> bool {
     let text = text.trim_start();
     text.starts_with('{') && !is_jira_block(text)

@@ -3,8 +3,7 @@
 //! and `kcat -L`.
 //!
 //! ```
-//! # mod orrery { pub use {orrery_input as input}; }
-//! use orrery::input::tables::Tables;
+//! use orrery_input::tables::Tables;
 //!
 //! let text = "GROUP   COORDINATOR (ID)   ASSIGNMENT-STRATEGY  STATE   #MEMBERS\n\
 //!             orders  kafka-2:9092  (2)  range                Stable  3";
@@ -48,11 +47,8 @@ pub(crate) use self::hosts::HostMasks;
 pub(crate) use self::interruption::is_only_interruption;
 pub(crate) use self::lines::is_prompt;
 pub use self::lines::{is_group_list, is_json, is_table};
-#[doc(hidden)]
 pub use self::output::ToolOutput;
-#[doc(hidden)]
 pub use self::quorum::{Quorum, QuorumFailure, Voter};
-#[doc(hidden)]
 pub use self::topic::ReplicaRoles;
 pub use self::topic::{OffsetsPartition, OffsetsTopic};
 use super::volume::File;
@@ -92,7 +88,6 @@ pub struct Tables {
 
 /// One file of a set of tables.
 #[derive(Clone)]
-#[doc(hidden)]
 pub struct NamedText<'a> {
     pub path: String,
     /// What a [`Location`] calls the file.
@@ -147,7 +142,6 @@ impl Tables {
     }
 
     /// Like [`Self::read`]. Unless it `keeps_text`, the texts in [`Self::files`] are empty.
-    #[doc(hidden)]
     pub fn read_texts(
         files: Vec<NamedText<'_>>,
         keeps_text: bool,
@@ -272,7 +266,6 @@ impl Tables {
     }
 
     /// Like [`Self::of_files`], with what else the files show.
-    #[doc(hidden)]
     pub fn read_copy(files: &[File]) -> Result<(Self, Extras), TableError> {
         Self::read_texts(files.iter().map(NamedText::of).collect(), true)
     }
@@ -284,12 +277,10 @@ impl Tables {
     }
 
     /// Like [`Self::find`], with what else the files show.
-    #[doc(hidden)]
     pub fn find_copy(files: &[File]) -> Option<Result<(Self, Extras), TableError>> {
         Self::find_texts(files.iter().map(NamedText::of).collect())
     }
 
-    #[doc(hidden)]
     pub fn find_texts(mut files: Vec<NamedText<'_>>) -> Option<Result<(Self, Extras), TableError>> {
         let has_manifest = files.iter().any(|file| is_manifest(&file.path));
         files.retain(|file| belongs_to_tables(&file.path, &file.text, has_manifest));
@@ -335,7 +326,6 @@ impl Tables {
 
     /// Like [`Self::offsets_partition`], without the search for the group.
     #[must_use]
-    #[doc(hidden)]
     pub fn offsets_partition_of(&self, group: &Group) -> Option<&OffsetsPartition> {
         self.described(group.partition?)
     }
@@ -349,7 +339,6 @@ impl Tables {
 
     /// Like [`Self::coordinator`], without the search for the group.
     #[must_use]
-    #[doc(hidden)]
     pub fn coordinator_of(&self, group: &Group) -> Option<u32> {
         self.offsets_partition_of(group)
             .map_or(group.coordinator, |row| row.leader)
@@ -455,5 +444,22 @@ impl TableError {
     #[must_use]
     pub fn message(&self) -> Message {
         self.at.describe(self.reason.clone())
+    }
+}
+
+impl Tables {
+    /// Whether a part that could not be read may be about groups.
+    #[must_use]
+    pub fn has_unread_groups(&self) -> bool {
+        let of_groups = [
+            keys::TABLES_ROW,
+            keys::TABLES_HEADER,
+            keys::TABLES_OTHER_OFFSETS,
+            keys::TABLES_NO_HEADER,
+            keys::TABLES_NO_ROWS,
+            keys::TABLES_MISSING_LAG,
+        ];
+        let mut reasons = self.unread.iter().map(|error| error.reason.key);
+        reasons.any(|key| of_groups.contains(&key))
     }
 }

@@ -116,14 +116,12 @@ impl Redaction {
 
 impl Tables {
     /// Maps group ids to the pseudonyms that they have in [`Self::redacted`].
-    #[doc(hidden)]
     pub fn group_pseudonyms(&self) -> impl FnMut(&str) -> String {
         let mut names = Redaction::new(&[self]);
         move |id| names.of("group", id)
     }
 
     /// Like [`Self::group_pseudonyms`], for topics.
-    #[doc(hidden)]
     pub fn topic_pseudonyms(&self) -> impl FnMut(&str) -> String {
         let mut names = Redaction::default();
         self.with_names(&mut names);
@@ -145,7 +143,6 @@ impl Tables {
 
     /// Like [`Self::redacted`], with the same pseudonyms in all tables and their extras.
     #[must_use]
-    #[doc(hidden)]
     pub fn redacted_copies<const N: usize>(copies: [(&Self, &Extras); N]) -> [(Self, Extras); N] {
         let mut names = Redaction::new(&copies.map(|(tables, _)| tables));
         let mut copies =

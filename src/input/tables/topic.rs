@@ -35,9 +35,8 @@ pub struct OffsetsTopic {
     settings: Option<String>,
 }
 
-/// The columns of a row for which the released [`OffsetsPartition`] has no fields.
+/// The columns of a row for which [`OffsetsPartition`] has no fields.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct ReplicaRoles {
     /// The replica that led last, if no other is in sync or eligible.
     pub last_known_elr: Vec<u32>,
@@ -93,21 +92,18 @@ pub struct OffsetsPartition {
 
 impl OffsetsTopic {
     /// Its settings that list throttled replicas.
-    #[doc(hidden)]
     #[must_use]
     pub fn throttles(&self) -> &[&'static str] {
         &self.throttles
     }
 
     /// What its first line gives as the replication factor.
-    #[doc(hidden)]
     #[must_use]
     pub const fn replication_factor(&self) -> Option<u32> {
         self.replication_factor
     }
 
     /// The settings that differ from their defaults, if the output shows them.
-    #[doc(hidden)]
     #[must_use]
     pub fn settings(&self) -> Option<BTreeMap<&str, String>> {
         let mut settings = Vec::<(&str, String)>::new();
@@ -200,14 +196,12 @@ impl OffsetsTopic {
     }
 
     /// Whether the cluster reports eligible leader replicas.
-    #[doc(hidden)]
     pub const fn reports_elr(&self) -> bool {
         self.reports_elr
     }
 
     /// The further columns of a partition's row.
     #[must_use]
-    #[doc(hidden)]
     pub fn roles(&self, index: u32) -> Option<&ReplicaRoles> {
         self.roles.get(&index)
     }

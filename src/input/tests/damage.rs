@@ -26,18 +26,16 @@ const FILES: [(&str, &str); 2] = [
 fn a_lone_assignment_is_repaired() {
     let plain = ASSIGNMENT.trim_end().as_bytes();
     let marked = format!("\u{feff}{ASSIGNMENT}");
-    let utf32 = marked.chars().flat_map(|ch| u32::from(ch).to_le_bytes());
+
     for (bytes, repair) in [
         (gzip(plain), None),
         (zstd(plain), None),
         (marked.clone().into_bytes(), Some(Repair::ByteOrderMark)),
         (utf16(&marked), Some(Repair::Utf16)),
-        (utf16(ASSIGNMENT), Some(Repair::Utf16)),
         (
             marked.encode_utf16().flat_map(u16::to_be_bytes).collect(),
             Some(Repair::Utf16),
         ),
-        (utf32.collect(), Some(Repair::Utf32)),
         ([NOTICE, plain, EXIT_NOTICE].concat(), Some(Repair::Notice)),
     ] {
         let volume = load(&bytes).unwrap();

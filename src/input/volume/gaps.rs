@@ -1,13 +1,14 @@
 //! What a copy of a volume lacks. A gap is a fact about the copy, not about the cluster.
 
 use orrery_model::base::cast::u64_of;
-use orrery_model::base::messages::Message;
+use orrery_model::base::json::JsonError;
+use orrery_model::base::messages::{Locale, Message};
 use orrery_model::kaas::assignment::GroupEntry;
 use orrery_model::kaas::files::ASSIGNMENT;
 
 use super::{BrokerFile, Content, Volume};
 use crate::keys;
-use crate::released::{ends_early, is_link};
+use crate::policy::Problem;
 
 /// A part of the volume that is missing from the copy.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -99,7 +100,6 @@ impl Volume {
     }
 
     /// Names each archive that was packed beside the volume. Without a root, nothing else is outside it.
-    #[doc(hidden)]
     pub fn unread_archives(&self, is_redacted: bool) -> impl Iterator<Item = Message> {
         let names = self.outside.iter().filter(|_| self.root.is_empty());
         let shown = names.map(move |name| if is_redacted { "…" } else { name.as_str() });
@@ -107,7 +107,6 @@ impl Volume {
     }
 
     /// Whether groups are pinned, but no group has an offsets file.
-    #[doc(hidden)]
     pub fn lacks_offsets_files(&self) -> bool {
         let entries = self.accepted().map_or(&[][..], |all| &all.consumer_groups);
         let has_file = |entry: &GroupEntry| self.file_of(&entry.group_id).is_some();
@@ -116,7 +115,6 @@ impl Volume {
 
     /// Whether the copy is a backup of `__consumer_offsets`. A volume that has lost its assignment
     /// still has the producer ids of its brokers.
-    #[doc(hidden)]
     pub const fn is_offsets_only(&self) -> bool {
         self.assignment.is_none()
             && !self.groups.is_empty()
@@ -171,4 +169,18 @@ fn unread<'a, T>(path: &'a str, content: &'a Content<T>) -> Option<(&'a str, &'a
         Content::Unreadable(reason) => Some((path, reason)),
         _ => None,
     }
+}
+
+/// Whether the document is blank or cut off.
+fn ends_early(error: &JsonError) -> bool {
+    [keys::JSON_UNEXPECTED_END, keys::JSON_EMPTY].contains(&error.message.key)
+}
+
+/// Whether a file was not read because it is a link.
+///
+/// A file's problem arrives as text, in the language of the front end that read it.
+fn is_link(reason: &str) -> bool {
+    [Locale::English, Locale::Chinese]
+        .into_iter()
+        .any(|locale| Problem::Link.text_in(locale) == reason)
 }

@@ -155,6 +155,12 @@ pub enum StrayKind {
 }
 
 impl Volume {
+    /// The path of `assignment.json` among the files that were given.
+    #[must_use]
+    pub fn assignment_path(&self) -> String {
+        Vec::from_iter(self.root.split_terminator('/').chain(["assignment.json"])).join("/")
+    }
+
     /// Decodes a snapshot from files in any order. If a path occurs twice, the last file wins.
     #[must_use]
     pub fn read(files: Vec<File>) -> Self {
@@ -163,7 +169,6 @@ impl Volume {
 
     /// Like [`Self::read`], with what the manifest says.
     #[must_use]
-    #[doc(hidden)]
     pub fn read_copy(files: Vec<File>, locale: Locale) -> (Self, Extras) {
         let mut reader = Reader::of(files.iter().map(|file| file.path.as_str()));
         for file in files {
@@ -234,7 +239,6 @@ impl Volume {
     }
 
     /// Whether a group without an offsets file in this copy has none on the volume.
-    #[doc(hidden)]
     pub fn has_all_offsets_files(&self) -> bool {
         let was_read = !matches!(self.assignment, Some(Content::Unreadable(_)));
         was_read && self.has_all_groups() && !self.lacks_offsets_folder
@@ -248,7 +252,6 @@ impl Volume {
     }
 
     /// The index of the group's file in [`Self::files_for`].
-    #[doc(hidden)]
     pub fn file_index(&self, group_id: &str) -> Option<u32> {
         let files = self.files_for(group_id);
         let at = files.binary_search_by(|file| file.group_id.as_str().cmp(group_id));
@@ -257,7 +260,6 @@ impl Volume {
 
     /// The list that would hold the group's file: `nested_groups` if the id contains a slash,
     /// otherwise `groups`.
-    #[doc(hidden)]
     pub fn files_for(&self, group_id: &str) -> &[GroupFile] {
         if group_id.contains('/') {
             &self.nested_groups
@@ -268,7 +270,6 @@ impl Volume {
 }
 
 impl AssignmentFile {
-    #[doc(hidden)]
     pub fn parse(text: &str) -> Result<Self, JsonError> {
         Self::decode(Decoder::default(), text)
     }

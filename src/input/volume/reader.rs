@@ -146,7 +146,6 @@ impl Reader {
 
     /// Like [`Self::finish`], with what the manifest says. An invalid one makes the copy incomplete.
     #[must_use]
-    #[doc(hidden)]
     pub fn finish_copy(mut self, locale: Locale) -> (Volume, Extras) {
         let extras = self.read_manifest().unwrap_or_else(|reason| {
             self.truncation.get_or_insert(reason.text_in(locale));
@@ -156,7 +155,6 @@ impl Reader {
     }
 
     /// Refuses a copy that a later release has written. It is whole, so it must not count as damaged.
-    #[doc(hidden)]
     pub fn require_known_format(&self) -> Result<(), Message> {
         let text = self
             .others

@@ -82,14 +82,14 @@ enum Input {
 
 impl Backend {
     pub(super) fn new(prelude: Prelude, mut settings: Settings) -> Result<Self, ArgumentError> {
-        let (head, proposals, simulation) = prelude.initial.start().map_err(|error| error.0)?;
+        let (head, simulation) = prelude.initial.start().map_err(|error| error.0)?;
         if head.flavor == Flavor::Kafka {
             settings.min_isr = usize_of(head.kafka.config.min_insync_replicas);
         }
         let mut backend = Self {
             flavor: head.flavor,
             simulation,
-            parser: ScenarioBuilder::new(head, proposals),
+            parser: ScenarioBuilder::new(head),
             mode_switches: prelude.mode_switches(),
             sent: BTreeMap::new(),
             usage: GroupUsage::default(),

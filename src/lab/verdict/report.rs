@@ -20,7 +20,6 @@ use crate::records::PartitionKey;
 /// How the real consumers have done so far. `npm/lab.d.ts` describes the fields.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-#[expect(missing_docs, reason = "described once, for the package")]
 pub struct Report {
     pub status: Status,
     pub exit_code: u8,
@@ -49,7 +48,6 @@ pub enum Status {
 /// One group of a [`Report`]. A count is `None` if the lab cannot know it.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-#[expect(missing_docs, reason = "described once, for the package")]
 pub struct GroupReport {
     pub group_id: Arc<str>,
     pub status: Status,

@@ -85,7 +85,6 @@ pub fn approximate(ms: Millis) -> Message {
 }
 
 /// The unit and the number that [`approximate`] writes.
-#[doc(hidden)]
 #[must_use]
 pub fn approximation(ms: Millis) -> (&'static str, u64) {
     let units = [("days", DAY), ("hours", HOUR), ("minutes", MINUTE)];

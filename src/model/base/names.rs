@@ -7,14 +7,12 @@ use crate::base::messages::{Message, grouped, needs_escaping};
 use crate::keys;
 
 /// A message argument that asks "Did you mean …?", or is empty if no name is [`likely`].
-#[doc(hidden)]
 pub fn hint<'a>(name: &str, known: impl IntoIterator<Item = &'a str>) -> Vec<Message> {
     let question = |name| Message::new(keys::NAME_HINT).with("name", name);
     Vec::from_iter(likely(name, known).map(question))
 }
 
 /// Joins the first `max` items with commas. An ellipsis stands for the others.
-#[doc(hidden)]
 pub fn first_few(items: impl IntoIterator<Item = impl ToString>, max: usize) -> String {
     let mut items = items.into_iter();
     let mut shown = Vec::from_iter(items.by_ref().take(max).map(|item| item.to_string()));
@@ -121,6 +119,26 @@ pub fn natural_key(name: &str) -> Vec<u8> {
         key.extend(run);
     }
     key
+}
+
+/// The text with each control and invisible mark written as `\u{…}`, as `--ignore` takes it.
+#[must_use]
+pub fn with_escapes(text: &str) -> Cow<'_, str> {
+    let is_invisible = |ch| {
+        needs_escaping(ch)
+            || matches!(ch, '\u{ad}' | '\u{61c}' | '\u{180e}' | '\u{2060}'..='\u{206f}' | '\u{fff9}'..='\u{fffb}' | '\u{e0001}'..='\u{e007f}')
+    };
+    if !text.contains(is_invisible) {
+        return Cow::Borrowed(text);
+    }
+    let mut out = String::new();
+    for ch in text.chars() {
+        match is_invisible(ch) {
+            true => out.extend(ch.escape_unicode()),
+            false => out.push(ch),
+        }
+    }
+    Cow::Owned(out)
 }
 
 /// The most characters of a name that [`shown`] keeps.

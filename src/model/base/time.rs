@@ -64,7 +64,6 @@ impl Default for WallTime {
 ///
 /// Cloning is cheap: the queue is copied on write.
 #[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
-#[doc(hidden)]
 pub struct TimerQueue<Timer> {
     /// Each timer is shared too, so that copying the map does not clone it.
     #[borsh(bound(
@@ -77,7 +76,6 @@ pub struct TimerQueue<Timer> {
 
 /// Identifies a timer. Ids sort in firing order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, BorshSerialize, BorshDeserialize)]
-#[doc(hidden)]
 pub struct TimerId {
     deadline: Millis,
     created: u64,

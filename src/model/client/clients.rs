@@ -410,19 +410,16 @@ impl Clients {
     }
 
     /// Returns how many of a group's partitions have lost their owner and have no new one.
-    #[doc(hidden)]
     pub fn unconsumed(&self, group: &str) -> usize {
         self.impacts.unconsumed(group)
     }
 
     /// Returns who has owned which partitions.
-    #[doc(hidden)]
     pub const fn ownership_log(&self) -> &OwnershipLog {
         &self.impacts.log
     }
 
     /// Returns whether a fault drops everything between a consumer and its coordinator.
-    #[doc(hidden)]
     pub fn is_cut_off(&self, consumer: &Consumer) -> bool {
         faults::is_cut_off(&self.faults, consumer)
     }

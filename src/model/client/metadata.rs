@@ -22,7 +22,6 @@ pub struct ClusterMetadata<'a> {
 }
 
 /// Returns all partitions of a topic, or none if it does not exist.
-#[doc(hidden)]
 pub fn partitions_of(topic: &Arc<str>, topics: &Topics) -> impl Iterator<Item = Partition> + use<> {
     let count = topics.get(topic).copied().unwrap_or_default();
     Partition::of_topic(topic.clone(), 0..i32::try_from(count).unwrap_or(i32::MAX))

@@ -8,27 +8,20 @@ mod command;
 mod consumer;
 mod dated_topics;
 mod faults;
-#[doc(hidden)]
 pub mod impact;
-#[doc(hidden)]
 pub mod leader;
 mod metadata;
-#[doc(hidden)]
 pub mod ownership_log;
-#[doc(hidden)]
 pub mod positions;
 pub mod rules;
 mod totals;
 
 pub use clients::{Clients, RequestHeader};
 pub use command::{Command, Direction, Fault, NetworkFault, TrafficFilter};
-#[doc(hidden)]
 pub use consumer::{CLOSE_TIMEOUT_MS, longest_batch};
 pub use consumer::{Consumer, MemberState, OffsetReset, Pause, Settings, State};
-#[doc(hidden)]
 pub use dated_topics::DatedTopics;
 pub use impact::{ErrorResponse, Impact, PartitionStats};
-#[doc(hidden)]
 pub use metadata::partitions_of;
 pub use metadata::{ClusterMetadata, Topics};
 pub use positions::Positions;
@@ -37,7 +30,6 @@ pub use totals::ImpactTotals;
 pub use crate::protocol::api::consumer_group::GroupType as GroupProtocol;
 
 /// Returns the name of one client of a batch.
-#[doc(hidden)]
 pub fn numbered(name: &str, number: u64) -> String {
     format!("{name}-{number}")
 }

@@ -10,7 +10,6 @@ use std::sync::Arc;
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::Serialize;
 
-#[doc(hidden)]
 pub use self::decoder::Decoder;
 pub use self::decoder::JsonIndex;
 use crate::base::json::{self, Fields, Json, JsonError, Kind, Path};
@@ -32,6 +31,7 @@ use crate::keys;
     strum::VariantNames,
     BorshSerialize,
     BorshDeserialize,
+    ts_rs::TS,
 )]
 #[serde(rename_all = "lowercase")]
 #[strum(serialize_all = "lowercase")]

@@ -101,7 +101,6 @@ pub struct Config {
 /// In a scenario it is a step such as `{"cluster":"kill","broker":"kaas-1"}`.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(tag = "cluster", rename_all = "camelCase")]
-#[allow(missing_docs, reason = "the fields are those of the scenario step")]
 pub enum Command {
     /// Kills the broker process. The broker stays registered.
     Kill { broker: String },

@@ -11,10 +11,9 @@ use crate::base::messages::Arg;
 use crate::base::time::TimerId;
 use crate::protocol::Timer;
 use crate::protocol::api::Response;
-use crate::protocol::design::Design;
 use crate::protocol::event::EventKind;
 use crate::protocol::handler::{CorrelationId, InboundRequest};
-use crate::protocol::rules::RuleRef;
+use crate::protocol::rules::{RuleRef, Rules};
 
 /// A timer of a broker.
 #[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
@@ -45,7 +44,7 @@ pub(crate) type HandlerContext<'t> =
 /// The shared volume and the settings available to a handler.
 pub(crate) struct BrokerEnv<'t> {
     pub(crate) files: &'t mut Files,
-    pub(crate) design: Design,
+    pub(crate) design: Rules,
     /// Number of transaction slots.
     pub(crate) slots: NonZeroU32,
     /// The start of the member id counter, or `None` for unique ids.

@@ -13,7 +13,7 @@ use serde::Serialize;
 use crate::kaas::assignment::{Assignment, BrokerRow, GroupEntry, Health, PartitionEntry};
 use crate::kaas::coordinator::Broker;
 use crate::kaas::routing::Brokers;
-use crate::protocol::design::{Design, FailoverPin};
+use crate::protocol::design::FailoverPin;
 use crate::protocol::event::EventKind;
 use crate::protocol::rules::{FirstEntry, ListedBrokers, RetireEntry, RuleId, Rules};
 
@@ -59,7 +59,7 @@ pub struct Recompute {
 }
 
 /// The controller's decision on one group's entry.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, BorshSerialize, BorshDeserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, BorshSerialize, BorshDeserialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
 pub struct Decision {
     /// The group id.
@@ -78,6 +78,7 @@ pub struct Decision {
     /// entry.
     pub health: Option<Health>,
     /// The rule that decided.
+    #[ts(type = "RuleId")]
     pub rule: RuleId,
 }
 
@@ -92,8 +93,10 @@ pub struct Decision {
     strum::VariantNames,
     BorshSerialize,
     BorshDeserialize,
+    ts_rs::TS,
 )]
 #[serde(rename_all = "kebab-case")]
+#[ts(rename = "Verdict")]
 pub enum DecisionKind {
     /// Created with epoch 1, because the group is reported and had no entry.
     Minted,
@@ -119,16 +122,10 @@ pub enum DecisionKind {
 ///
 /// If no broker is listed, no group gets an entry. If brokers are listed but none is alive, a
 /// reported group gets an entry with an empty broker name, as in kaas. Of duplicate entries, the
-/// controller uses the last while brokers use the first.
+/// controller uses the last while brokers use the first. `failoverPin: fallback` retires no entry whose broker is not alive.
 #[must_use]
 pub fn recompute(inputs: Inputs<'_>, rules: &Rules) -> Recompute {
-    recompute_under(inputs, Design::from(*rules))
-}
-
-/// Like [`recompute`], with the proposed rules too. `failoverPin: fallback` retires no entry whose broker is not alive.
-#[doc(hidden)]
-#[must_use]
-pub fn recompute_under(inputs: Inputs<'_>, design: Design) -> Recompute {
+    let design = *rules;
     let picker = BrokerSelector::new(&inputs.rows, design);
     let previous = inputs.previous.iter();
     let entries: BTreeMap<Arc<str>, &GroupEntry> = previous
@@ -316,7 +313,7 @@ fn decide(
     entry: Option<&GroupEntry>,
     reported: bool,
     picker: &BrokerSelector<'_>,
-    Design { rules, proposals }: Design,
+    rules: Rules,
 ) -> Option<Decision> {
     let from = entry.map(|entry| entry.broker.clone());
     let health = entry.and_then(|entry| picker.health(&entry.broker));
@@ -360,7 +357,7 @@ fn decide(
             Some(entry.epoch),
             RuleId::RetireEntry,
         ),
-        (false, _) if reported || proposals.failover_pin == FailoverPin::Fallback => {
+        (false, _) if reported || rules.failover_pin == FailoverPin::Fallback => {
             // Release builds of kaas wrap on overflow. Only an edited file reaches `u32::MAX`.
             let epoch = entry.epoch.wrapping_add(1);
             decided(
@@ -379,18 +376,18 @@ struct BrokerSelector<'a> {
     rows: &'a [BrokerRow],
     health: BTreeMap<&'a str, Health>,
     brokers: Brokers,
-    design: Design,
+    design: Rules,
 }
 
 impl<'a> BrokerSelector<'a> {
-    fn new(rows: &'a [BrokerRow], design: Design) -> Self {
+    fn new(rows: &'a [BrokerRow], design: Rules) -> Self {
         Self {
             rows,
             health: rows
                 .iter()
                 .map(|row| (row.id.as_str(), row.health))
                 .collect(),
-            brokers: Brokers::of(rows, design.rules.divisor),
+            brokers: Brokers::of(rows, design.divisor),
             design,
         }
     }
@@ -400,9 +397,9 @@ impl<'a> BrokerSelector<'a> {
     }
 
     fn pick(&self, group: &str) -> Arc<str> {
-        let index = match self.design.rules.first_entry {
+        let index = match self.design.first_entry {
             FirstEntry::SameHash => {
-                let route = self.brokers.route_group(group, self.design.proposals);
+                let route = self.brokers.route_group(group, self.design);
                 route.coordinator
             }
             FirstEntry::Rendezvous => self.brokers.rendezvous(group),

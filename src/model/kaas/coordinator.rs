@@ -17,7 +17,6 @@ use crate::protocol::rules::ReadFilter;
 
 /// A registered or running broker.
 #[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
-#[doc(hidden)]
 pub struct Broker {
     pub(crate) id: Arc<str>,
     /// Whether the process is running.

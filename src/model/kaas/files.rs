@@ -11,7 +11,7 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use crate::kaas::assignment::Assignment;
 use crate::kaas::lost_offsets::LostOffsets;
 use crate::kaas::ownership::View;
-use crate::protocol::design::Design;
+use crate::protocol::rules::Rules;
 
 /// Path of the assignment below `__cluster`.
 pub const ASSIGNMENT: &str = "assignment.json";
@@ -49,7 +49,7 @@ struct WriteFault {
 }
 
 impl Files {
-    pub(crate) fn new(texts: &BTreeMap<String, String>, design: Design) -> Self {
+    pub(crate) fn new(texts: &BTreeMap<String, String>, design: Rules) -> Self {
         let contents = texts.iter().map(|(path, text)| {
             let content = Content::Text(Arc::from(text.as_str()));
             (Arc::from(path.as_str()), content)
@@ -80,7 +80,7 @@ impl Files {
         })
     }
 
-    pub(crate) fn put(&mut self, path: &Arc<str>, content: Content, design: Design) {
+    pub(crate) fn put(&mut self, path: &Arc<str>, content: Content, design: Rules) {
         let replaced = Arc::make_mut(&mut self.contents).insert(path.clone(), content);
         if replaced.is_none() {
             self.make_directories(path);
@@ -91,7 +91,7 @@ impl Files {
     }
 
     /// Removes a file. Returns whether it existed.
-    pub(crate) fn remove(&mut self, path: &str, design: Design) -> bool {
+    pub(crate) fn remove(&mut self, path: &str, design: Rules) -> bool {
         if !self.contents.contains_key(path) {
             return false;
         }
@@ -209,7 +209,7 @@ impl Files {
         }
     }
 
-    fn parse_assignment(&mut self, design: Design) {
+    fn parse_assignment(&mut self, design: Rules) {
         let assignment = match self.contents.get(ASSIGNMENT) {
             None => {
                 self.assignment = AssignmentFile::Missing;
@@ -220,7 +220,7 @@ impl Files {
         };
         self.assignment = match assignment {
             None => AssignmentFile::Unreadable,
-            Some(assignment) => AssignmentFile::Read(Arc::new(View::under(assignment, design))),
+            Some(assignment) => AssignmentFile::Read(Arc::new(View::new(assignment, &design))),
         };
     }
 }
@@ -243,7 +243,6 @@ pub fn offsets_path(group: &str) -> Option<String> {
 }
 
 /// Whether a group id names an offsets file on every volume. An id with a `/` does so only if its directory exists.
-#[doc(hidden)]
 #[must_use]
 pub fn is_file_name(group: &str) -> bool {
     group.len() <= NAME_MAX && !group.contains(['/', '\0'])
@@ -266,7 +265,6 @@ const DIRECTORIES: [&str; 5] = [
 ];
 /// The longest storable group id in bytes: the file name limit minus the temporary suffix
 /// `.json.tmp`.
-#[doc(hidden)]
 pub const NAME_MAX: usize = 255 - 9;
 
 #[cfg(test)]
@@ -277,7 +275,7 @@ mod tests {
     fn group_ids_are_paths() {
         let mut texts = BTreeMap::new();
         texts.insert("__consumer_offsets/team/x.json".to_owned(), String::new());
-        let files = Files::new(&texts, Design::default());
+        let files = Files::new(&texts, Rules::default());
         let longest = "x".repeat(246);
         let cases = [
             ("orders", Some("__consumer_offsets/orders.json")),

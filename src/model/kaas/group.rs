@@ -28,7 +28,6 @@ pub enum State {
 
 impl State {
     /// Every change of state, as the old and the new one. Unlike Apache Kafka, kaas needs no rebalance to become Empty.
-    #[doc(hidden)]
     pub const MOVES: [(Self, Self); 9] = [
         // A member joins.
         (Self::Empty, Self::PreparingRebalance),
@@ -51,7 +50,6 @@ impl State {
 
 /// A group in memory.
 #[derive(Clone, Debug, Default, BorshSerialize, BorshDeserialize)]
-#[doc(hidden)]
 pub struct Group {
     pub(crate) state: State,
     /// The number of join phases completed since the group was created in memory.

@@ -16,7 +16,6 @@ const OVERWRITES_MAX: usize = 20_000;
 
 /// The offsets that writes have lost.
 #[derive(Clone, Debug, Default, BorshSerialize, BorshDeserialize)]
-#[doc(hidden)]
 pub struct LostOffsets {
     /// Those that no commit has repaired, by group id and `topic/partition`.
     current: Arc<BTreeMap<Arc<str>, BTreeMap<String, Loss>>>,
@@ -25,7 +24,6 @@ pub struct LostOffsets {
 
 /// An offset that a write has dropped or set back, whether or not a commit has repaired it since.
 #[derive(Clone, Debug, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
-#[doc(hidden)]
 pub struct Overwrite {
     pub at: Millis,
     pub group: Arc<str>,

@@ -28,10 +28,8 @@ pub mod placement;
 mod rebalance;
 pub mod routing;
 pub mod rules;
-#[doc(hidden)]
 pub mod takeover;
 pub mod transaction_files;
-#[doc(hidden)]
 pub mod transactions;
 pub mod versions;
 

@@ -3,15 +3,14 @@
 use std::ops::Deref;
 use std::sync::Arc;
 
-use serde::{Serialize, Serializer, ser::SerializeStruct};
+use serde::{Serialize, Serializer};
 
 use crate::base::cast::u32_of;
 use crate::base::messages::{Key, Message};
 use crate::kaas::assignment::Health;
 use crate::kaas::ownership::{Ownership, Tier, View};
-use crate::keys;
-use crate::localize_fields;
 use crate::protocol::rules::RuleId;
+use crate::{keys, localize_fields};
 
 /// A change of one group's coordinator.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -62,38 +61,47 @@ pub fn moves<'a>(
         .collect()
 }
 
-/// `{groupId, from, to, code, args, reason, rule}`.
+/// A group whose coordinator has changed.
+#[derive(Clone, Debug, Serialize, ts_rs::TS)]
+#[serde(rename_all = "camelCase")]
+#[ts(rename = "Move")]
+pub struct MoveReport {
+    pub group_id: Arc<str>,
+    /// Null if it had no coordinator.
+    pub from: Option<Arc<str>>,
+    /// Null if it has no coordinator.
+    pub to: Option<Arc<str>>,
+    /// The stable code of the reason.
+    pub code: &'static str,
+    /// The values that `reason` names.
+    #[ts(type = "MessageArgs")]
+    pub args: Message,
+    pub reason: String,
+    #[ts(type = "RuleId")]
+    pub rule: RuleId,
+}
+
+impl From<Move> for MoveReport {
+    fn from(moved: Move) -> Self {
+        Self {
+            from: moved.from.clone(),
+            to: moved.to.clone(),
+            code: moved.reason.key.id,
+            args: moved.reason.clone(),
+            reason: moved.reason.text(),
+            rule: moved.rule,
+            group_id: moved.group_id,
+        }
+    }
+}
+
 impl Serialize for Move {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut out = serializer.serialize_struct("Move", 7)?;
-        out.serialize_field("groupId", &self.group_id)?;
-        self.handover.fields(&mut out)?;
-        out.end()
-    }
-}
-
-/// `{from, to, code, args, reason, rule}`.
-impl Serialize for Handover {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut out = serializer.serialize_struct("Handover", 6)?;
-        self.fields(&mut out)?;
-        out.end()
-    }
-}
-
-impl Handover {
-    fn fields<S: SerializeStruct>(&self, out: &mut S) -> Result<(), S::Error> {
-        out.serialize_field("from", &self.from)?;
-        out.serialize_field("to", &self.to)?;
-        out.serialize_field("code", self.reason.key.id)?;
-        out.serialize_field("args", &self.reason)?;
-        out.serialize_field("reason", &self.reason.text())?;
-        out.serialize_field("rule", &self.rule)
+        MoveReport::from(self.clone()).serialize(serializer)
     }
 }
 
 /// The move of one group; `None`: it has the same coordinator on both sides.
-#[doc(hidden)]
 pub fn moved(before: Option<&View>, after: Option<&View>, group: &Arc<str>) -> Option<Move> {
     let old = owner(before, group);
     let new = owner(after, group);
@@ -224,7 +232,7 @@ fn retired_entry_message(key: Key, view: &View, group: &str, broker: &str, state
 
 /// The reason the hash selects a different broker.
 fn hash_reason(before: &View, after: &View, group: &str) -> (Message, RuleId) {
-    let hashing = |view: &View| (view.has_slots(), view.design().proposals.fallback);
+    let hashing = |view: &View| (view.has_slots(), view.design().fallback);
     if hashing(before) != hashing(after) {
         return (keys::MOVE_HASH_CHANGED.into(), RuleId::Divisor);
     }

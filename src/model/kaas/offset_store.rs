@@ -15,9 +15,9 @@ use super::context::HandlerContext;
 use super::rules;
 use crate::kaas::offsets::{Fence, OffsetsFile, key_of, parse_key};
 use crate::protocol::api::{CommittedOffset, FetchedOffset, Topic};
-use crate::protocol::design::{Design, OffsetsLoad};
+use crate::protocol::design::OffsetsLoad;
 use crate::protocol::event::{EventKind, PartitionOffset};
-use crate::protocol::rules::RuleRef;
+use crate::protocol::rules::{RuleRef, Rules};
 
 /// The committed and pending offsets in one broker's memory.
 #[derive(Clone, Debug, Default, BorshSerialize, BorshDeserialize)]
@@ -82,7 +82,7 @@ impl OffsetStore {
         next: CacheUse,
     ) {
         use {CacheUse::*, OffsetsLoad::*};
-        match (context.env.design.proposals.offsets_load, next) {
+        match (context.env.design.offsets_load, next) {
             (Always, _) => self.reload(context, group),
             (_, FirstJoin) => self.load(context, group),
             (IfUncached | AfterMove, Commit | Fetch) | (_, TopicPurge) if !self.has(group) => {
@@ -94,8 +94,8 @@ impl OffsetStore {
 
     /// Drops the cached offsets of the groups that a newly loaded assignment gives to others, if the rule
     /// `offsetsLoad` asks for that. Pending transactional offsets stay.
-    pub(crate) fn on_assignment(&mut self, design: Design, is_own: impl Fn(&str) -> bool) {
-        if design.proposals.offsets_load == OffsetsLoad::AfterMove {
+    pub(crate) fn on_assignment(&mut self, design: Rules, is_own: impl Fn(&str) -> bool) {
+        if design.offsets_load == OffsetsLoad::AfterMove {
             Arc::make_mut(&mut self.cache).retain(|group, _| is_own(group));
         }
     }

@@ -15,11 +15,11 @@ use crate::base::cast::{u32_of, usize_of};
 use crate::base::lookup::Lookup;
 use crate::kaas::assignment::{Assignment, GroupEntry, Health};
 use crate::kaas::routing::{Brokers, Route};
-use crate::protocol::design::{Design, Placement};
+use crate::protocol::design::Placement;
 use crate::protocol::rules::{OwnershipCheck, Rules};
 
 /// How the coordinator was determined.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::VariantNames, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::VariantNames, Serialize, ts_rs::TS)]
 #[serde(rename_all = "lowercase")]
 pub enum Tier {
     /// Pinned by an entry in `consumerGroups`.
@@ -39,7 +39,7 @@ pub struct View {
     entries: Lookup<Arc<str>, u32>,
     /// Each broker's health, from its last occurrence in the list.
     health: Lookup<Arc<str>, Health>,
-    design: Design,
+    design: Rules,
 }
 
 /// The result of a coordinator lookup.
@@ -85,13 +85,7 @@ impl View {
     /// Indexes an assignment under the given rules.
     #[must_use]
     pub fn new(assignment: Arc<Assignment>, rules: &Rules) -> Self {
-        Self::under(assignment, Design::from(*rules))
-    }
-
-    /// Like [`Self::new`], with the proposed rules too.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn under(assignment: Arc<Assignment>, design: Design) -> Self {
+        let design = *rules;
         let mut entries = Lookup::with_capacity(assignment.consumer_groups.len());
         for (at, entry) in assignment.consumer_groups.iter().enumerate() {
             // Brokers use the first of duplicate entries.
@@ -105,7 +99,7 @@ impl View {
         }
         Self {
             health,
-            brokers: Brokers::of(&assignment.brokers, design.rules.divisor),
+            brokers: Brokers::of(&assignment.brokers, design.divisor),
             entries,
             design,
             assignment,
@@ -125,24 +119,21 @@ impl View {
     }
 
     /// Returns the rules by which it places groups.
-    #[doc(hidden)]
     #[must_use]
-    pub const fn design(&self) -> Design {
+    pub const fn design(&self) -> Rules {
         self.design
     }
 
     /// Returns whether the hash selects a slot. Rendezvous hashing has none.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_slots(&self) -> bool {
-        self.design.proposals.placement == Placement::Modulo
+        self.design.placement == Placement::Modulo
     }
 
     /// Places a group by hash, ignoring entries.
-    #[doc(hidden)]
     #[must_use]
     pub fn route(&self, group: &str) -> Route {
-        self.brokers.route_group(group, self.design.proposals)
+        self.brokers.route_group(group, self.design)
     }
 
     /// Returns the broker to which the group is pinned.
@@ -197,7 +188,7 @@ impl View {
     ) -> (Option<&'a str>, Tier) {
         match entry {
             Some(entry) => (Some(&entry.broker), Tier::Explicit),
-            None if self.design.rules.ownership_check == OwnershipCheck::ExplicitEverywhere => {
+            None if self.design.ownership_check == OwnershipCheck::ExplicitEverywhere => {
                 (None, Tier::None)
             }
             None => {
@@ -224,7 +215,7 @@ impl View {
     #[must_use]
     pub fn home(&self, group: &str) -> Option<&str> {
         let route = self.route(group);
-        self.brokers.id(match self.design.proposals.placement {
+        self.brokers.id(match self.design.placement {
             Placement::Modulo => route.hash.checked_rem(self.brokers.len())?,
             Placement::Rendezvous => route.preferred?,
         })

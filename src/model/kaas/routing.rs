@@ -21,10 +21,9 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use crate::base::cast::{u32_of, usize_of};
 use crate::base::hash::{fnv1a_32, rendezvous_weight};
 use crate::kaas::assignment::{BrokerRow, Health};
-use crate::protocol::design::{Fallback, Placement, Proposals};
-use crate::protocol::rules::Divisor;
+use crate::protocol::design::{Fallback, Placement};
+use crate::protocol::rules::{Divisor, Rules};
 
-// Part of the released `orrery::routing` module.
 pub use crate::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
 
 /// A routing table, built once per assignment. Routing an id then takes one hash, one remainder and
@@ -34,8 +33,7 @@ pub use crate::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for}
 /// [`Brokers::index_of`] returns the first.
 ///
 /// ```
-/// # mod orrery { pub use {orrery_model::kaas::routing}; }
-/// use orrery::routing::Brokers;
+/// use orrery_model::kaas::routing::Brokers;
 ///
 /// let brokers = Brokers::from_ids(&["kaas-0", "kaas-1", "kaas-2"], &["kaas-0", "kaas-2"]);
 /// let route = brokers.route("group-1");
@@ -134,9 +132,9 @@ impl Brokers {
     /// Routes a group id under the proposed rules. Rendezvous hashing has neither slots nor a fallback:
     /// its preferred broker is the one with the highest score of all.
     #[inline]
-    pub(crate) fn route_group(&self, group: &str, proposals: Proposals) -> Route {
+    pub(crate) fn route_group(&self, group: &str, rules: Rules) -> Route {
         let route = self.route(group);
-        match (proposals.placement, proposals.fallback) {
+        match (rules.placement, rules.fallback) {
             (Placement::Modulo, Fallback::BySlot) => route,
             (Placement::Modulo, Fallback::ById) => {
                 let by_id = route.hash.checked_rem(u32_of(self.alive.len()));

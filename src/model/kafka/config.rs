@@ -204,7 +204,6 @@ impl ServerAssignor {
 }
 
 /// The values of `group.consumer.assignors`.
-#[doc(hidden)]
 pub const ASSIGNOR_LISTS: [(&str, &[ServerAssignor]); 4] = {
     use ServerAssignor::{Range, Uniform};
     [

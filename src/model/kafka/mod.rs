@@ -18,7 +18,6 @@ mod coordinator;
 mod driver;
 mod elections;
 mod group;
-#[doc(hidden)]
 pub mod isr;
 mod leaders;
 mod member;

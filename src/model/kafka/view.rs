@@ -104,7 +104,6 @@ impl Cluster {
     }
 
     /// The ISR and ELR of an offsets partition.
-    #[doc(hidden)]
     pub fn replica_sets(&self, partition: u32) -> Option<&ReplicaSets<Arc<str>>> {
         self.replica_sets.get(usize_of(partition))
     }
@@ -126,7 +125,6 @@ impl Cluster {
     }
 
     /// Returns `group.consumer.session.timeout.ms`.
-    #[doc(hidden)]
     pub const fn consumer_session_timeout_ms(&self) -> u32 {
         self.config.group_consumer_session_timeout_ms
     }

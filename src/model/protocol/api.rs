@@ -501,7 +501,6 @@ impl Coordinator {
 }
 
 /// Returns the Kafka node id of a broker: the trailing digits of its id, without leading zeros.
-#[doc(hidden)]
 pub fn node_id(broker: &str) -> &str {
     let name = broker.trim_end_matches(|sign: char| sign.is_ascii_digit());
     let number = broker.get(name.len()..).unwrap_or_default();

@@ -1,11 +1,8 @@
-//! A design of kaas: a value for each of its rules.
-//!
-//! [`Rules`] has the rules whose other variants are known to be faulty. It is released and cannot grow, so
-//! [`Proposals`] has the rules for which a change has been proposed. Any combination is valid.
+//! The proposed changes to kaas, and what a choice of [`Rules`] amounts to.
 
 use borsh::{BorshDeserialize, BorshSerialize};
 
-use super::rules::{Divisor, FirstEntry, ListedBrokers, RULES, Rule, Rules, rules, variants};
+use super::rules::{Divisor, FirstEntry, ListedBrokers, PROPOSALS, RULES, Rule, Rules, variants};
 
 variants! {
     /// Rule `offsetsLoad`.
@@ -62,31 +59,6 @@ variants! {
     }
 }
 
-rules! {
-    /// The selected variant of each rule for which a change has been proposed.
-    struct Proposals;
-    /// Those rules, in the order of the scenario format.
-    const PROPOSALS;
-
-    /// When a broker reads a group's offsets file.
-    offsets_load: OffsetsLoad = "offsetsLoad", "offset_store.rs";
-    /// Who may commit offsets.
-    commit_check: CommitCheck = "commitCheck", "manager.rs";
-    /// What the controller does with the groups of a broker that is not alive.
-    failover_pin: FailoverPin = "failoverPin", "balancer.rs";
-    /// Which broker takes a group whose slot's broker is not alive.
-    fallback: Fallback = "fallback", "group_hash.rs";
-    /// How a group without a pin is placed.
-    placement: Placement = "placement", "group_hash.rs";
-}
-
-/// A variant of every rule. The default is kaas.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
-pub struct Design {
-    pub rules: Rules,
-    pub proposals: Proposals,
-}
-
 /// The id of a rule, and one of its variants.
 pub type Choice = (&'static str, &'static str);
 
@@ -138,24 +110,18 @@ pub fn proposed_variants() -> impl Iterator<Item = Choice> {
     })
 }
 
-impl Design {
+/// Whether a change has been proposed for the rule.
+#[must_use]
+pub fn is_proposed(id: &str) -> bool {
+    PROPOSALS.iter().any(|rule| rule.id == id)
+}
+
+impl Rules {
     /// kaas with one change, or `None` if the rule or the variant is unknown.
     #[must_use]
     pub fn only(rule: &str, variant: &str) -> Option<Self> {
         let mut design = Self::default();
         design.set(rule, variant).map(|()| design)
-    }
-
-    /// Returns the selected variant of a rule, or `None` for an unknown id.
-    #[must_use]
-    pub fn get(&self, id: &str) -> Option<&'static str> {
-        self.rules.get(id).or_else(|| self.proposals.get(id))
-    }
-
-    /// Selects a variant. Returns `None` and changes nothing if the id or variant is unknown.
-    pub fn set(&mut self, id: &str, variant: &str) -> Option<()> {
-        let known = self.rules.set(id, variant);
-        known.or_else(|| self.proposals.set(id, variant))
     }
 
     /// The variants in which it differs from kaas.
@@ -174,30 +140,27 @@ impl Design {
     /// Whether it has a proposed change, and not only faulty ones.
     #[must_use]
     pub fn has_proposal(self) -> bool {
-        self.proposals != Proposals::default()
+        self.changes().any(|(id, _)| is_proposed(id))
     }
 
     /// Whether it changes how offsets are loaded or committed.
     #[must_use]
     pub fn changes_offsets(self) -> bool {
-        self.proposals.offsets_load != OffsetsLoad::OnJoin
-            || self.proposals.commit_check != CommitCheck::None
+        self.offsets_load != OffsetsLoad::OnJoin || self.commit_check != CommitCheck::None
     }
 
     /// The choice that leaves nothing to decide for the rule with this id, if the design has one.
     #[must_use]
     pub fn overriding(self, id: &str) -> Option<Choice> {
-        let is_rendezvous = self.proposals.placement == Placement::Rendezvous;
+        let is_rendezvous = self.placement == Placement::Rendezvous;
         let by = match DesignRule::of(id)? {
             DesignRule::Fallback | DesignRule::Divisor | DesignRule::FirstEntry
                 if is_rendezvous =>
             {
                 DesignRule::Placement
             }
-            DesignRule::Fallback if self.rules.divisor == Divisor::AliveCount => {
-                DesignRule::Divisor
-            }
-            DesignRule::Fallback if self.rules.listed_brokers == ListedBrokers::AliveOnly => {
+            DesignRule::Fallback if self.divisor == Divisor::AliveCount => DesignRule::Divisor,
+            DesignRule::Fallback if self.listed_brokers == ListedBrokers::AliveOnly => {
                 DesignRule::ListedBrokers
             }
             _ => return None,
@@ -208,18 +171,9 @@ impl Design {
     /// Whether a group's slots, for any number of brokers, are all that its placement takes from its id.
     #[must_use]
     pub fn places_by_slot(self) -> bool {
-        self.rules.first_entry == FirstEntry::SameHash
-            && self.proposals.placement == Placement::Modulo
-            && self.proposals.fallback == Fallback::BySlot
-    }
-}
-
-impl From<Rules> for Design {
-    fn from(rules: Rules) -> Self {
-        Self {
-            rules,
-            proposals: Proposals::default(),
-        }
+        self.first_entry == FirstEntry::SameHash
+            && self.placement == Placement::Modulo
+            && self.fallback == Fallback::BySlot
     }
 }
 

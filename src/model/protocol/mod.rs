@@ -3,7 +3,6 @@
 pub mod api;
 mod cluster;
 pub mod consumer_protocol;
-#[doc(hidden)]
 pub mod design;
 pub mod event;
 pub mod group;

@@ -3,9 +3,10 @@
 //! The first variant of each design rule is the behaviour of kaas-rs/kaas 44f5471. The others show
 //! what would happen without the rule, for lessons and verification.
 
-use super::design::DesignRule;
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Serialize, Serializer};
+
+use super::design::{CommitCheck, DesignRule, FailoverPin, Fallback, OffsetsLoad, Placement};
 
 /// A reference to a coordinator or client rule and its upstream source.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, BorshSerialize, BorshDeserialize)]
@@ -22,9 +23,20 @@ pub struct RuleRef {
 
 /// How an unexpected behaviour is classified.
 #[derive(
-    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, BorshSerialize, BorshDeserialize,
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Serialize,
+    BorshSerialize,
+    BorshDeserialize,
+    ts_rs::TS,
 )]
 #[serde(rename_all = "kebab-case")]
+#[ts(rename = "RuleVerdict")]
 pub enum Verdict {
     /// Intended, or a known trade-off.
     ByDesign,
@@ -111,7 +123,7 @@ macro_rules! variants {
         }
 
         impl $name {
-            const WORDS: &'static [&'static str] = &[$($text,)+];
+            pub(super) const WORDS: &'static [&'static str] = &[$($text,)+];
 
             /// Returns the name used in scenario files.
             #[must_use]
@@ -246,26 +258,27 @@ pub fn explored_variants() -> impl Iterator<Item = (&'static str, &'static str)>
 macro_rules! rules {
     (
         $(#[$struct_doc:meta])* struct $name:ident;
-        $(#[$list_doc:meta])* const $list:ident;
-        $($(#[$doc:meta])* $field:ident: $variants:ident = $id:literal, $source:literal;)+
+        $($(#[$list_doc:meta])* const $list:ident {
+            $($(#[$doc:meta])* $field:ident: $variants:ident = $id:literal, $source:literal;)+
+        })+
     ) => {
         $(#[$struct_doc])*
         #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
         pub struct $name {
-            $($(#[$doc])* pub $field: $variants,)+
+            $($($(#[$doc])* pub $field: $variants,)+)+
         }
 
-        $(#[$list_doc])*
+        $($(#[$list_doc])*
         pub const $list: &[Rule] = &[
             $(Rule { id: $id, source: $source, variants: $variants::WORDS },)+
-        ];
+        ];)+
 
         impl $name {
             /// Returns the selected variant of a rule, or `None` for an unknown id.
             #[must_use]
             pub fn get(&self, id: &str) -> Option<&'static str> {
                 match id {
-                    $($id => Some(self.$field.as_str()),)+
+                    $($($id => Some(self.$field.as_str()),)+)+
                     _ => None,
                 }
             }
@@ -274,7 +287,7 @@ macro_rules! rules {
             /// unknown.
             pub fn set(&mut self, id: &str, variant: &str) -> Option<()> {
                 match id {
-                    $($id => self.$field = $variants::from_text(variant)?,)+
+                    $($($id => self.$field = $variants::from_text(variant)?,)+)+
                     _ => return None,
                 }
                 Some(())
@@ -282,30 +295,42 @@ macro_rules! rules {
         }
     };
 }
-pub(super) use rules;
 
 rules! {
-    /// The selected variant of each design rule.
+    /// The selected variant of each design rule. The default is kaas, and any combination is valid.
     struct Rules;
-    /// Every design rule that has variants, in the order of the scenario format.
-    const RULES;
-
-    /// The modulus of hash placement.
-    divisor: Divisor = "divisor", "group_hash.rs, gh #249";
-    /// Which brokers are listed in `assignment.json`.
-    listed_brokers: ListedBrokers = "listedBrokers", "balancer.rs, gh #249";
-    /// How the broker of a new entry is selected.
-    first_entry: FirstEntry = "firstEntry", "balancer.rs, gh #248";
-    /// When an entry is removed.
-    retire_entry: RetireEntry = "retireEntry", "balancer.rs, gh #248";
-    /// How a broker decides whether it coordinates a group.
-    ownership_check: OwnershipCheck = "ownershipCheck", "coordinator.rs, gh #248";
-    /// Which groups the takeover sweep checks.
-    sweep: Sweep = "sweep", "group_takeover.rs, gh #248";
-    /// Whether ListGroups and DescribeGroups hide groups that are coordinated elsewhere.
-    read_filter: ReadFilter = "readFilter", "manager.rs";
-    /// Which groups a broker accepts before it has loaded an assignment.
-    bootstrap: Bootstrap = "bootstrap", "cluster.rs, gh #92";
+    /// The rules whose other variants are known to be faulty, in the order of the scenario format.
+    const RULES {
+        /// The modulus of hash placement.
+        divisor: Divisor = "divisor", "group_hash.rs, gh #249";
+        /// Which brokers are listed in `assignment.json`.
+        listed_brokers: ListedBrokers = "listedBrokers", "balancer.rs, gh #249";
+        /// How the broker of a new entry is selected.
+        first_entry: FirstEntry = "firstEntry", "balancer.rs, gh #248";
+        /// When an entry is removed.
+        retire_entry: RetireEntry = "retireEntry", "balancer.rs, gh #248";
+        /// How a broker decides whether it coordinates a group.
+        ownership_check: OwnershipCheck = "ownershipCheck", "coordinator.rs, gh #248";
+        /// Which groups the takeover sweep checks.
+        sweep: Sweep = "sweep", "group_takeover.rs, gh #248";
+        /// Whether ListGroups and DescribeGroups hide groups that are coordinated elsewhere.
+        read_filter: ReadFilter = "readFilter", "manager.rs";
+        /// Which groups a broker accepts before it has loaded an assignment.
+        bootstrap: Bootstrap = "bootstrap", "cluster.rs, gh #92";
+    }
+    /// The rules for which a change has been proposed, in that order too.
+    const PROPOSALS {
+        /// When a broker reads a group's offsets file.
+        offsets_load: OffsetsLoad = "offsetsLoad", "offset_store.rs";
+        /// Who may commit offsets.
+        commit_check: CommitCheck = "commitCheck", "manager.rs";
+        /// What the controller does with the groups of a broker that is not alive.
+        failover_pin: FailoverPin = "failoverPin", "balancer.rs";
+        /// Which broker takes a group whose slot's broker is not alive.
+        fallback: Fallback = "fallback", "group_hash.rs";
+        /// How a group without a pin is placed.
+        placement: Placement = "placement", "group_hash.rs";
+    }
 }
 
 impl RuleId {

@@ -42,9 +42,8 @@ impl Replay for (Millis, Command) {
 /// replaying from the checkpoint before it. Clones share entries and checkpoints.
 ///
 /// ```
-/// # mod orrery { pub use orrery_model::{base::error, kaas::command, sim::{self, History, Simulation}}; }
-/// use orrery::sim::{Command, Setup};
-/// use orrery::{History, Simulation, command};
+/// use orrery_model::sim::{Command, Setup};
+/// use orrery_model::{kaas::command, sim::{History, Simulation}};
 ///
 /// let mut history = History::new(Simulation::new(&Setup::Kaas(Default::default()))?);
 /// let kill = command::Command::Kill { broker: "kaas-1".into() };
@@ -52,7 +51,7 @@ impl Replay for (Millis, Command) {
 /// assert_eq!(history.current().cluster().live_brokers().len(), 2);
 /// history.undo();
 /// assert_eq!(history.current().cluster().live_brokers().len(), 3);
-/// # Ok::<(), orrery::error::ModelError>(())
+/// # Ok::<(), orrery_model::base::error::ModelError>(())
 /// ```
 #[derive(Clone, Debug)]
 pub struct History<Entry = (Millis, Command)> {
@@ -161,20 +160,17 @@ impl<Entry: Replay> History<Entry> {
         self.commit(entry, cost);
     }
 
-    #[doc(hidden)]
     pub const fn head(&self) -> &Simulation {
         &self.head
     }
 
     /// The state at the end, to run it without a clone per entry. The next entry passed to
     /// [`History::commit`] must reproduce all changes.
-    #[doc(hidden)]
     pub const fn head_mut(&mut self) -> &mut Simulation {
         &mut self.head
     }
 
     /// Appends the entry that led to the head. `cost` estimates the work of replaying it.
-    #[doc(hidden)]
     pub fn commit(&mut self, entry: Entry, cost: u64) {
         self.stack.push(entry);
         self.cost_since_checkpoint += cost;
@@ -213,7 +209,6 @@ impl<Entry: Replay> History<Entry> {
     }
 
     /// Replays up to a position, from the nearest checkpoint or from a nearer `known` state.
-    #[doc(hidden)]
     pub fn restore(&self, position: usize, known: Option<(usize, &Simulation)>) -> Simulation {
         let checkpoint = self
             .checkpoints

@@ -14,13 +14,10 @@ mod system;
 
 pub use command::{Command, ScriptedRequest};
 pub use history::{History, Replay};
-#[doc(hidden)]
 pub use network::{Exchange, SentRequest};
 pub use runner::Progress;
-#[doc(hidden)]
 pub use runner::{Uninterrupted, complete};
 pub use simulation::{DeadlineSource, NextDeadline, Simulation};
-#[doc(hidden)]
 pub use simulation::{Observer, Output};
 pub use snapshot::{BrokerSnapshot, ClientSnapshot, GroupSnapshot, Snapshot};
 pub use system::{Setup, System};

@@ -18,7 +18,6 @@ const CHUNK_LEN: usize = 512;
 
 /// Every request sent so far.
 #[derive(Clone, Debug, Default, BorshSerialize, BorshDeserialize)]
-#[doc(hidden)]
 pub struct Network {
     /// Sorted by id. A long run sends hundreds of thousands, so checkpoints share full chunks.
     log: Vec<Arc<Vec<SentRequest>>>,
@@ -31,7 +30,6 @@ pub struct Network {
 
 /// The log entry of one request.
 #[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
-#[doc(hidden)]
 pub struct SentRequest {
     pub id: u64,
     /// When it reaches the broker.
@@ -52,7 +50,6 @@ pub struct SentRequest {
 
 /// A named scripted request and its response.
 #[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
-#[doc(hidden)]
 pub struct Exchange {
     pub version: i16,
     pub group: Option<Arc<str>>,

@@ -12,7 +12,6 @@ use crate::base::time::Millis;
 impl Simulation {
     /// Runs the deadlines that are due by `limit` until `is_done` holds, and returns whether it does.
     /// The clock stays at the last deadline.
-    #[doc(hidden)]
     pub async fn run_until<P: Progress>(
         &mut self,
         limit: Millis,
@@ -29,7 +28,6 @@ impl Simulation {
     }
 
     /// [`Self::advance_to`], with progress.
-    #[doc(hidden)]
     pub async fn run_to<P: Progress>(
         &mut self,
         time: Millis,
@@ -53,7 +51,6 @@ pub trait Progress {
 }
 
 /// Never suspends or cancels.
-#[doc(hidden)]
 pub struct Uninterrupted;
 
 impl Progress for Uninterrupted {
@@ -65,7 +62,6 @@ impl Progress for Uninterrupted {
 }
 
 /// Runs work that reports to [`Uninterrupted`], which completes in the first poll.
-#[doc(hidden)]
 pub fn complete<T>(work: impl Future<Output = T>) -> T {
     let mut work = pin!(work);
     loop {

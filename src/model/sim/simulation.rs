@@ -15,7 +15,6 @@ use crate::base::limits::{CLIENTS_MAX, INSTANTS_MAX, TIME_MAX, within};
 use crate::base::time::Millis;
 use crate::client::{self, Clients, ClusterMetadata, Impact, ImpactTotals};
 use crate::protocol::Cluster;
-use crate::protocol::design::Proposals;
 use crate::protocol::event::{Event, EventKind};
 use crate::protocol::handler::ResponseEnvelope;
 
@@ -58,14 +57,12 @@ pub enum DeadlineSource {
 }
 
 /// Sees a simulation after each round of messages, without changing it.
-#[doc(hidden)]
 pub trait Observer {
     /// Receives the output since the previous call, in place of the `drain_*` methods.
     fn observe(&mut self, simulation: &Simulation, output: Output);
 }
 
 /// What a simulation produced between two observations.
-#[doc(hidden)]
 pub struct Output {
     pub events: Vec<Event>,
     /// Responses to scripted requests.
@@ -80,13 +77,7 @@ impl Simulation {
     /// # Errors
     /// The setup is invalid or exceeds a limit.
     pub fn new(setup: &Setup) -> Result<Self, ModelError> {
-        Self::with_proposals(setup, Proposals::default())
-    }
-
-    /// Like [`Self::new`], with the proposed rules of kaas too.
-    #[doc(hidden)]
-    pub fn with_proposals(setup: &Setup, proposals: Proposals) -> Result<Self, ModelError> {
-        let (system, mut clients) = (System::new(setup, proposals)?, Clients::default());
+        let (system, mut clients) = (System::new(setup)?, Clients::default());
         clients.update_topics(&metadata(&system));
         Ok(Self {
             system,
@@ -167,7 +158,6 @@ impl Simulation {
     }
 
     /// The impact on all groups since an earlier state of this simulation.
-    #[doc(hidden)]
     pub fn impact_since(&self, before: &Self) -> ImpactTotals {
         let earlier = before.impact();
         let mut totals = ImpactTotals::default();
@@ -195,33 +185,28 @@ impl Simulation {
         &self.system
     }
 
-    #[doc(hidden)]
     pub const fn clients(&self) -> &Clients {
         &self.clients
     }
 
-    #[doc(hidden)]
     pub const fn network(&self) -> &Network {
         &self.network
     }
 
     /// Lets a simulation run indefinitely: drops the logged requests that `keep` rejects, and
     /// restarts the count of deadlines. A dropped scripted request yields no response.
-    #[doc(hidden)]
     pub fn forget_past(&mut self, keep: &dyn Fn(&SentRequest) -> bool) {
         self.network.retain(keep);
         self.deadlines_run = 0;
     }
 
     /// Sets whether observers get [`Output::states`], which costs a clone per change.
-    #[doc(hidden)]
     pub fn keep_intermediate_states(&mut self, keep: bool) {
         self.system.keep_intermediate_states(keep);
     }
 
     /// Interrupts the exchange of messages whenever a group changes state, so that a state that
     /// lasts no time can be seen. The next step continues it, and the events stay the same.
-    #[doc(hidden)]
     pub const fn stop_at_transitions(&mut self) {
         self.stops_at_transitions = true;
     }
@@ -230,7 +215,6 @@ impl Simulation {
         self.stops_at_transitions && self.clients.has_requests()
     }
 
-    #[doc(hidden)]
     pub fn apply_observed(
         &mut self,
         command: &Command,
@@ -240,7 +224,6 @@ impl Simulation {
     }
 
     /// If the command starts consumers, the time between their polls varies by this percentage.
-    #[doc(hidden)]
     pub fn apply_varying(
         &mut self,
         command: &Command,
@@ -269,7 +252,6 @@ impl Simulation {
         self.check_size()
     }
 
-    #[doc(hidden)]
     pub fn advance_observed(
         &mut self,
         time: Millis,
@@ -288,7 +270,6 @@ impl Simulation {
     }
 
     /// Fails from the moment at which a group is too large to simulate.
-    #[doc(hidden)]
     pub fn check_size(&self) -> Result<(), ModelError> {
         match &self.system {
             System::Kafka(cluster) => cluster.check_size(),
@@ -298,7 +279,6 @@ impl Simulation {
 
     /// Fails early if the members' heartbeats alone would exceed [`INSTANTS_MAX`] before `time`.
     /// Call it after each deadline; most calls do nothing.
-    #[doc(hidden)]
     pub fn check_reachable(&self, time: Millis) -> Result<(), ModelError> {
         if !(self.deadlines_run + 1).is_multiple_of(DEADLINES_PER_PROJECTION) {
             return Ok(());
@@ -381,7 +361,6 @@ impl Simulation {
     }
 
     /// Makes the network keep the body of the client request with this name.
-    #[doc(hidden)]
     pub fn capture_request(&mut self, name: Arc<str>) {
         self.network.capture = Some(name);
     }

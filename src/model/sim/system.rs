@@ -6,7 +6,6 @@ use borsh::{BorshDeserialize, BorshSerialize};
 
 use crate::base::error::ModelError;
 use crate::protocol::Cluster;
-use crate::protocol::design::Proposals;
 use crate::{kaas, kafka};
 
 /// The system to simulate and its initial state.
@@ -28,11 +27,9 @@ pub enum System {
 }
 
 impl System {
-    pub(super) fn new(setup: &Setup, proposals: Proposals) -> Result<Self, ModelError> {
+    pub(super) fn new(setup: &Setup) -> Result<Self, ModelError> {
         Ok(match setup {
-            Setup::Kaas(setup) => Self::Kaas(Arc::new(kaas::cluster::Cluster::with_proposals(
-                setup, proposals,
-            )?)),
+            Setup::Kaas(setup) => Self::Kaas(Arc::new(kaas::cluster::Cluster::new(setup)?)),
             Setup::Kafka(setup) => Self::Kafka(Arc::new(kafka::cluster::Cluster::new(setup)?)),
         })
     }

@@ -1,19 +1,19 @@
 //! The proposed rules of placement, beside what kaas 44f5471 did when it was patched with them.
 
 use orrery_model::kaas::ownership::View;
-use orrery_model::protocol::design::Design;
+use orrery_model::protocol::rules::Rules;
 use orrery_scenario::Interpreter;
 
 const GROUPS: usize = 3_000;
 
 /// The coordinators of many groups without a pin, on these brokers after some steps.
-fn coordinators(design: Design, brokers: &str, steps: &[&str]) -> Vec<String> {
+fn coordinators(design: Rules, brokers: &str, steps: &[&str]) -> Vec<String> {
     let mut live = Interpreter::new(&format!(r#"{{"brokers": {brokers}}}"#)).unwrap();
     for step in steps {
         live.apply(step).unwrap();
     }
     let assignment = live.kaas().unwrap().file_view().unwrap().assignment();
-    let view = View::under(assignment.clone(), design);
+    let view = View::new(assignment.clone(), &design);
     let coordinator = |index| {
         view.coordinator(&format!("group-{index}"))
             .unwrap()
@@ -22,7 +22,7 @@ fn coordinators(design: Design, brokers: &str, steps: &[&str]) -> Vec<String> {
     (0..GROUPS).map(coordinator).collect()
 }
 
-fn on_three(design: Design, steps: &[&str]) -> Vec<String> {
+fn on_three(design: Rules, steps: &[&str]) -> Vec<String> {
     coordinators(design, r#"["kaas-0", "kaas-1", "kaas-2"]"#, steps)
 }
 
@@ -38,10 +38,10 @@ fn other_moves(before: &[String], after: &[String]) -> usize {
         .count()
 }
 
-fn designs() -> [Design; 3] {
-    let only = |rule, variant| Design::only(rule, variant).unwrap();
+fn designs() -> [Rules; 3] {
+    let only = |rule, variant| Rules::only(rule, variant).unwrap();
     [
-        Design::default(),
+        Rules::default(),
         only("fallback", "by-id"),
         only("placement", "rendezvous"),
     ]

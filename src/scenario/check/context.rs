@@ -23,7 +23,6 @@ use crate::{Flavor, Head};
 
 /// The brokers, topics, requests and clients that the next step may name.
 #[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
-#[doc(hidden)]
 pub struct Context {
     pub(crate) flavor: Flavor,
     /// Every broker so far, including removed ones. The first is the default receiver of requests.

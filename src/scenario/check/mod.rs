@@ -15,7 +15,6 @@ pub(crate) mod problems;
 mod requests;
 
 pub(super) use commands::volume_path;
-#[doc(hidden)]
 pub use context::Context;
 pub(super) use head::head;
 pub(super) use messages::{name_taken, other_flavor_command};

@@ -7,21 +7,19 @@ use orrery_model::base::error::ModelError;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 use orrery_model::client::leader;
-use orrery_model::kaas::versions;
+use orrery_model::kaas::{self, versions};
+use orrery_model::kafka;
 use orrery_model::protocol::api::{self, Bytes, Response};
-use orrery_model::protocol::design::Proposals;
 use orrery_model::protocol::handler;
 use orrery_model::sim::{
     Command, Exchange, Observer, Progress, ScriptedRequest, Setup, Simulation, System,
 };
-use orrery_model::{kaas, kafka};
 
 use super::resolve::{Usage, resolve};
-use crate::keys;
 use crate::step::{Action, Lost, Request, Step};
 use crate::value::text_of;
 use crate::written::poll_variation_percent;
-use crate::{Flavor, Head, Scenario, wire};
+use crate::{Flavor, Head, Scenario, keys, wire};
 
 /// The outcome of [`Scenario::apply_step`].
 pub(super) struct AppliedStep {
@@ -37,16 +35,6 @@ impl Head {
     /// # Errors
     /// As [`Simulation::new`].
     pub fn start(&self, seed: Option<u64>) -> Result<Simulation, ModelError> {
-        self.start_with(Proposals::default(), seed)
-    }
-
-    /// Like [`Self::start`], with the proposed rules of kaas too.
-    #[doc(hidden)]
-    pub fn start_with(
-        &self,
-        proposals: Proposals,
-        seed: Option<u64>,
-    ) -> Result<Simulation, ModelError> {
         let seed = seed.or(self.seed).unwrap_or_default();
         let setup = match self.flavor {
             Flavor::Kaas => Setup::Kaas(kaas::command::Setup {
@@ -58,7 +46,7 @@ impl Head {
                 ..self.kafka.clone()
             }),
         };
-        Simulation::with_proposals(&setup, proposals)
+        Simulation::new(&setup)
     }
 }
 
@@ -76,14 +64,12 @@ async fn play<P: Progress>(
 
 impl Scenario {
     /// Starts the cluster that the head describes, under all of its rules.
-    #[doc(hidden)]
     pub fn start(&self, seed: Option<u64>) -> Result<Simulation, ModelError> {
-        self.head.start_with(self.proposals, seed)
+        self.head.start(seed)
     }
 
     /// Plays all steps. Returns the state at `time`, before the steps of that time, and the final
     /// state. Each holds the events of its own part of the run.
-    #[doc(hidden)]
     pub async fn play_across<P: Progress>(
         &self,
         time: Millis,
@@ -161,7 +147,6 @@ pub(super) const fn is_unreachable_broker(error: &ModelError) -> bool {
 
 impl Step {
     /// Applies the step at the simulation's time, and returns its command.
-    #[doc(hidden)]
     pub fn apply(
         &self,
         simulation: &mut Simulation,
@@ -174,7 +159,6 @@ impl Step {
 impl Action {
     /// Applies the action and returns its command. An expectation has none. A `start` step
     /// gives its [`poll_variation_percent`].
-    #[doc(hidden)]
     pub fn apply(
         &self,
         percent: u32,

@@ -70,7 +70,6 @@ impl Interpreter {
     }
 
     /// Like [`Self::new`], with the path below `__cluster` and the content of each file of a volume.
-    #[doc(hidden)]
     pub fn on_volume(head: &str, files: &[(String, String)]) -> Result<Self, RunError> {
         let start = without_steps(read_json(head)?, files)?;
         Ok(Self {
@@ -184,12 +183,10 @@ impl Interpreter {
         }
     }
 
-    #[doc(hidden)]
     pub const fn simulation(&self) -> &Simulation {
         &self.simulation
     }
 
-    #[doc(hidden)]
     pub const fn journal(&self) -> &Journal {
         &self.journal
     }

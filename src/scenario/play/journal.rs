@@ -48,7 +48,7 @@ impl Journal {
         if self.steps.len() < self.count {
             return None;
         }
-        let mut builder = ScenarioBuilder::new(self.start.head.clone(), self.start.proposals);
+        let mut builder = ScenarioBuilder::new(self.start.head.clone());
         for (at, text) in &self.steps {
             builder
                 .push(*at, &without_touch(read_json(text).ok()?))

@@ -23,17 +23,13 @@ mod run;
 mod translate;
 
 pub use compare::{ResponseCounts, SystemComparison, compare_systems, response_counts};
-#[doc(hidden)]
 pub use failover::NoFailover;
 pub use interpreter::{Interpreter, RunError};
-#[doc(hidden)]
 pub use playback::is_successful_heartbeat;
 pub use playback::{AssignmentChange, Divergence, Frame, Playback, SETTLE_MS, Stride};
 pub use record::record;
 pub use report::{Failure, Outcome, RunReport, total, total_of};
 pub use run::run;
-#[doc(hidden)]
 pub use run::run_to_end;
-#[doc(hidden)]
 pub use translate::equivalent_step;
 pub use translate::{ELECTED_AFTER_MS, Translation, translate};

@@ -75,7 +75,6 @@ pub struct Frame {
 
 impl Frame {
     /// The number of events up to its end.
-    #[doc(hidden)]
     pub const fn events_until_end(&self) -> usize {
         usize_of(self.events)
     }
@@ -144,7 +143,6 @@ impl Playback {
     }
 
     /// Like [`Playback::start`], with the simulation that the scenario's head starts.
-    #[doc(hidden)]
     pub fn start_from(scenario: Scenario, mut simulation: Simulation) -> Self {
         simulation.stop_at_transitions();
         let mut playback = Self {
@@ -253,10 +251,7 @@ impl Playback {
     /// # Errors
     /// The cluster cannot start.
     pub fn branch(&self, scenario: Scenario) -> Result<Self, ModelError> {
-        if !self
-            .scenario
-            .starts_like(&scenario.head, scenario.proposals)
-        {
+        if self.scenario.head != scenario.head {
             return Self::start(scenario);
         }
         let steps = self.scenario.steps.iter().zip(&scenario.steps);
@@ -273,7 +268,6 @@ impl Playback {
     }
 
     /// Adds steps that are not before [`Playback::end`], and returns their indexes.
-    #[doc(hidden)]
     pub fn append(&mut self, steps: Vec<Step>) -> Range<usize> {
         let all = &mut Arc::make_mut(&mut self.scenario).steps;
         let first = all.len();
@@ -283,7 +277,6 @@ impl Playback {
 
     /// Makes a position the start, and returns the number of steps that this removes.
     /// [`Playback::advance`] runs the rest again.
-    #[doc(hidden)]
     pub fn restart_at(&mut self, frames: u32) -> usize {
         self.truncate(frames);
         let mut start = self.last_state().clone();
@@ -295,7 +288,6 @@ impl Playback {
     }
 
     /// Discards whatever has run after a time.
-    #[doc(hidden)]
     pub fn truncate_after(&mut self, at: Millis) {
         if self.end() > at {
             self.truncate(self.frames_by(at));
@@ -402,19 +394,16 @@ impl Playback {
 
     /// The simulation at the time of the frame before a position. The `known` state of an earlier
     /// position may shorten the replay.
-    #[doc(hidden)]
     pub fn frame_state(&self, frames: u32, known: Option<(u32, &Simulation)>) -> Simulation {
         let known = known.map(|(frames, state)| (usize_of(frames), state));
         self.history.restore(usize_of(frames), known)
     }
 
-    #[doc(hidden)]
     pub const fn last_state(&self) -> &Simulation {
         self.history.head()
     }
 
     /// The position just before a step with this time and index runs.
-    #[doc(hidden)]
     pub fn frames_before(&self, at: Millis, step: usize) -> u32 {
         u32_of(
             self.frames()
@@ -435,7 +424,6 @@ impl Playback {
     }
 
     /// Whether the frame at this index is a stop for the stride.
-    #[doc(hidden)]
     pub fn shows(&self, frame: u32, stride: Stride) -> bool {
         let mut events = self.events_of(frame).iter();
         match stride {
@@ -510,7 +498,6 @@ fn drop_routine_heartbeats(events: &mut Vec<Event>) {
     });
 }
 
-#[doc(hidden)]
 pub fn is_successful_heartbeat(event: &Event) -> bool {
     matches!(
         event.what,

@@ -104,7 +104,6 @@ impl RunReport {
         object(self.fields(file, with_trace)).to_text()
     }
 
-    #[doc(hidden)]
     pub fn fields(&self, file: Option<&str>, with_trace: bool) -> Vec<(&'static str, Json)> {
         let mut fields = vec![
             ("name", string(&self.name)),

@@ -35,7 +35,6 @@ pub fn run(scenario: &Scenario, seed: Option<u64>) -> RunReport {
 }
 
 /// Like [`run`], with the final state if the cluster could start.
-#[doc(hidden)]
 pub fn run_to_end(scenario: &Scenario, seed: Option<u64>) -> (RunReport, Option<Simulation>) {
     let mut report = RunReport::new(&scenario.head.name);
     let mut simulation = match scenario.start(seed) {

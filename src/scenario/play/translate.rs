@@ -116,7 +116,6 @@ fn sets_automatic_elections(step: &Json) -> bool {
 /// A step in the terms of a system, or `None` if that system needs none. A step without an
 /// equivalent stays as it is. `is_other` says that the scenario was written for the other system;
 /// the translation then always has automatic elections.
-#[doc(hidden)]
 pub fn equivalent_step(step: &Json, flavor: Flavor, is_other: bool) -> Option<Cow<'_, Json>> {
     use ClusterCommand::{Demote, Drain, Elections, Isolate, Leader, Restart};
     let written = |step| WrittenStep::Cluster(step).into_json();

@@ -11,7 +11,7 @@ use orrery_model::kaas::command::{Clock, Setup, Start};
 use orrery_model::kafka::cluster as kafka;
 use orrery_model::kafka::config::SettingValue;
 use orrery_model::protocol::Elections;
-use orrery_model::protocol::design::{Design, Proposals};
+use orrery_model::protocol::rules::Rules;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 
@@ -21,9 +21,8 @@ use super::types::{
     OffsetsReplicas, Paragraph, RuleVariants, ScenarioName, Seed, Tags, Timestamp, Title, Topics,
     True, Verified, Volume, Walkthrough, saturate,
 };
-use crate::keys;
 use crate::value::{brief, is_object, members, text_of, unsigned};
-use crate::{FileLimits, Flavor, Head};
+use crate::{FileLimits, Flavor, Head, keys};
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
@@ -100,7 +99,7 @@ fn check_flavor(head: Node<'_>, flavor: Flavor, foreign_fields: &[&str]) {
 
 impl HeadSyntax {
     /// Fills in the defaults. The `volume` of `file` overrides the files of `snapshot`.
-    pub(crate) fn resolve(self, file: &Json, snapshot: &[(String, String)]) -> (Head, Proposals) {
+    pub(crate) fn resolve(self, file: &Json, snapshot: &[(String, String)]) -> Head {
         let volume = volume(file, snapshot);
         // Read leniently: a scenario may start from an assignment that brokers reject.
         let assignment = volume
@@ -131,11 +130,11 @@ impl HeadSyntax {
             started_at: self.started_at.map(|time| time.0),
             ..Setup::default()
         };
-        let mut design = Design::default();
+        let mut design = Rules::default();
         for (rule, variant) in self.rules.into_iter().flat_map(|rules| rules.0) {
             design.set(&rule, &variant);
         }
-        setup.rules = design.rules;
+        setup.rules = design;
         for (key, value) in &self.settings {
             if let Some(number) = value.number() {
                 setup.config = setup.config.with(key, number);
@@ -143,7 +142,8 @@ impl HeadSyntax {
         }
         let seed = self.seed.map(|seed| seed.0);
         setup.seed = seed.unwrap_or_default();
-        let head = Head {
+
+        Head {
             name: self.name.0,
             title: self.title.0,
             about: self.about.map(|text| text.0).unwrap_or_default(),
@@ -162,8 +162,7 @@ impl HeadSyntax {
             snapshot: self.snapshot.map(|directory| directory.0),
             seed,
             is_recording: self.recording.is_some(),
-        };
-        (head, design.proposals)
+        }
     }
 }
 

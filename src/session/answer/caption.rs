@@ -21,7 +21,6 @@ pub type Caption = (Message, Vec<Message>);
 
 impl Session {
     /// The name and the explanation of the phase at the position.
-    #[doc(hidden)]
     #[must_use]
     pub fn phase_caption(&self) -> Option<(Message, Option<Message>)> {
         let phase = self
@@ -36,7 +35,6 @@ impl Session {
 
     /// The answer for the last action or rolling restart. If `compares`, it is about all systems, and
     /// otherwise about the first.
-    #[doc(hidden)]
     #[must_use]
     pub fn action_caption(&self, compares: bool) -> Option<Caption> {
         let mut answer = self.slide_answer(false, compares, None, &|subject| subject)?;
@@ -60,7 +58,6 @@ impl Session {
     }
 
     /// The conclusion as a slide's title, and a paragraph for the reason and for each limit.
-    #[doc(hidden)]
     #[must_use]
     pub fn caption_of(answer: Answer) -> Caption {
         let paragraphs = answer.reason.into_iter().chain(answer.limits);
@@ -69,7 +66,6 @@ impl Session {
 
     /// The answer for the last action or rolling restart, or for all actions so far, in one group or all.
     /// `subject` rewords what it is about.
-    #[doc(hidden)]
     #[must_use]
     pub fn slide_answer(
         &self,
@@ -106,7 +102,6 @@ impl Session {
 
     /// The answer for the last action or rolling restart, as far as it concerns one group.
     /// `None` if the answer for all groups says more.
-    #[doc(hidden)]
     #[must_use]
     pub fn group_answer(&self, group: &str) -> Option<Answer> {
         let run_summary = self.slide_summary(false, Some(group))?;
@@ -132,7 +127,6 @@ impl Session {
     }
 
     /// The two worst harms of all actions so far, to one group or to all, with a cause.
-    #[doc(hidden)]
     #[must_use]
     pub fn total_answer(&self, subject: &Message, group: Option<&str>) -> Option<Answer> {
         let mut answer = self.slide_answer(true, false, group, &|_| subject.clone())?;
@@ -153,7 +147,6 @@ impl Session {
     }
 
     /// When kaas loses offsets, if the actions so far have put this group, or any, at that risk.
-    #[doc(hidden)]
     #[must_use]
     pub fn offsets_risk_condition(&self, group: Option<&str>) -> Option<Message> {
         let exposed = self.slide_summary(true, group)?.exposed;
@@ -161,7 +154,6 @@ impl Session {
     }
 
     /// The last action's longest pause, in one group or in any, if that is its worst harm.
-    #[doc(hidden)]
     #[must_use]
     pub fn longest_pause(&self, group: Option<&str>) -> Option<Range<Millis>> {
         let harms = self.slide_summary(false, group)?.harms;
@@ -170,7 +162,6 @@ impl Session {
     }
 
     /// The groups that the slide of the last action names as able to lose offsets.
-    #[doc(hidden)]
     #[must_use]
     pub fn groups_at_risk(&self) -> BTreeSet<Arc<str>> {
         // A slide can rest inside its action, and its caption is about the action's end.
@@ -188,7 +179,6 @@ impl Session {
     }
 
     /// The amount of each harm in the first system, the worst first, and then the number of moves.
-    #[doc(hidden)]
     #[must_use]
     pub fn severity(&self, is_total: bool, group: Option<&str>) -> Option<([u64; 7], usize)> {
         let run_summary = self.slide_summary(is_total, group)?;
@@ -199,7 +189,6 @@ impl Session {
     }
 
     /// What all actions so far have cost one group, or all, in the first system: each metric and value, with [`Tone::Ok`] if it is nothing.
-    #[doc(hidden)]
     #[must_use]
     pub fn total_costs(&self, group: Option<&str>) -> Vec<(Metric, Message, Tone)> {
         let rows = self.slide_summary(true, group).map(|run_summary| {
@@ -225,7 +214,6 @@ impl Session {
     }
 
     /// The heading of [`Self::total_costs`], with the rate that they assume.
-    #[doc(hidden)]
     #[must_use]
     pub fn costs_heading(&self, subject: Message, group: Option<&str>) -> Option<Message> {
         Some(self.slide_summary(true, group)?.harms.at_rate(subject))

@@ -88,14 +88,12 @@ impl Symptom {
 
 impl Session {
     /// The answer of [`Self::contrast_with`].
-    #[doc(hidden)]
     #[must_use]
     pub fn contrast(&self, baseline: &Self, titles: [Message; 2]) -> Answer {
         self.contrast_with(baseline, titles).answer
     }
 
     /// Compares both sessions from their starts to their positions. `titles` names this one first.
-    #[doc(hidden)]
     #[must_use]
     pub fn contrast_with(&self, baseline: &Self, titles: [Message; 2]) -> Contrast {
         let sessions = [self, baseline];
@@ -172,7 +170,7 @@ impl Session {
         answer.reason = variant.map(|(rule, variant)| {
             Message::new(keys::CONTRAST_WHY).with("variant", format!("{rule}-{variant}"))
         });
-        let [ours, theirs] = sessions.map(|session| session.design().proposals);
+        let [ours, theirs] = sessions.map(|session| session.design());
         if (ours.placement, ours.fallback) != (theirs.placement, theirs.fallback) {
             answer.limits.push(keys::CONTRAST_BY_CHANCE.into());
         }

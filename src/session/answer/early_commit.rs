@@ -18,7 +18,6 @@ impl Session {
     ///
     /// It is for a group at risk in `headline`, and for the `followed` one if possible. It repeats one of the group's
     /// stored offsets, so the group needs a second one to lose. Only the groups of one move are tried, and none of a lab.
-    #[doc(hidden)]
     #[must_use]
     pub fn early_commit(
         &self,

@@ -8,7 +8,7 @@ use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::{first_few, shown};
 use orrery_model::protocol::api::{ApiKey, ErrorCode};
-use orrery_model::protocol::design::Design;
+use orrery_model::protocol::rules::Rules;
 use orrery_scenario::Flavor;
 
 use super::harm::Harms;
@@ -31,7 +31,7 @@ pub(super) enum Limit {
     /// kaas cannot store or load the offsets of these groups.
     OffsetsAtRisk(Vec<Arc<str>>),
     /// These groups can lose offsets on real kaas, although they have not in this run.
-    CanLoseOffsets(Vec<Arc<str>>, Design),
+    CanLoseOffsets(Vec<Arc<str>>, Rules),
     /// A proposal changes how offsets are kept, and only one harmful order of requests was tried.
     OnlyEarlyCommit,
     /// The system could not apply this many actions.
@@ -51,7 +51,7 @@ pub(super) enum Limit {
 }
 
 impl Limit {
-    pub(super) fn offsets_risk(exposed: &BTreeSet<Arc<str>>, design: Design) -> Option<Self> {
+    pub(super) fn offsets_risk(exposed: &BTreeSet<Arc<str>>, design: Rules) -> Option<Self> {
         (!exposed.is_empty())
             .then(|| Self::CanLoseOffsets(exposed.iter().cloned().collect(), design))
     }
@@ -98,7 +98,7 @@ impl Limit {
 }
 
 /// Tells a message about the risk to offsets whether real kaas has these rules.
-pub(super) fn under(design: Design, message: Message) -> Message {
+pub(super) fn under(design: Rules, message: Message) -> Message {
     message.with(
         "design",
         if design.has_proposal() {

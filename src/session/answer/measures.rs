@@ -12,9 +12,12 @@ use super::run_summary::RunSummary;
 use crate::Session;
 
 /// A cost, of which less is better. The worst kind comes first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, strum::IntoStaticStr)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, strum::IntoStaticStr, ts_rs::TS,
+)]
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
+#[ts(rename = "DesignMeasure")]
 pub enum Measure {
     /// Groups that have lost offsets or can lose them, if their consumers subscribe.
     OffsetsAtRisk,

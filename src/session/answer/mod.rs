@@ -31,19 +31,20 @@ use std::sync::Arc;
 
 use orrery_analysis::answer::{Answer, Tone};
 use orrery_model::base::messages::Message;
-use orrery_model::protocol::design::Design;
+use orrery_model::protocol::rules::Rules;
 use orrery_scenario::Flavor;
+
+use self::limit::Limit;
+use self::run_summary::RunSummary;
+use crate::{Outcome, Session, keys};
 
 pub use self::brief::{Brief, MainCost};
 pub use self::caption::Caption;
 pub use self::contrast::Contrast;
-use self::limit::Limit;
 pub use self::measures::{Measure, Measures};
 pub use self::report::ScenarioAnswer;
-use self::run_summary::RunSummary;
 pub use self::sole_action::SoleAction;
 pub use self::words::{consumer_failure, time as told_time};
-use crate::{Outcome, Session, keys};
 
 /// The answer at a position.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,7 +59,7 @@ pub struct Headline {
     pub exposed: Arc<BTreeSet<Arc<str>>>,
     /// The outcome of the last action in the first system.
     pub outcome: Option<Outcome>,
-    design: Design,
+    design: Rules,
 }
 
 impl Headline {
@@ -75,14 +76,12 @@ impl Session {
     ///
     /// Costs are measured only once the action has finished and playback has stopped. Until then,
     /// the conclusion counts the unconsumed partitions of `group`.
-    #[doc(hidden)]
     #[must_use]
     pub fn headline(&self, group: Option<&str>) -> Option<Headline> {
         self.headline_following(group, None)
     }
 
     /// Like [`Self::headline`], with the costs of the `followed` group first.
-    #[doc(hidden)]
     #[must_use]
     pub fn headline_following(
         &self,
@@ -123,7 +122,6 @@ impl Session {
     }
 
     /// The answer for the last action in one system.
-    #[doc(hidden)]
     #[must_use]
     pub fn action_answer(&self, flavor: Flavor) -> Option<Answer> {
         Some(RunSummary::new(self, self.run(flavor)?, &self.last_action()?).answer(None))

@@ -348,7 +348,6 @@ impl RunSummary {
 
 impl Scene {
     /// Why groups stay on a running broker that the loaded assignment marks as dead or draining.
-    #[doc(hidden)]
     #[must_use]
     pub fn why_unchanged(&self) -> Option<Message> {
         holding_pins(self).map(|pins| pins.message(Flavor::Kaas))

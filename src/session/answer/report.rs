@@ -78,7 +78,6 @@ impl ScenarioAnswer {
     }
 
     /// The events after the last step that the answer covers. `last` is the state after that step.
-    #[doc(hidden)]
     #[must_use]
     pub fn later_events(&self, scenario: &Scenario, mut last: Simulation) -> Vec<Event> {
         let end = self

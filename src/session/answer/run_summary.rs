@@ -11,7 +11,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::assignment::Health;
-use orrery_model::protocol::design::Design;
+use orrery_model::protocol::rules::Rules;
 use orrery_scenario::Flavor;
 
 use super::explanation::Explanation;
@@ -45,7 +45,7 @@ pub(super) struct RunSummary {
     /// The groups that can lose offsets on real kaas, and have not in this run.
     pub(super) exposed: BTreeSet<Arc<str>>,
     /// The rules of this run.
-    pub(super) design: Design,
+    pub(super) design: Rules,
     pub(super) restart: Option<RestartCost>,
     /// The number of actions that the system could not apply, unless the outcome says so.
     unapplied: usize,
@@ -108,7 +108,7 @@ impl RunSummary {
             exposed,
             design: match run.flavor() {
                 Flavor::Kaas => session.design(),
-                Flavor::Kafka => Design::default(),
+                Flavor::Kafka => Rules::default(),
             },
             had_no_broker: is_measured
                 && !harms.worst().is_some_and(Harm::is_lasting)

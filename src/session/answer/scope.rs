@@ -45,7 +45,6 @@ impl Session {
     }
 
     /// The time that the [headline](Self::headline) and its costs cover.
-    #[doc(hidden)]
     #[must_use]
     pub fn stretch(&self) -> Range<Millis> {
         self.scope()

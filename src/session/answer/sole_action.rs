@@ -39,7 +39,6 @@ impl SoleAction {
 
 impl Session {
     /// The only action that disturbs groups, if the answer at the end of the session covers it. `run` must be its own.
-    #[doc(hidden)]
     #[must_use]
     pub fn sole_action(&self, run: &Run) -> Option<SoleAction> {
         let all = self.actions();

@@ -36,7 +36,6 @@ impl Session {
 
 impl Outcome {
     /// The outcome of an action that has not been taken yet.
-    #[doc(hidden)]
     #[must_use]
     pub fn forecast(&self, flavor: Flavor) -> Message {
         match self.unavailable {

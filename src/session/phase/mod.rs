@@ -45,7 +45,6 @@ pub struct Phase {
 
 impl Phase {
     /// Where it is in its session.
-    #[doc(hidden)]
     #[must_use]
     pub const fn position(&self) -> Position {
         self.position
@@ -70,7 +69,6 @@ impl Session {
     }
 
     /// The phases of the action with this index.
-    #[doc(hidden)]
     #[must_use]
     pub fn phases_of(&self, action: usize) -> &[Phase] {
         let all = &self.timeline.phases;
@@ -174,7 +172,6 @@ impl Run {
     }
 
     /// Whether an action has begun, apart from those that populate the cluster.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_phase_begun(&self) -> bool {
         self.last_phase().is_some()

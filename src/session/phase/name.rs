@@ -22,7 +22,6 @@ pub struct PhaseName {
 
 impl Session {
     /// `None` at rest. The steps of a rolling restart play too quickly for their phases, so each is named as a whole.
-    #[doc(hidden)]
     #[must_use]
     pub fn phase_name(&self, run: &Run) -> Option<PhaseName> {
         let index = self.actions_started().checked_sub(1)?;

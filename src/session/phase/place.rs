@@ -139,7 +139,7 @@ impl Placer<'_> {
     fn misses_stale_groups(&self) -> bool {
         let playback = self.playback();
         let kaas = playback.last_state().system().kaas();
-        kaas.is_ok_and(|cluster| cluster.design().rules.sweep != Sweep::Resident) && {
+        kaas.is_ok_and(|cluster| cluster.design().sweep != Sweep::Resident) && {
             let end = playback.state_at(self.frames.end);
             Scene::new(end.system(), end.system(), BTreeSet::new, &[]).stale_copies > 0
         }

@@ -133,7 +133,6 @@ fn new_pins(run: &Run, version: i64, at: Millis) -> usize {
 
 impl Phase {
     /// Whether it is Apache Kafka's periodic election of preferred leaders.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_preferred_election(&self) -> bool {
         let timer = self.event.as_ref().and_then(|event| event.because.timer());

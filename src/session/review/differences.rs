@@ -10,8 +10,9 @@ use super::facts::{Facts, Verdicts};
 use super::{Event, Measure, Trend};
 
 /// How a design stands beside kaas in one respect.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "lowercase")]
+#[ts(rename = "DesignSide")]
 pub enum Side {
     Better,
     Worse,
@@ -127,7 +128,7 @@ impl Facts<'_> {
         if !self.is_complete || self.design.is_kaas() {
             return Vec::new();
         }
-        let (proposals, (own, generated)) = (self.design.design.proposals, self.disputed);
+        let (proposals, (own, generated)) = (self.design.design, self.disputed);
         let others = [
             (own > 0 || generated > Some(0), Topic::Upgrade, Side::Worse),
             (

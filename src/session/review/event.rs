@@ -20,9 +20,12 @@ use crate::{Action, ActionKind, Change, Edit, Job, Session, SessionError, System
 /// The note on the steps of an event that the user watches.
 const WATCHED: &str = "watched";
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, strum::IntoStaticStr)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, strum::IntoStaticStr, ts_rs::TS,
+)]
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
+#[ts(rename = "DesignEventId")]
 pub enum Event {
     /// The busiest broker is killed.
     Crash,
@@ -260,7 +263,6 @@ impl Session {
     ///
     /// # Errors
     /// The cluster cannot start, or the session follows a lab.
-    #[doc(hidden)]
     pub fn watch(&self, script: &Script) -> Result<Job, SessionError> {
         let subject = Subject::of(self);
         let mut changes = subject.removals()?;

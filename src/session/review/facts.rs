@@ -14,9 +14,10 @@ const NEGLIGIBLE_PERCENT: u64 = 10;
 const DEVIATIONS: u64 = 3;
 
 /// How a design compares with kaas.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, strum::IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, strum::IntoStaticStr, ts_rs::TS)]
 #[serde(rename_all = "lowercase")]
 #[strum(serialize_all = "lowercase")]
+#[ts(rename = "DesignTrend")]
 pub enum Trend {
     Better,
     Same,

@@ -10,7 +10,7 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::error::ModelError;
 use orrery_model::kaas::assignment::Assignment;
 use orrery_model::kaas::cluster::{Caches, Committer};
-use orrery_model::protocol::design::Design;
+use orrery_model::protocol::rules::Rules;
 
 use super::event::{Event, Script};
 use crate::answer::{Measure, Measures};
@@ -42,7 +42,7 @@ pub(super) fn generated_cluster(assignment: &Assignment) -> PlanStart {
 pub(super) fn measure(
     cluster: &PlanStart,
     script: &Script,
-    design: Design,
+    design: Rules,
 ) -> Result<Measures, ModelError> {
     let (changes, counted) = script.planned();
     let play = |committer| {

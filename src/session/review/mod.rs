@@ -3,12 +3,12 @@
 //! Nothing here knows which design is good. [`Review`] runs the model, `facts` compares the results, and `differences`
 //! ranks them. `verdict`, `words` and `lines` say them, and `picture` has what is drawn.
 
+mod blocks;
 mod differences;
 mod event;
 mod facts;
 mod generated;
 mod lines;
-mod markdown;
 mod picture;
 mod shares;
 mod upgrade;
@@ -22,26 +22,27 @@ use orrery_analysis::plan::PlanStart;
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::cluster::ASSIGNMENT;
-use orrery_model::protocol::design::Design;
+use orrery_model::protocol::rules::Rules;
 use orrery_verify::counterexample::{Counterexample, Searched};
 use orrery_verify::explore::Bounds;
 use orrery_verify::offsets::situation::{Column, Situation, Table};
 use orrery_verify::search::{self, Search};
 
-pub use self::differences::Side;
 use self::event::Subject;
+use self::generated::{GENERATED_GROUPS, generated_cluster};
+use crate::answer::Measures;
+use crate::design::TimedDesign;
+use crate::{Edit, Job, Progress, Session, SessionError, keys};
+
+pub use self::differences::Side;
 pub use self::event::{Event, Script};
 pub use self::facts::Trend;
-use self::generated::{GENERATED_GROUPS, generated_cluster};
 pub use self::lines::{Details, Line};
 pub use self::picture::Picture;
 pub use self::shares::{Bar, Distribution, Population, Shares};
 pub use self::verdict::Difference;
 pub use self::words::{Comparison, EventRows, GuaranteeRow, Row, Value};
 pub use crate::answer::Measure;
-use crate::answer::Measures;
-use crate::design::TimedDesign;
-use crate::{Edit, Job, Progress, Session, SessionError, keys};
 
 /// The deadlines and events that one slice simulates.
 const SLICE: u64 = 2_000;
@@ -100,10 +101,10 @@ enum Task {
 
 /// One search. It depends on no cluster and no timer, and designs that it cannot tell apart share it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Question(search::Subject, Design);
+struct Question(search::Subject, Rules);
 
 impl Question {
-    fn about(design: Design) -> [Self; 2] {
+    fn about(design: Rules) -> [Self; 2] {
         search::Subject::ALL.map(|subject| Self(subject, subject.noticed(design)))
     }
 }
@@ -161,7 +162,7 @@ impl Review {
     #[must_use]
     pub fn counterexample(&self, id: &str, is_of_kaas: bool) -> Option<Counterexample> {
         let subject = search::Subject::of(id)?;
-        let [kaas, own] = [Design::default(), self.design().design]
+        let [kaas, own] = [Rules::default(), self.design().design]
             .map(|design| self.searched(Question(subject, subject.noticed(design))));
         let (breaking, other) = if is_of_kaas { (kaas, own) } else { (own, kaas) };
         breaking?.counterexample(id, Some(other?))

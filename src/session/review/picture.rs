@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
-use orrery_model::protocol::design::Design;
+use orrery_model::protocol::rules::Rules;
 use orrery_verify::offsets::Names;
 use orrery_verify::offsets::situation::{Column, Outcome, Table};
 use orrery_verify::sequence::Sequence;
@@ -33,7 +33,7 @@ impl Picture {
 
     /// The most ordinary way in which a design loses offsets. If it has none, kaas' way stands beside it.
     #[must_use]
-    pub fn of_loss(design: Design, names: &Names) -> Option<Self> {
+    pub fn of_loss(design: Rules, names: &Names) -> Option<Self> {
         let column = Column::of(design).ok()?;
         let outcome = column.first_loss()?;
         Some(Self::Events(
@@ -45,7 +45,6 @@ impl Picture {
 
 impl Session {
     /// A group that can lose offsets in `headline`, which is the `followed` one if possible, and the brokers of its move.
-    #[doc(hidden)]
     #[must_use]
     pub fn exposed_names(&self, headline: &Headline, followed: Option<&str>) -> Option<Names> {
         let scene = self.primary().scene();

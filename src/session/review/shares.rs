@@ -10,7 +10,7 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::kaas::movement::Handover;
-use orrery_model::protocol::design::Design;
+use orrery_model::protocol::rules::Rules;
 
 use super::facts::is_within_chance;
 use super::generated::GENERATED_GROUPS;
@@ -220,7 +220,7 @@ impl Played {
     fn of<'s>(
         cluster: &PlanStart,
         scripts: impl Iterator<Item = &'s Script>,
-        design: Design,
+        design: Rules,
     ) -> Self {
         let play = |script: &Script| {
             let steps =

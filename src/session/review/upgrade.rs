@@ -6,7 +6,7 @@ use std::sync::Arc;
 use orrery_model::base::cast::u32_of;
 use orrery_model::kaas::assignment::{Assignment, Health};
 use orrery_model::kaas::ownership::View;
-use orrery_model::protocol::design::Design;
+use orrery_model::protocol::rules::Rules;
 
 /// How many of the groups get two different coordinators at some point of a rolling upgrade.
 ///
@@ -14,7 +14,7 @@ use orrery_model::protocol::design::Design;
 pub(super) fn disputed_groups(
     assignment: &Assignment,
     groups: &BTreeSet<Arc<str>>,
-    design: Design,
+    design: Rules,
 ) -> u32 {
     let alive = assignment
         .brokers
@@ -31,8 +31,7 @@ pub(super) fn disputed_groups(
         file.consumer_groups
             .retain(|entry| Some(&*entry.broker) != down);
         let file = Arc::new(file);
-        let [old, new] =
-            [Design::default(), design].map(|design| View::under(file.clone(), design));
+        let [old, new] = [Rules::default(), design].map(|design| View::new(file.clone(), &design));
         disputed.extend(
             groups
                 .iter()

@@ -117,7 +117,7 @@ impl Facts<'_> {
                 let start = either(keys::REVIEW_EVENT_FIRST, keys::REVIEW_EVENT_WITHIN);
                 cost(start, event, measure, side)
             }
-            Topic::ExtraReads => match self.design.design.proposals.offsets_load {
+            Topic::ExtraReads => match self.design.design.offsets_load {
                 OffsetsLoad::Always => keys::REVIEW_READS_ALWAYS.into(),
                 _ => keys::REVIEW_READS_ONCE.into(),
             },

@@ -5,7 +5,8 @@ use std::sync::Arc;
 use orrery_analysis::answer::{Amount, Tone};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
-use orrery_model::protocol::design::{CommitCheck, Design, Fallback, OffsetsLoad};
+use orrery_model::protocol::design::{CommitCheck, Fallback, OffsetsLoad};
+use orrery_model::protocol::rules::Rules;
 use orrery_scenario::overridden_rules;
 use orrery_verify::explore::Verdict;
 use orrery_verify::offsets::situation::Table;
@@ -242,7 +243,7 @@ impl Review {
 
     fn limits(&self, facts: &Facts<'_>) -> Vec<Message> {
         let design = self.design();
-        let proposals = design.design.proposals;
+        let proposals = design.design;
         let has = |measure| facts.pairs.iter().any(|pair| pair.measure == measure);
         let limits = [
             (
@@ -376,8 +377,8 @@ fn value_of(measure: Measure, own: u64, generated: Option<u64>) -> Value {
     }
 }
 
-pub(super) fn changes_startup(design: Design) -> bool {
-    design.rules.bootstrap != Design::default().rules.bootstrap
+pub(super) fn changes_startup(design: Rules) -> bool {
+    design.bootstrap != Rules::default().bootstrap
 }
 
 fn guarantee_row(both: Verdicts<'_>, bundle: &Bundle<'_>) -> GuaranteeRow {
@@ -416,7 +417,7 @@ fn difference(entry @ (topic, side): Entry, facts: &Facts<'_>, bundle: &Bundle<'
     }
 }
 
-fn remarks(design: Design, bundle: &Bundle<'_>) -> Vec<Message> {
+fn remarks(design: Rules, bundle: &Bundle<'_>) -> Vec<Message> {
     let mut remarks = overridden_rules(design);
     let is_idle = |(_, alone): &&(DesignChange, Facts<'_>)| {
         let has_effect = alone

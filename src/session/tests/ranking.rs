@@ -1,29 +1,46 @@
 //! The comparison of one group's protocols over several timer phases.
 
+use orrery_analysis::answer::Answer;
 use orrery_model::client::Settings;
 use orrery_model::sim::complete;
-use orrery_session::{Job, Ranking, default_settings};
+use orrery_session::{Job, default_settings};
 
 use crate::support::*;
 
-fn ranking(systems: Systems, edit: Edit) -> Ranking {
+fn ranking(systems: Systems, edit: Edit) -> Answer {
     let session = after(&shown(&example(), systems), [edit]);
     let variations = session.protocol_variations(Some("billing"));
-    complete(session.rank("billing", &variations, async |job| {
+    complete(session.ranking_answer("billing", &variations, async |job| {
         job.and_then(Job::finish)
     }))
     .unwrap()
 }
 
-fn details(ranking: &Ranking) -> String {
-    ranking.details.iter().map(|detail| detail.text()).collect()
+fn details(ranking: &Answer) -> String {
+    let all = ranking
+        .reason
+        .iter()
+        .chain(&ranking.limits)
+        .chain(&ranking.notes);
+    all.map(|detail| detail.text()).collect()
+}
+
+/// The number of variations whose unconsumed time is known.
+fn measured(ranking: &Answer) -> usize {
+    let mut rows = ranking.costs.hidden_rows.iter().chain(&ranking.costs.rows);
+    rows.next()
+        .unwrap()
+        .values
+        .iter()
+        .filter(|value| value.number.is_some())
+        .count()
 }
 
 #[test]
 fn the_headline_states_the_difference_and_the_reason_says_where_it_turns() {
     for (systems, count) in [(Systems::Kaas, 2), (Systems::Kafka, 3)] {
         let ranking = ranking(systems, add_consumers("billing", 1));
-        let headline = ranking.headline.text();
+        let headline = ranking.conclusion.text();
         // In Apache Kafka, the range of KIP-848 reaches down to that of the eager protocol.
         let expected = match systems {
             Systems::Kaas => {
@@ -31,18 +48,18 @@ fn the_headline_states_the_difference_and_the_reason_says_where_it_turns() {
             }
             _ => "No choice is clearly best for billing",
         };
-        assert_eq!(headline, expected, "{:?}", ranking.unconsumed_ms);
+        assert_eq!(headline, expected, "{:?}", ranking.costs);
         assert!(
-            ranking.details[0]
+            ranking
+                .reason
+                .as_ref()
+                .unwrap()
                 .text()
                 .contains(" is usually better than Eager if a consumer needs about ")
         );
-        assert_eq!(ranking.unconsumed_ms.iter().flatten().count(), count);
+        assert_eq!(measured(&ranking), count);
         assert!(details(&ranking).contains("The figures assume 0 ms to take over a partition."));
-        let explains_kaas = ranking
-            .details
-            .iter()
-            .any(|detail| detail.text().contains("ConsumerGroupHeartbeat"));
+        let explains_kaas = details(&ranking).contains("ConsumerGroupHeartbeat");
         assert_eq!(explains_kaas, systems == Systems::Kaas);
     }
 }
@@ -58,11 +75,11 @@ fn the_details_name_the_range_of_consumers_that_take_different_times() {
         })),
     };
     let slower = ranking(Systems::Kafka, slower);
-    assert!(slower.unconsumed_ms.iter().all(Option::is_some));
+    assert_eq!(measured(&slower), 3);
     assert!(details(&slower).contains("assume 0–1,500 ms to take over a partition"));
     // The turn is that of consumers that all take the same time, so it does not depend on their own.
-    let turn = |ranking: &Ranking| {
-        let text = ranking.headline.text() + &details(ranking);
+    let turn = |ranking: &Answer| {
+        let text = ranking.conclusion.text() + &details(ranking);
         let (_, rest) = text.split_once("needs about ").unwrap();
         rest.split_once(" ms").unwrap().0.to_owned()
     };
@@ -85,9 +102,9 @@ fn a_winner_that_loses_with_varying_batches_is_named_with_that_condition() {
     let session = Session::open(&scenario, None).unwrap().finish().unwrap();
     let variations = session.protocol_variations(Some("g"));
     let finish = async |job: Result<Job, _>| job.and_then(Job::finish);
-    let ranking = complete(session.rank("g", &variations, finish)).unwrap();
+    let ranking = complete(session.ranking_answer("g", &variations, finish)).unwrap();
     assert_eq!(
-        ranking.headline.text(),
+        ranking.conclusion.text(),
         "Eager interrupts g least if its members poll in step, and Cooperative if their batches vary"
     );
 }
@@ -99,8 +116,9 @@ fn the_offered_edit_tells_level_variations_apart_and_a_slow_takeover_reverses_th
         [add_groups("g", NewGroups::Consumers(2))],
     );
     let headline = |session: &Session, variations: &[_]| {
-        let ranking = session.rank("g", variations, async |job| job.and_then(Job::finish));
-        complete(ranking).unwrap().headline.text()
+        let ranking =
+            session.ranking_answer("g", variations, async |job| job.and_then(Job::finish));
+        complete(ranking).unwrap().conclusion.text()
     };
     let protocols = start.protocol_variations(None);
     let level = "The choice makes no difference to g so far";

@@ -17,20 +17,21 @@ use orrery_model::base::json::Json;
 use orrery_model::base::lookup::Lookup;
 use orrery_model::base::messages::Message;
 use orrery_model::localize_fields;
-use orrery_model::protocol::design::Design;
 use orrery_model::protocol::rules::Rules;
-pub use orrery_model::protocol::rules::explored_variants as variants;
+use orrery_scenario as scenario;
 use orrery_scenario::written::WrittenStep;
-use orrery_scenario::{self as scenario, Outcome, ParseOptions};
-
+use orrery_scenario::{Outcome, ParseOptions};
 use serde::Serialize;
-#[doc(hidden)]
+
+use super::model::{RuleTable, Transition};
+use crate::invariant::{INVARIANTS, Invariant};
+
+pub use orrery_model::protocol::rules::explored_variants as variants;
+
 pub use two_searches::TwoSearches;
 pub use walk::Walk;
 
 pub use super::model::{Event, Model, State};
-use super::model::{RuleTable, Transition};
-use crate::invariant::{INVARIANTS, Invariant};
 
 /// The size of the model and the limits of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -88,8 +89,9 @@ struct Violation {
 }
 
 /// The results of a search so far.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
+#[ts(rename = "Search")]
 pub struct Report {
     /// Number of brokers.
     pub brokers: u32,
@@ -133,8 +135,9 @@ impl Report {
 }
 
 /// Whether an invariant holds in all states that were reached.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
+#[ts(rename = "InvariantVerdict")]
 pub struct Verdict {
     /// Id of the invariant.
     pub invariant: &'static str,
@@ -159,14 +162,8 @@ impl Explorer {
     ///
     /// # Errors
     /// More brokers or groups than can be explored.
-    pub fn new(bounds: Bounds, rules: Rules) -> Result<Self, ModelError> {
-        Self::under(bounds, rules.into())
-    }
-
-    /// Like [`Self::new`], with the proposed rules too.
-    #[doc(hidden)]
-    pub fn under(bounds: Bounds, design: Design) -> Result<Self, ModelError> {
-        let model = Model::under(bounds.brokers, bounds.groups, design)?;
+    pub fn new(bounds: Bounds, design: Rules) -> Result<Self, ModelError> {
+        let model = Model::new(bounds.brokers, bounds.groups, design)?;
         Ok(Self::of(model, bounds, false))
     }
 
@@ -359,7 +356,7 @@ impl Verdict {
 }
 
 /// The name of a counterexample: the guarantee's id, and the variants that differ from kaas.
-pub(crate) fn scenario_name(id: &str, design: Design) -> String {
+pub(crate) fn scenario_name(id: &str, design: Rules) -> String {
     let variants = design.changes().map(|(_, variant)| variant);
     let name = Vec::from_iter([id].into_iter().chain(variants)).join("-");
     // The format limits a name's length.

@@ -161,7 +161,7 @@ impl ScenarioBuilder<'_> {
         if health == Health::Dead && broker == self.controller {
             let mut others = self.table.each_broker().filter(|other| *other != broker);
             self.controller = others.find(|other| state.runs(*other)).unwrap_or_default();
-            if self.table.design.proposals.failover_pin == FailoverPin::None {
+            if self.table.design.failover_pin == FailoverPin::None {
                 return self.step(ClusterStep::CrashController { to: None, apply });
             }
             // The abstract controller remembers the broker's last report, so it must be another broker.

@@ -1,12 +1,11 @@
 //! A search within bounds, and a small one to any depth that finds the counterexamples beyond them.
 
 use orrery_model::base::error::ModelError;
-use orrery_model::protocol::design::Design;
+use orrery_model::protocol::rules::Rules;
 
 use super::{Bounds, Explorer, Report};
 
 /// The searches of one set of rules, as the page and the command run them.
-#[doc(hidden)]
 pub struct TwoSearches {
     bounded: Explorer,
     exhaustive: Explorer,
@@ -17,10 +16,10 @@ impl TwoSearches {
     ///
     /// # Errors
     /// More brokers or groups than can be explored.
-    pub fn new(bounds: Bounds, design: Design) -> Result<Self, ModelError> {
+    pub fn new(bounds: Bounds, design: Rules) -> Result<Self, ModelError> {
         Ok(Self {
-            bounded: Explorer::under(bounds, design)?,
-            exhaustive: Explorer::under(bounds.exhaustive(), design)?,
+            bounded: Explorer::new(bounds, design)?,
+            exhaustive: Explorer::new(bounds.exhaustive(), design)?,
         })
     }
 

@@ -155,7 +155,7 @@ impl<'m> Walk<'m> {
         let mut successors = Vec::new();
         // Under `alive-only` a draining controller still lists itself. The model does not track the
         // controller, so skip drains.
-        let drains = self.model.table.design.rules.listed_brokers == ListedBrokers::All;
+        let drains = self.model.table.design.listed_brokers == ListedBrokers::All;
         self.model
             .for_each_successor(&self.state, |event, next| match event {
                 Event::Health {

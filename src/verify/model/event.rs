@@ -8,7 +8,6 @@ use crate::keys;
 
 /// The label of a state transition. Brokers and groups are indexes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the fields are broker and group indexes")]
 pub enum Event {
     /// A broker's health changes and the controller writes a new assignment.
     Health { broker: u32, health: Health },

@@ -11,13 +11,14 @@ use orrery_model::base::cast::usize_of;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::limits::within;
 use orrery_model::kaas::assignment::Health;
-use orrery_model::protocol::design::{Design, FailoverPin};
+use orrery_model::protocol::design::FailoverPin;
 use orrery_model::protocol::rules::{Rules, Sweep};
+
+use self::table::{BrokerBehavior, GROUPS, GROUPS_MAX, GroupOwnership};
 
 pub use self::event::Event;
 pub(super) use self::state::BrokerState;
 pub use self::state::State;
-use self::table::{BrokerBehavior, GROUPS, GROUPS_MAX, GroupOwnership};
 pub(super) use self::table::{GroupSet, RuleTable};
 
 /// A step from one state to the next.
@@ -66,13 +67,7 @@ impl Model {
     ///
     /// # Errors
     /// More than 4 brokers or 2 groups.
-    pub fn new(brokers: u32, groups: u32, rules: Rules) -> Result<Self, ModelError> {
-        Self::under(brokers, groups, rules.into())
-    }
-
-    /// Like [`Self::new`], with the proposed rules too.
-    #[doc(hidden)]
-    pub fn under(brokers: u32, groups: u32, design: Design) -> Result<Self, ModelError> {
+    pub fn new(brokers: u32, groups: u32, design: Rules) -> Result<Self, ModelError> {
         within("groups", groups.into(), GROUPS_MAX.into())?;
         let ids = GROUPS.iter().take(usize_of(groups)).copied();
         let table = RuleTable::new(brokers, &ids.collect::<Vec<_>>(), design)?;
@@ -85,7 +80,7 @@ impl Model {
     /// More than 4 brokers or 2 groups.
     pub fn of(brokers: u32, groups: &[&str], rules: Rules) -> Result<Self, ModelError> {
         Ok(Self {
-            table: RuleTable::new(brokers, groups, rules.into())?,
+            table: RuleTable::new(brokers, groups, rules)?,
         })
     }
 
@@ -200,7 +195,7 @@ impl Model {
             *state
         };
         let file = RuleTable::with_health(state.file(), broker, health);
-        let remembers = self.table.design.proposals.failover_pin == FailoverPin::Fallback;
+        let remembers = self.table.design.failover_pin == FailoverPin::Fallback;
         let reporting = if remembers && !starts {
             state
         } else {
@@ -248,7 +243,7 @@ impl Model {
     fn read(&self, broker: u32, memory: BrokerState, file: u32) -> BrokerState {
         let names =
             |group: &u32| self.table.ownership(memory.applied, *group).entry == Some(Some(broker));
-        let pinned = if self.table.design.rules.sweep == Sweep::Owned && !memory.sweep_pending {
+        let pinned = if self.table.design.sweep == Sweep::Owned && !memory.sweep_pending {
             let groups = self.table.each_group().filter(names);
             groups.fold(GroupSet::default(), |set, group| {
                 set.union(GroupSet::only(group))

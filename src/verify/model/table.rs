@@ -14,7 +14,7 @@ use orrery_model::kaas::controller::{self, Inputs};
 use orrery_model::kaas::coordinator::Broker;
 use orrery_model::kaas::ownership::View;
 use orrery_model::kaas::takeover;
-use orrery_model::protocol::design::Design;
+use orrery_model::protocol::rules::Rules;
 
 /// Rule results, indexed by encoded assignment.
 ///
@@ -23,7 +23,7 @@ use orrery_model::protocol::design::Design;
 pub(crate) struct RuleTable {
     brokers: Vec<Arc<str>>,
     groups: Vec<Arc<str>>,
-    pub(crate) design: Design,
+    pub(crate) design: Rules,
     /// By assignment, then by group.
     ownerships: Vec<GroupOwnership>,
     /// By assignment, then by broker.
@@ -66,7 +66,7 @@ pub(crate) struct GroupSet(u8);
 impl RuleTable {
     /// # Errors
     /// More than [`BROKERS_MAX`] brokers or [`GROUPS_MAX`] groups.
-    pub(crate) fn new(brokers: u32, groups: &[&str], design: Design) -> Result<Self, ModelError> {
+    pub(crate) fn new(brokers: u32, groups: &[&str], design: Rules) -> Result<Self, ModelError> {
         within("brokers", brokers.into(), BROKERS_MAX.into())?;
         within("groups", u64_of(groups.len()), GROUPS_MAX.into())?;
         let ids = (0..brokers).map(|number| Arc::from(format!("kaas-{number}")));
@@ -208,7 +208,7 @@ impl RuleTable {
                 .zip(&self.groups)
                 .filter_map(entry)
                 .collect(),
-            brokers: controller::rows(&registered, &alive, &draining, None, "", &self.design.rules),
+            brokers: controller::rows(&registered, &alive, &draining, None, "", &self.design),
             ..Assignment::default()
         }
     }
@@ -225,7 +225,7 @@ impl RuleTable {
             generated_at: String::new(),
             controller: String::new(),
         };
-        let written = controller::recompute_under(inputs, self.design).assignment;
+        let written = controller::recompute(inputs, &self.design).assignment;
         let choices = u32_of(self.brokers.len()) + 2;
         let choice = |id: &Arc<str>| {
             let entry = written
@@ -248,7 +248,7 @@ impl RuleTable {
             let health = number & ((1 << self.health_bits()) - 1);
             self.recomputed.push(entries << self.health_bits() | health);
         }
-        let view = &View::under(Arc::new(assignment), self.design);
+        let view = &View::new(Arc::new(assignment), &self.design);
         for id in &self.groups {
             let owner = view.owner(id);
             self.ownerships.push(GroupOwnership {
@@ -267,18 +267,13 @@ impl RuleTable {
                 consumer_groups: pinned.collect(),
                 ..Assignment::default()
             };
-            let pinned = View::under(Arc::new(pinned), self.design);
+            let pinned = View::new(Arc::new(pinned), &self.design);
             let drops = |previous| {
-                let taken = takeover::sweep(
-                    id,
-                    broker.resident.keys(),
-                    previous,
-                    view,
-                    &self.design.rules,
-                );
+                let taken =
+                    takeover::sweep(id, broker.resident.keys(), previous, view, &self.design);
                 self.set(|group| taken.lost.iter().any(|(lost, _)| lost == group))
             };
-            let (lists, reports) = (broker.list(self.design.rules.read_filter), broker.report());
+            let (lists, reports) = (broker.list(self.design.read_filter), broker.report());
             self.behavior.push(BrokerBehavior {
                 accepts: self.set(|group| broker.accepts(group)),
                 lists: self.set(|group| lists.contains(group)),

@@ -19,21 +19,22 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::cluster::offsets_path;
 use orrery_model::protocol::api::Response;
-use orrery_model::protocol::design::Design;
+use orrery_model::protocol::rules::Rules;
 use orrery_model::sim::Simulation;
 use orrery_scenario::value::{array, number, object, string, with};
 use orrery_scenario::{Action, RunError, StepParser, rules_json, scenario_from_head};
 use serde_json::{Map, Value, json};
 
-pub use self::event::GROUP;
 use self::event::{BROKERS, Broker, Event, FIRST_OFFSET, Producer, Sender, TOPIC};
-pub use self::guarantee::Guarantee;
-pub use self::play::{Loss, Order};
-pub use self::rows::Names;
 use self::state::{Offsets, Past, State};
 use crate::explore::{Report, Verdict, failing_scenario, scenario_name};
 use crate::keys;
 use crate::sequence::offset_text;
+
+pub use self::event::GROUP;
+pub use self::guarantee::Guarantee;
+pub use self::play::{Loss, Order};
+pub use self::rows::Names;
 
 /// The virtual time between two events, in which a first JoinGroup completes.
 pub const EVENT_MS: Millis = 4_000;
@@ -46,7 +47,7 @@ const TRANSACTIONAL_IDS: [&str; 2] = ["invoices", "payouts"];
 
 /// A resumable search under one design.
 pub struct OffsetsSearch {
-    design: Design,
+    design: Rules,
     depth: u32,
     parser: StepParser,
     producer: Producer,
@@ -83,7 +84,7 @@ impl OffsetsSearch {
     ///
     /// # Errors
     /// None in practice, because the steps are constant.
-    pub fn new(design: Design, depth: u32) -> Result<Self, RunError> {
+    pub fn new(design: Rules, depth: u32) -> Result<Self, RunError> {
         let start = scenario_from_head(head(design))?;
         let mut search = Self {
             design,
@@ -358,7 +359,7 @@ impl Violation {
 }
 
 /// Brokers count their member ids from 0, as real kaas does.
-fn head(design: Design) -> Json {
+fn head(design: Rules) -> Json {
     let head = json!({"flavor": "kaas", "brokers": BROKERS, "topics": {TOPIC: 2}, "config": {"firstMemberId": 0}});
     with(head.into(), "rules", rules_json(design))
 }

@@ -2,9 +2,8 @@
 
 use orrery_model::kaas::rules::LOAD_OFFSETS;
 use orrery_model::protocol::api::ErrorCode;
-use orrery_model::protocol::design::Design;
 use orrery_model::protocol::event::EventKind;
-use orrery_model::protocol::rules::RuleId;
+use orrery_model::protocol::rules::{RuleId, Rules};
 use orrery_scenario::RunError;
 
 use super::event::{BROKERS, Broker, Event, Sender};
@@ -45,7 +44,7 @@ pub(super) struct Moment {
 pub(super) struct Player(OffsetsSearch);
 
 impl Player {
-    pub(super) fn new(design: Design) -> Result<Self, RunError> {
+    pub(super) fn new(design: Rules) -> Result<Self, RunError> {
         OffsetsSearch::new(design, 0).map(Self)
     }
 

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
-use orrery_model::protocol::design::Design;
+use orrery_model::protocol::rules::Rules;
 use orrery_scenario::RunError;
 
 use super::event::{BROKERS, Event, FIRST_OFFSET, GROUP};
@@ -57,8 +57,8 @@ impl Order {
     ///
     /// # Errors
     /// None in practice, because every event of an order can happen under every design.
-    pub fn beside_kaas(&self, design: Design, names: &Names) -> Result<Sequence, RunError> {
-        let mut designs = vec![Design::default(), design];
+    pub fn beside_kaas(&self, design: Rules, names: &Names) -> Result<Sequence, RunError> {
+        let mut designs = vec![Rules::default(), design];
         designs.dedup();
         let played = designs
             .iter()
@@ -167,7 +167,7 @@ impl<'a> Outline<'a> {
         [start].into_iter().chain(events).chain(write).collect()
     }
 
-    fn run(&self, design: Design, moments: &[Moment]) -> Run {
+    fn run(&self, design: Rules, moments: &[Moment]) -> Run {
         let at = |index: usize| moments.get(index).copied().unwrap_or_default();
         let mut rows = vec![self.start(at(0))];
         for row in &self.rows {

@@ -4,7 +4,7 @@
 //! tests/situations.rs checks that they lose offsets exactly where the search finds a loss.
 
 use orrery_model::base::messages::Message;
-use orrery_model::protocol::design::Design;
+use orrery_model::protocol::rules::Rules;
 use orrery_scenario::RunError;
 
 use super::event::{BROKERS, Event, Sender};
@@ -44,7 +44,7 @@ enum Condition {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outcome {
     pub situation: Situation,
-    pub design: Design,
+    pub design: Rules,
     pub loss: Option<Loss>,
     /// Any one of them suffices. It is empty if an ordinary order loses the offsets.
     conditions: Vec<Condition>,
@@ -55,7 +55,7 @@ pub struct Outcome {
 /// All situations under one design.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Column {
-    pub design: Design,
+    pub design: Rules,
     /// In the order of [`Situation::ALL`].
     pub outcomes: Vec<Outcome>,
 }
@@ -201,7 +201,7 @@ impl Situation {
         }
     }
 
-    fn outcome(self, design: Design, player: &Player) -> Result<Outcome, RunError> {
+    fn outcome(self, design: Rules, player: &Player) -> Result<Outcome, RunError> {
         let [home, _] = BROKERS;
         let (mut first, mut lost, mut conditions) = (None, None, Vec::new());
         for (condition, events) in self.orders() {
@@ -285,7 +285,7 @@ impl Outcome {
 impl Column {
     /// # Errors
     /// None in practice, because the steps are constant.
-    pub fn of(design: Design) -> Result<Self, RunError> {
+    pub fn of(design: Rules) -> Result<Self, RunError> {
         let player = Player::new(design)?;
         let outcomes = Situation::ALL.map(|situation| situation.outcome(design, &player));
         Ok(Self {
@@ -309,7 +309,7 @@ impl Column {
     #[must_use]
     pub fn real_runs(&self) -> Option<Message> {
         let is_own =
-            |(rule, variant, _): &(&str, &str, _)| Design::only(rule, variant) == Some(self.design);
+            |(rule, variant, _): &(&str, &str, _)| Rules::only(rule, variant) == Some(self.design);
         let (.., [lost, all]) = REPAIRS.into_iter().find(is_own)?;
         Some(
             Message::new(keys::SITUATION_REAL_RUNS)
@@ -322,7 +322,7 @@ impl Column {
 impl Table {
     /// # Errors
     /// As [`Column::of`].
-    pub fn of(chosen: Design) -> Result<Self, RunError> {
+    pub fn of(chosen: Rules) -> Result<Self, RunError> {
         Self::default().choosing(chosen)
     }
 
@@ -330,10 +330,10 @@ impl Table {
     ///
     /// # Errors
     /// As [`Column::of`].
-    pub fn choosing(&self, chosen: Design) -> Result<Self, RunError> {
+    pub fn choosing(&self, chosen: Rules) -> Result<Self, RunError> {
         let repairs = REPAIRS
             .iter()
-            .filter_map(|(rule, variant, _)| Design::only(rule, variant));
+            .filter_map(|(rule, variant, _)| Rules::only(rule, variant));
         let mut designs = Vec::from_iter(repairs);
         let index = designs
             .iter()
@@ -355,7 +355,7 @@ impl Table {
     ///
     /// # Errors
     /// As [`Column::of`].
-    pub fn column(&self, design: Design) -> Result<Column, RunError> {
+    pub fn column(&self, design: Rules) -> Result<Column, RunError> {
         let known = self.columns.iter().find(|own| own.design == design);
         known.cloned().map_or_else(|| Column::of(design), Ok)
     }

@@ -219,7 +219,7 @@ fn a_shallow_search_takes_the_deeper_counterexamples_of_an_exhaustive_one() {
     };
     let (shallow, exhaustive) = (search(bounds, rules), search(bounds.exhaustive(), rules));
     assert!(exhaustive.is_complete && broken(&shallow) < broken(&exhaustive));
-    let mut both = orrery_verify::explore::TwoSearches::new(bounds, rules.into()).unwrap();
+    let mut both = orrery_verify::explore::TwoSearches::new(bounds, rules).unwrap();
     while both.search(1_000) {}
     let noted = both.bounded_report();
     assert_eq!(broken(&noted), broken(&shallow));

@@ -4,8 +4,9 @@
 
 use std::sync::LazyLock;
 
-use orrery_model::protocol::design::Design;
-use orrery_scenario::{self as scenario, Outcome};
+use orrery_model::protocol::rules::Rules;
+use orrery_scenario as scenario;
+use orrery_scenario::Outcome;
 use orrery_testing::{golden, golden_table};
 use orrery_verify::explore::{Report, Verdict};
 use orrery_verify::offsets::{Guarantee, OffsetsSearch};
@@ -21,10 +22,10 @@ const DESIGNS: [(&str, &str); 5] = [
 pub const DEPTH: u32 = 6;
 
 static REPORTS: LazyLock<[Report; 5]> = LazyLock::new(|| {
-    DESIGNS.map(|(rule, variant)| search(Design::only(rule, variant).unwrap(), DEPTH))
+    DESIGNS.map(|(rule, variant)| search(Rules::only(rule, variant).unwrap(), DEPTH))
 });
 
-pub fn search(design: Design, depth: u32) -> Report {
+pub fn search(design: Rules, depth: u32) -> Report {
     let mut search = OffsetsSearch::new(design, depth).unwrap();
     while search.search(100).unwrap() {}
     search.report()
@@ -158,6 +159,6 @@ fn member_check_misses_assign_and_a_reused_member_id() {
 
 #[test]
 fn search_that_ends_at_its_depth_says_that_it_is_not_complete() {
-    let report = search(Design::default(), 1);
+    let report = search(Rules::default(), 1);
     assert_eq!((report.is_complete, report.levels.len()), (false, 2));
 }

@@ -1,12 +1,12 @@
 //! The table of situations against the search, and its orders of events against what patched kaas brokers did.
 
-use orrery_model::protocol::design::{Design, proposed_variants};
-use orrery_model::protocol::rules::faulty_variants;
+use orrery_model::protocol::design::proposed_variants;
+use orrery_model::protocol::rules::{Rules, faulty_variants};
 use orrery_verify::offsets::situation::{Column, Situation, Table};
 
 use crate::offsets::{DEPTH, search};
 
-fn assert_agrees_with_the_search(design: Design) {
+fn assert_agrees_with_the_search(design: Rules) {
     let (report, column) = (search(design, DEPTH), Column::of(design).unwrap());
     for outcome in column.outcomes {
         let id = outcome.situation.guarantee().id();
@@ -27,7 +27,7 @@ fn assert_agrees_with_the_search(design: Design) {
 fn every_repair_and_combination_loses_offsets_where_the_search_finds_a_loss() {
     for load in ["on-join", "if-uncached", "after-move", "always"] {
         for check in ["none", "member"] {
-            let mut design = Design::only("offsetsLoad", load).unwrap();
+            let mut design = Rules::only("offsetsLoad", load).unwrap();
             design.set("commitCheck", check).unwrap();
             assert_agrees_with_the_search(design);
         }
@@ -37,7 +37,7 @@ fn every_repair_and_combination_loses_offsets_where_the_search_finds_a_loss() {
 #[test]
 fn every_other_rule_loses_offsets_where_the_search_finds_a_loss() {
     let designs = proposed_variants().chain(faulty_variants());
-    let designs = designs.map(|(rule, variant)| Design::only(rule, variant).unwrap());
+    let designs = designs.map(|(rule, variant)| Rules::only(rule, variant).unwrap());
     designs
         .filter(|design| !design.changes_offsets())
         .for_each(assert_agrees_with_the_search);
@@ -45,7 +45,7 @@ fn every_other_rule_loses_offsets_where_the_search_finds_a_loss() {
 
 #[test]
 fn the_table_has_the_losses_of_real_brokers() {
-    let table = Table::of(Design::default()).unwrap();
+    let table = Table::of(Rules::default()).unwrap();
     let row = |situation| {
         let cells = table
             .columns
@@ -83,7 +83,7 @@ fn the_main_outcome_is_a_loss_if_the_design_has_one() {
         ("after-move", Situation::MovedTransaction),
         ("always", Situation::FirstCommit),
     ] {
-        let table = Table::of(Design::only("offsetsLoad", variant).unwrap()).unwrap();
+        let table = Table::of(Rules::only("offsetsLoad", variant).unwrap()).unwrap();
         assert_eq!(
             (table.columns.len(), table.main_outcome().unwrap().situation),
             (5, situation)
@@ -93,7 +93,7 @@ fn the_main_outcome_is_a_loss_if_the_design_has_one() {
 
 #[test]
 fn a_combination_has_a_column_of_its_own_and_no_real_runs() {
-    let mut design = Design::only("offsetsLoad", "always").unwrap();
+    let mut design = Rules::only("offsetsLoad", "always").unwrap();
     design.set("placement", "rendezvous").unwrap();
     let table = Table::of(design).unwrap();
     let real = Vec::from_iter(
@@ -110,7 +110,7 @@ fn a_combination_has_a_column_of_its_own_and_no_real_runs() {
 
 #[test]
 fn a_stale_cache_is_shown_by_a_second_crash_and_not_by_a_pin() {
-    let table = Table::of(Design::only("offsetsLoad", "if-uncached").unwrap()).unwrap();
+    let table = Table::of(Rules::only("offsetsLoad", "if-uncached").unwrap()).unwrap();
     let sequence = table.main_outcome().unwrap().sequence().unwrap();
     let text = Vec::from_iter(sequence.sentences.iter().map(|sentence| sentence.text())).join("\n");
     assert_eq!(

@@ -40,3 +40,8 @@ export function writtenOffsets(command, cwd) {
   const names = readdirSync(join(cwd, directory)).filter((name) => name.endsWith(".csv"));
   return Object.fromEntries(names.map((name) => [name, readFileSync(join(cwd, directory, name), "utf8")]));
 }
+
+/** All sentences of a step in JSON. */
+export function stepText({ warning, action, note }) {
+  return [warning, action, note].filter(Boolean).join(" ");
+}

@@ -46,7 +46,7 @@ export function isUnion(names, type) {
 /** Compiles the statements in strict mode, with the package's types in scope as `api` and the lab's as `lab`. */
 export function assertCompiles(statements) {
   const cwd = folder();
-  for (const name of ["types.d.ts", "scenario.d.ts", "lab.d.ts"])
+  for (const name of ["types.d.ts", "results.d.ts", "scenario.d.ts", "lab.d.ts"])
     copyFileSync(join(home, "dist", name), join(cwd, name));
   const imports = ['import type * as api from "./types.js";', 'import type * as lab from "./lab.js";'];
   writeFileSync(join(cwd, "check.ts"), [...imports, ...statements].join("\n"));

@@ -12,7 +12,3 @@ export const vocabulary = JSON.parse(core().vocabulary());
 export function camel(variant) {
   return variant[0].toLowerCase() + variant.slice(1);
 }
-
-export function kebab(variant) {
-  return variant.replace(/(?<=.)[A-Z]/g, "-$&").toLowerCase();
-}

@@ -1,7 +1,7 @@
 //! An opened copy of a cluster of either system.
 
-use orrery::analysis::difference::overview::{Copies, Pair};
-use orrery::volume::File;
+use orrery_analysis::difference::overview::{Copies, Pair};
+use orrery_analysis::volume::File;
 
 use crate::app::Open;
 use crate::app::document::Document;

@@ -3,12 +3,14 @@
 use std::cell::RefCell;
 use std::ops::Range;
 
-use orrery::analysis::answer::Target;
-use orrery::analysis::overview::Overview;
-use orrery::input::copy::Extras;
-use orrery::kaas::offsets::Fence;
-use orrery::volume::report::{Analysis, GroupReport, LazyReport, Options, Report, ReportAnswer};
-use orrery::volume::{Problem, RecomputeForecast, Severity, Volume};
+use orrery_analysis::answer::Target;
+use orrery_analysis::overview::Overview;
+use orrery_analysis::volume::report::{
+    Analysis, GroupReport, LazyReport, Options, Report, ReportAnswer,
+};
+use orrery_analysis::volume::{Problem, RecomputeForecast, Severity, Volume};
+use orrery_input::copy::Extras;
+use orrery_model::kaas::offsets::Fence;
 
 use crate::app::progress::{Task, TaskResult};
 use crate::widgets::same::Same;

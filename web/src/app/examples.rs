@@ -1,6 +1,6 @@
 //! The examples in the document menu. Each opens just before its event, in the figure that shows it.
 
-use orrery::session::{Edit, NewGroups, Systems};
+use orrery_session::{Edit, NewGroups, Systems};
 use serde::{Deserialize, Serialize};
 
 use crate::app::document::{Document, DocumentAction};
@@ -273,7 +273,7 @@ fn consumer_protocol() -> Prepared {
 
 #[cfg(test)]
 mod tests {
-    use orrery::session::PhaseKind;
+    use orrery_session::PhaseKind;
 
     use super::*;
     use crate::app::progress::block_on;

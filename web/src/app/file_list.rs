@@ -3,7 +3,7 @@
 use std::iter;
 
 use js_sys::{Array, Uint8Array};
-use orrery::input::volume::{File, FileView};
+use orrery_input::volume::{File, FileView};
 use serde::Serialize;
 use serde_json::Deserializer;
 use web_sys::Blob;

@@ -3,9 +3,9 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use orrery::analysis::ownership::Observed;
-use orrery::content::{DrillStatus, LabDrill};
-use orrery::session::{Edit, Follower, Session, SessionError};
+use orrery_analysis::ownership::Observed;
+use orrery_content::{DrillStatus, LabDrill};
+use orrery_session::{Edit, Follower, Session, SessionError};
 use serde::Deserialize;
 
 use crate::app::document::Document;

@@ -177,7 +177,7 @@ fn restore(record: Result<Record, String>) -> crate::app::progress::TaskResult<r
 
 #[cfg(test)]
 mod tests {
-    use orrery::assignment::Health;
+    use orrery_model::kaas::assignment::Health;
 
     use super::*;
     use crate::app::examples;

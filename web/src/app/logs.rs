@@ -2,7 +2,7 @@
 
 use std::cell::{Cell, RefCell};
 
-use orrery::diagnose::{FileKind, Inputs, Investigation};
+use orrery_diagnose::{FileKind, Inputs, Investigation};
 
 use crate::app::notice::not_read;
 use crate::app::route::{Navigation, Options, View};

@@ -2,8 +2,8 @@
 
 use std::cell::Cell;
 
-pub use orrery::base::messages::Locale;
-use orrery::base::messages::{Arg, Message, Segment, Translations};
+pub use orrery_model::base::messages::Locale;
+use orrery_model::base::messages::{Arg, Message, Segment, Translations};
 use yew::prelude::*;
 
 use crate::app::names;

@@ -1,6 +1,6 @@
 //! How names from user data are shown: as text, nothing lost, nothing that disturbs its surroundings.
 
-pub use orrery::base::names::{shown, visible};
+pub use orrery_model::base::names::{shown, visible};
 
 /// A name in a narrow place beside what matters more: cut in the middle much earlier.
 pub fn short(name: &str) -> String {

@@ -6,8 +6,8 @@ use std::rc::Rc;
 
 use gloo::timers::callback::Interval;
 use js_sys::Date;
-use orrery::base::duration;
-use orrery::input::Steps;
+use orrery_input::Steps;
+use orrery_model::base::duration;
 use yew::prelude::*;
 
 use crate::app::messages::{Key, keys, say, t};
@@ -208,7 +208,7 @@ fn task_progress(task: Same<Task>) -> Html {
                 if total > 0 {
                     { say(keys::SHELL_DONE_OF).count("done", done).count("total", total).text() }
                 } else if done > 0 {
-                    { orrery::base::messages::grouped(done as u64) }
+                    { orrery_model::base::messages::grouped(done as u64) }
                 }
                 <button type="button" class="btn small" onclick={move |_| task.cancel()}>{ t(keys::COMMON_CANCEL) }</button>
             </div>

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use std::str::FromStr;
 use std::sync::Arc;
 
-use orrery::content::{BuiltIn, TOUR};
+use orrery_content::{BuiltIn, TOUR};
 use yew::AttrValue;
 
 /// The name of the slides of a design review. They are made whenever they are presented.
@@ -66,7 +66,7 @@ pub enum Selection {
 }
 
 impl Selection {
-    pub fn name_in(&self, run: &orrery::session::Run) -> String {
+    pub fn name_in(&self, run: &orrery_session::Run) -> String {
         match self {
             Self::Group(id) => super::names::shown(id),
             Self::Broker(id) => run.broker_name(id),

@@ -1,6 +1,6 @@
 //! The state that all views share: document, route and preferences.
 
-use orrery::session::Edit;
+use orrery_session::Edit;
 use yew::prelude::*;
 
 use crate::app::document::{Document, DocumentAction};

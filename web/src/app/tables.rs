@@ -1,14 +1,14 @@
 //! Apache Kafka's admin tables that the user opened, and their analysis.
 
-use orrery::analysis::answer::Target;
-use orrery::analysis::ignore::Ignore;
-use orrery::analysis::overview::Overview;
-use orrery::analysis::tables::{Analysis, Report};
-use orrery::input::copy::{Extras, outer_path};
-use orrery::input::tables::Tables;
-use orrery::session::TABLE_CONSUMERS_MAX;
-use orrery::volume::File;
-use orrery::volume::report::ReportAnswer;
+use orrery_analysis::answer::Target;
+use orrery_analysis::ignore::Ignore;
+use orrery_analysis::overview::Overview;
+use orrery_analysis::tables::{Analysis, Report};
+use orrery_analysis::volume::File;
+use orrery_analysis::volume::report::ReportAnswer;
+use orrery_input::copy::{Extras, outer_path};
+use orrery_input::tables::Tables;
+use orrery_session::TABLE_CONSUMERS_MAX;
 
 use crate::app::Open;
 use crate::app::copy::OpenedCopy;

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
 
-use orrery::analysis::answer::Target;
-use orrery::input::copy::Extras;
-use orrery::volume::report::Options;
-use orrery::volume::{File, Reader, Volume, may_open};
+use orrery_analysis::answer::Target;
+use orrery_analysis::volume::report::Options;
+use orrery_analysis::volume::{File, Reader, Volume, may_open};
+use orrery_input::copy::Extras;
 
 use crate::app::diagnosis::Diagnosis;
 use crate::app::messages::{keys, locale, t, tell};

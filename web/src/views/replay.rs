@@ -1,10 +1,10 @@
 //! Presents the replay of a drill.
 
-use orrery::analysis::answer::then;
-use orrery::analysis::ownership::Ownership;
-use orrery::diagnose::incident::{Cause, FAULT_AT, FixTrial};
-use orrery::scenario::walkthrough::{Comparison, FigureKind, Step};
-use orrery::walkthrough::ShownStep;
+use orrery_analysis::answer::then;
+use orrery_analysis::ownership::Ownership;
+use orrery_diagnose::incident::{Cause, FAULT_AT, FixTrial};
+use orrery_figure::walkthrough::ShownStep;
+use orrery_scenario::walkthrough::{Comparison, FigureKind, Step};
 use serde_json::Value;
 use yew::prelude::*;
 

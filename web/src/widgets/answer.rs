@@ -3,8 +3,8 @@
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
-use orrery::analysis::answer::{Amount, Answer, Costs, Step, Tone, Urgency};
-use orrery::base::messages::Message;
+use orrery_analysis::answer::{Amount, Answer, Costs, Step, Tone, Urgency};
+use orrery_model::base::messages::Message;
 use web_sys::Element;
 use yew::html::ChildrenProps;
 use yew::prelude::*;

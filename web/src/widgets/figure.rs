@@ -2,7 +2,8 @@
 
 use std::cell::RefCell;
 
-use orrery::figure::{self, Area, Element, Figure, Frame, Mark, Palette, Shape, Subject};
+use orrery_figure as figure;
+use orrery_figure::{Area, Element, Figure, Frame, Mark, Palette, Shape, Subject};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 use yew::virtual_dom::VTag;

@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
-use orrery::kaas::movement::Move;
+use orrery_model::base::doc::Block;
+use orrery_model::kaas::movement::Move;
 use yew::prelude::*;
 
 use crate::app::messages::{Key, Locale, keys, say, t, tell};
 use crate::app::names;
 use crate::app::share::csv::Table;
-use crate::app::share::markdown::{table_head, table_row};
 use crate::platform::browser;
 
 /// The most rows on the screen and in Markdown. The CSV file has all.
@@ -65,14 +65,13 @@ impl Listing {
         }
     }
 
-    pub fn markdown(&self) -> String {
-        let head = table_head(self.columns.iter().copied().map(t));
-        let rows = String::from_iter(self.rows().take(ROWS_MAX).map(table_row));
-        format!(
-            "\n### {}\n\n{head}{rows}\n{}\n",
-            self.title,
-            more(self.count)
-        )
+    pub fn blocks(&self) -> Vec<Block> {
+        let table = Block::table(
+            self.columns.iter().copied().map(t),
+            self.rows().take(ROWS_MAX),
+        );
+        let more = (self.count > ROWS_MAX).then(|| Block::line(more(self.count), None));
+        orrery_model::base::doc::section(self.title.clone(), [table].into_iter().chain(more))
     }
 
     fn download(&self) {

@@ -1,9 +1,9 @@
 //! The link from a risk to offsets to the order of events that loses them.
 
-use orrery::analysis::answer::Answer;
-use orrery::protocol::design::Design;
-use orrery::session::review::Picture;
-use orrery::verify::offsets::Names;
+use orrery_analysis::answer::Answer;
+use orrery_model::protocol::rules::Rules;
+use orrery_session::review::Picture;
+use orrery_verify::offsets::Names;
 use yew::prelude::*;
 
 use crate::app::messages::{keys, t};
@@ -14,7 +14,7 @@ use crate::widgets::same::Same;
 pub struct LossLinkProps {
     pub label: AttrValue,
     #[prop_or_default]
-    pub design: Design,
+    pub design: Rules,
     #[prop_or_default]
     pub names: Names,
     /// Plays the loss on the user's own cluster.

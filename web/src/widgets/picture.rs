@@ -2,10 +2,10 @@
 
 use std::cell::RefCell;
 
-use orrery::figure::{Palette, review};
-use orrery::session::review::Picture;
-use orrery::verify::counterexample::Counterexample;
-use orrery::verify::offsets::situation::Outcome;
+use orrery_figure::{Palette, review};
+use orrery_session::review::Picture;
+use orrery_verify::counterexample::Counterexample;
+use orrery_verify::offsets::situation::Outcome;
 use yew::prelude::*;
 
 use crate::app::messages::{keys, t, tell};

@@ -1,6 +1,6 @@
 //! The room that an element has for a figure.
 
-use orrery::figure::Frame;
+use orrery_figure::Frame;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 use web_sys::{Element, ResizeObserver};

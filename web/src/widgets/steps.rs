@@ -1,8 +1,8 @@
 //! Lays out the steps of a remedy. A condition and a warning stand before the action, and a note and the command after it.
 
-use orrery::analysis::answer::{Command, Entered, Fields, Step, Target, Tone, sections, then};
-use orrery::base::messages::Message;
-use orrery::base::names::shown;
+use orrery_analysis::answer::{Command, Entered, Fields, Step, Target, Tone, sections, then};
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::shown;
 use yew::prelude::*;
 
 use crate::app::messages::{keys, locale, t, tell};
@@ -120,7 +120,7 @@ fn item(
         <li value={number.map(|number| number.to_string())}>
             if let Some(condition) = condition { <p class="answer-caveat">{ condition }</p> }
             if let Some(warning) = warning { <p class="step-warning">{ tone_icon(Tone::Warning) }{ warning }</p> }
-            <div class="step" data-number={number.map(|number| step.marker(number))}>
+            <div class="step" data-number={number.map(|number| number.to_string())}>
                 <b class="step-text">{ action }{ " " }</b>{ for buttons }<span class="step-text">{ note }</span>{ groups(step) }
                 if let Some(control) = control {
                     <div class="row step-control">{ control }{ disclosure(t(keys::COMMON_AS_COMMAND).into(), command) }</div>

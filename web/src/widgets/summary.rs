@@ -1,6 +1,6 @@
 //! A card of one-line statements, each of which can open into its details.
 
-use orrery::analysis::answer::Tone;
+use orrery_analysis::answer::Tone;
 use yew::prelude::*;
 
 use crate::widgets::answer::tone_icon;

@@ -2,9 +2,9 @@
 
 use std::sync::atomic::{AtomicU32, Ordering};
 
-use orrery::assignment::Health;
-use orrery::base::duration::Clock;
-use orrery::base::messages::Message;
+use orrery_model::base::duration::Clock;
+use orrery_model::base::messages::Message;
+use orrery_model::kaas::assignment::Health;
 use yew::prelude::*;
 
 use crate::app::messages::{keys, t, tell};

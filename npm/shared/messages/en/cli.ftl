@@ -95,7 +95,7 @@ help-diff-details =
 help-ignore = exempt group=ID, topic=NAME, broker=ID or code=CODE; * matches any text, and commas join names that must all match; repeatable
 help-ignore-file = a file with one such entry per line
 help-diff-before = the earlier volume or tables: a file, a folder, an archive or - for stdin
-help-diff-after = the later volume or tables
+help-diff-after = the later volume or tables; give several, in the order of time, to list every move
 help-diff-now = when the later snapshot of a volume was taken: an RFC 3339 time, or now; tables have their own times
 help-diff-restore = write a CSV file there for each group with lost or lower offsets, and a script that restores them
 help-diff-earlier = a still earlier snapshot, which shows how fast each group was, and what was stopped or lost already
@@ -348,24 +348,6 @@ help-plan-fail-on =
 plan-step = step { $step }: { $message }
 plan-unknown-groups = --active names groups that have neither a pin nor offsets in the volume ({ $count }): { $groups }
 plan-progress = Simulating the plan
-plan-assumptions = Assumptions
-plan-steps = Effect of each step
-plan-start = start
-plan-unknown = unknown
-plan-legend = { $unconsumed ->
-    [false] Broker columns count groups.
-   *[true] Unconsumed time is in partition-seconds. Broker columns count groups.
-}
-plan-step-moves = The groups that move in each step
-plan-errors = Expected error responses: { $errors }.
-plan-net-moves = Groups that end up on a different broker
-plan-variants = For comparison: faulty rule variants
-column-step = step
-column-moves = moves
-column-rebalances = rebalances
-column-unserved = no coordinator
-column-cannot-commit = cannot commit
-column-unconsumed = unconsumed
 
 ## Usage errors
 
@@ -462,113 +444,29 @@ progress-writing = Writing the result: { $megabytes } MB
 
 ## Tables
 
-show-more = … and { $count } more (--all shows them)
 summary-next = Next
 table-cell = { $name }: { $text }
 table-cell-separator = ;{" "}
 summary-omitted = --all also shows: { $names }.
-summary-urgent = { $urgency }. { $conclusion }
-answer-limits = Keep in mind
 run-simulated = in this simulation
-answer-acceptance = The entries for --ignore
-answer-other-repairs = The steps for the other problems
-show-shortened = { $name }… ({ $count } characters)
-show-unknown = unknown
-show-state = { $health ->
-    [alive] alive
-    [draining] draining
-    [dead] dead
-   *[gone] not listed
-}
-column-broker = broker
-column-coordinator = coordinator
 column-difference = difference
-column-epoch = epoch
-column-findings = findings
-column-from = from
-column-group = group
-column-groups = groups
-column-hash = hash selects
-column-health = health
-column-home = preferred
 column-assignment = assignment
-column-assignor = assignor
-column-in-sync = in sync
-column-lag = lag
-column-leaders = leader of
-column-members = members
-column-replicas = replicas
-column-type = type
 column-kept = kept
 column-revoked = revoked
-column-member = member
-column-offsets = offsets
-column-partition = partition
-column-partitions = partitions
-column-pinned = pinned
-column-placement = placement
-column-producer = producer id
-column-reason = reason
 column-request = request
 column-response = response
 column-rules = rules
-column-slot = slot
-column-state = state
-column-to = to
-column-topic = topic
-column-transaction = transactional id
-column-transactions = transactions
 
 ## analyze
 
-analyze-title = { $verdict } ({ $path })
-analyze-finding = { $severity ->
-    [error] Error
-    [warning] Warning
-   *[info] Note
-}: { $code }{ $count ->
-    [one] {""}
-   *[other] {" "}({ $count } findings)
-}
-analyze-redacted = Names are pseudonyms, and their numbers are not pod ordinals. Run without --redact before acting on a pod, group or file.
 analyze-placeholders = Words in <> stand for values from your volume. To see them: kaas-orrery analyze VOLUME --all
-analyze-affected = Affected groups: { $groups }
-analyze-totals = In all: { $counts }.
-analyze-other-steps = Each finding with its place and steps
-analyze-other-tables = The other tables
-analyze-notes = Notes
-analyze-notes-detail = Notes in detail
-analyze-note = { $message } [{ $code }{ $count ->
-    [one] {""}
-   *[other] , 1 of { $count }
-}]
-analyze-brokers = Brokers
-analyze-groups = Groups
-analyze-transactions = Transactions{ $slots ->
-    [unknown] {""}
-   *[other] {" "}({ $slots } slots)
-}
-analyze-pinned = pinned
-analyze-hashed = by hash
-analyze-unavailable = { $broker } (unavailable)
-analyze-no-file = no file
-analyze-unreadable = unreadable
 
 ## explain
 
-kafka-answer-differs = This answer is for kaas and is wrong for Apache Kafka. For Kafka, use --flavor kafka.
 kafka-brokers-unused = In Apache Kafka the list of brokers does not determine the coordinator, so it is ignored.
-kafka-find-leader = To see the current leader
 kafka-group-option = --group applies only to the output of kafka-consumer-groups
 kafka-kaas-option = { $name } applies only to kaas, not to Apache Kafka
 kafka-interval-option = --interval applies only to the output of Apache Kafka's admin tools
-kafka-lag = Lag in records
-kafka-lag-topics = Most lag by topic
-kafka-lag-partitions = Most lag by partition
-kafka-lag-members = Most lag by member
-kafka-legend = A dash is a value that the tables do not show.
-kafka-brokers = Brokers, with their groups and their partitions of __consumer_offsets
-kafka-lookup = How Apache Kafka selects the coordinator
 kafka-not-a-volume = { $path }: not a kaas volume. It is output of Apache Kafka's admin tools, which analyze, explain, diff, plan and assign read.
 kafka-one-volume = too many arguments: only output of Apache Kafka's admin tools can be combined, and { $path } is none
 kafka-other-flavor = --flavor is { $flavor }, but --volume is { $found ->
@@ -576,24 +474,7 @@ kafka-other-flavor = --flavor is { $flavor }, but --volume is { $found ->
    *[other] a kaas volume
 }
 kafka-partitions-option = --partitions requires --flavor kafka
-kafka-redacted = Groups, topics, members and files have pseudonyms. Broker ids and partitions are real.
-explain-served = In kaas, the coordinator of group { $group } is { $broker } ({ $health })
-explain-unserved = In kaas, group { $group } has no available coordinator
-explain-problems = The group has { $errors ->
-    [one] 1 error
-   *[other] { $errors } errors
-} and { $warnings ->
-    [one] 1 warning
-   *[other] { $warnings } warnings
-}.
-explain-kafka = Apache Kafka differs: its coordinator is the leader of __consumer_offsets-{ $partition } (with the default 50 partitions). Use --flavor kafka.
-explain-no-volume = This assumes that assignment.json does not pin the group. Use --volume to check.
 explain-ignored = { $path } was not used: explain reads one volume, or any number of Kafka's tables, and the last input is { $other }.
-explain-redacted = Names are pseudonyms, and the hash of the group id is hidden.
-explain-lookup = How kaas selects the coordinator
-explain-changes = What would move the group
-explain-changes-none = No single change or pair of changes would move it.
-explain-changes-skipped = Not searched: there are too many brokers.
 
 ## diagnose
 
@@ -609,53 +490,11 @@ help-diagnose-paths = logs, .properties, admin tables, volumes, or directories a
 help-diagnose-scenario = write the replay of the first diagnosis to this new file
 diagnose-paste = Paste the log, then press Ctrl-D.
 diagnose-instead = { $path }: this looks like a log or settings, which kaas-orrery diagnose reads.
-diagnose-member = Consumer: { $value }
-diagnose-coordinator = Coordinator in the volume or table: { $value }
-diagnose-evidence = { $count ->
-    [one] Evidence:
-   *[other] Evidence ({ $count } lines in all):
-}
-diagnose-consequences = Consequences:
-diagnose-others = More with the same causes (--all describes each)
-diagnose-timeline = Timeline
 diagnose-scenario = Wrote the replay to { $path }. Drop it on the page of kaas-orrery open to watch it.
 diagnose-no-scenario = There is no replay, so { $path } was not written.
-column-cause = cause
-column-logged = time
-column-log-message = message
-column-role = role
-column-source = line
 
 ## diff
 
-diff-unknown-before = Not found in the first snapshot, which is partial: { $count }
-diff-unknown-after = Not found in the second snapshot, which is partial: { $count }
-diff-tables-before = Groups only in the first tables: { $count }
-diff-tables-after = Groups only in the second tables: { $count }
-diff-coordinators = Changed coordinators
-diff-other-problems = Other problems
-diff-changes = Other changes
-diff-known = Known problems in detail
-diff-compared = Compared: { $paths }
-diff-lost = Lost offsets
-diff-reset = Offsets that moved back
-column-before = before
-column-after = after
-diff-trend = { $trend ->
-    [stalled] stalled
-    [slow] slow
-    [reset] reset
-    [catching-up] catching up
-    [caught-up] caught up
-   *[unknown] unknown
-}
-column-trend = trend
-column-lag-before = lag before
-column-lag-after = lag after
-column-consumed = consumed
-column-produced = produced
-diff-only-before = Only in the first volume: { $count }
-diff-only-after = Only in the second volume: { $count }
 
 ## assign
 
@@ -747,7 +586,6 @@ explore-bounds = { $subject ->
    *[other] { $groups } groups
 }, up to depth { $depth }.
 explore-holds = Invariants that hold in all these states
-explore-violated = Violated: { $invariant }
 explore-deeper = Violated after { $events } events, with one group on two brokers: { $invariant }
 
 ## learn

@@ -12,7 +12,6 @@ argument-type = { $name } must be { $expected }; got { $found }
 argument-path = { $name } must be content, but "{ $path }" is a path. In Node, pass it to { $reader }(), which reads from disk.
 diff-earlier-needs-worse = Only --fail-on worse and --restore (library: failOn, restore) read an earlier snapshot.
 diff-mixed = { $name } is output of Apache Kafka's admin tools, and the other input is not. Compare two kaas volumes or two sets of tables.
-diff-fail-on-volume = A kaas volume has no log end offsets, so it cannot show a stalled or slow group. Use the condition worse, lost or reset, or compare two outputs of kafka-consumer-groups --describe.
 argument-missing = { $name } is missing; it must be { $expected }
 argument-surrogate = { $name } contains a lone surrogate at index { $index }, so it has no UTF-8 form
 argument-range = { $name } must be an integer from { $low } to { $high }; got { $found }

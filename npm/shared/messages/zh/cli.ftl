@@ -101,7 +101,7 @@ help-diff-details =
 help-ignore = 忽略 group=ID、topic=NAME、broker=ID 或 code=CODE； * 匹配任意文本，用逗号连接的名称须全部匹配；可重复
 help-ignore-file = 每行一个此类条目的文件
 help-diff-before = 较早的卷或表格：文件、目录、归档，或用 - 表示标准输入
-help-diff-after = 较晚的卷或表格
+help-diff-after = 较晚的卷或表格；按时间顺序给出多个，可列出每次迁移
 help-diff-now = 较晚的卷快照的时间：RFC 3339 时间或 now；表格自带时间
 help-diff-restore = 在该目录下为每个 Offset 丢失或回退的组写入一个 CSV 文件，并附带恢复脚本
 help-diff-earlier = 一份更早的快照，用来了解各组原本的速度，以及哪些早已停止或丢失
@@ -354,24 +354,6 @@ help-plan-fail-on =
 plan-step = 第 { $step } 步：{ $message }
 plan-unknown-groups = --active 中有 { $count } 个组在卷中既没有条目也没有 Offset：{ $groups }
 plan-progress = 正在模拟计划
-plan-assumptions = 假设
-plan-steps = 每一步的影响
-plan-start = 开始
-plan-unknown = 未知
-plan-legend = { $unconsumed ->
-    [false] 各 broker 列为消费者组数。
-   *[true] 未消费时间以分区·秒计。各 broker 列为消费者组数。
-}
-plan-step-moves = 每一步迁移的组
-plan-errors = 预计的错误响应：{ $errors }。
-plan-net-moves = 最终位于另一个 broker 的消费者组
-plan-variants = 对比：错误的规则变体
-column-step = 步骤
-column-moves = 迁移
-column-rebalances = 重平衡
-column-unserved = 无协调器
-column-cannot-commit = 无法提交
-column-unconsumed = 未消费
 
 ## Usage errors
 
@@ -468,110 +450,29 @@ progress-writing = 正在写入结果：{ $megabytes } MB
 
 ## Tables
 
-show-more = … 另有 { $count } 项（用 --all 显示）
 summary-next = 下一步
 table-cell = { $name }：{ $text }
 table-cell-separator = ；
 summary-omitted = --all 还会显示：{ $names }。
-summary-urgent = { $urgency }。{ $conclusion }
-answer-limits = 注意
 run-simulated = 本次模拟
-answer-acceptance = 可用于 --ignore 的条目
-answer-other-repairs = 其他问题的处理步骤
-show-shortened = { $name }…（{ $count } 个字符）
-show-unknown = 未知
-show-state = { $health ->
-    [alive] 存活
-    [draining] 正在排空
-    [dead] 已宕机
-   *[gone] 不在列表中
-}
-column-broker = broker
-column-coordinator = 协调器
 column-difference = 差异
-column-epoch = epoch
-column-findings = 问题
-column-from = 从
-column-group = 消费者组
-column-groups = 消费者组
-column-hash = 哈希结果
-column-health = 状态
-column-home = 首选 broker
 column-assignment = 分配方案
-column-assignor = 分配器
-column-in-sync = 同步副本
-column-lag = 积压
-column-leaders = leader 分区
-column-members = 成员
-column-replicas = 副本
-column-type = 类型
 column-kept = 保留
 column-revoked = 撤销
-column-member = 成员
-column-offsets = Offset 数
-column-partition = 分区
-column-partitions = 分区数
-column-pinned = 已固定
-column-placement = 放置方式
-column-producer = 生产者 id
-column-reason = 原因
 column-request = 请求
 column-response = 响应
 column-rules = 规则
-column-slot = 槽位
-column-state = 状态
-column-to = 到
-column-topic = 主题
-column-transaction = 事务 id
-column-transactions = 事务
 
 ## analyze
 
-analyze-title = { $verdict }（{ $path }）
-analyze-finding = { $severity ->
-    [error] 错误
-    [warning] 警告
-   *[info] 提示
-}：{ $code }{ $count ->
-    [1] {""}
-   *[other] （{ $count } 条）
-}
-analyze-redacted = 名称均为化名，其编号不是 Pod 序号。操作 Pod、消费者组或文件之前，请去掉 --redact 重新运行。
 analyze-placeholders = <> 中的词代表卷中的实际值。查看方法：kaas-orrery analyze VOLUME --all --lang zh
-analyze-affected = 受影响的消费者组：{ $groups }
-analyze-totals = 共 { $counts }。
-analyze-other-steps = 每条检查结果的位置和处理步骤
-analyze-other-tables = 其他表格
-analyze-notes = 提示
-analyze-notes-detail = 提示的详情
-analyze-note = { $message }[{ $code }，共 { $count } 条]
-analyze-brokers = Broker
-analyze-groups = 消费者组
-analyze-transactions = 事务{ $slots ->
-    [unknown] {""}
-   *[other] （{ $slots } 个槽位）
-}
-analyze-pinned = 固定
-analyze-hashed = 哈希
-analyze-unavailable = { $broker }（不可用）
-analyze-no-file = 无文件
-analyze-unreadable = 无法读取
 
 ## explain
 
-kafka-answer-differs = 此结果适用于 kaas，对 Apache Kafka 不成立。Kafka 请使用 --flavor kafka。
 kafka-brokers-unused = 在 Apache Kafka 中，协调器不由 broker 列表决定，因此已忽略该列表。
-kafka-find-leader = 查看当前 leader
 kafka-group-option = --group 仅适用于 kafka-consumer-groups 的输出
 kafka-kaas-option = { $name } 仅适用于 kaas，不适用于 Apache Kafka
 kafka-interval-option = --interval 只适用于 Apache Kafka 管理工具的输出
-kafka-lag = 积压（记录数）
-kafka-lag-topics = 积压最多的主题
-kafka-lag-partitions = 积压最多的分区
-kafka-lag-members = 积压最多的成员
-kafka-legend = 短横线表示表格中没有该值。
-kafka-brokers = Broker 及其消费者组和 __consumer_offsets 分区
-kafka-lookup = Apache Kafka 如何选择协调器
 kafka-not-a-volume = { $path }：不是 kaas 卷。这是 Apache Kafka 管理工具的输出，可用 analyze、explain、diff、plan 和 assign 读取。
 kafka-one-volume = 参数过多：只有 Apache Kafka 管理工具的输出可以合并，而 { $path } 不是
 kafka-other-flavor = --flavor 为 { $flavor }，但 --volume 是 { $found ->
@@ -579,18 +480,7 @@ kafka-other-flavor = --flavor 为 { $flavor }，但 --volume 是 { $found ->
    *[other] kaas 卷
 }
 kafka-partitions-option = --partitions 需要 --flavor kafka
-kafka-redacted = 消费者组、主题、成员和文件均为化名。Broker ID 和分区是真实值。
-explain-served = 在 kaas 中，消费者组 { $group } 的协调器是 { $broker }（{ $health }）
-explain-unserved = 在 kaas 中，消费者组 { $group } 没有可用的协调器
-explain-problems = 该组有 { $errors } 个错误、{ $warnings } 个警告。
-explain-kafka = Apache Kafka 则不同：协调器是 __consumer_offsets-{ $partition } 的 leader（按默认的 50 个分区）。请使用 --flavor kafka。
-explain-no-volume = 这里假设 assignment.json 未固定该组。可用 --volume 核实。
 explain-ignored = 未使用 { $path }：explain 读取一个卷或任意多份 Kafka 表格，而最后一个输入是 { $other }。
-explain-redacted = 名称均为化名，组 ID 的哈希已隐藏。
-explain-lookup = kaas 如何选择协调器
-explain-changes = 哪些变更会使该组迁移
-explain-changes-none = 任何一项或两项变更都不会使其迁移。
-explain-changes-skipped = 未搜索：broker 数量过多。
 
 ## diagnose
 
@@ -606,50 +496,11 @@ help-diagnose-paths = 日志、.properties、管理工具的表格、卷，或�
 help-diagnose-scenario = 将第一项诊断的重放写入这个新文件
 diagnose-paste = 请粘贴日志，然后按 Ctrl-D。
 diagnose-instead = { $path }：它看起来是日志或配置，请用 kaas-orrery diagnose 读取。
-diagnose-member = 消费者：{ $value }
-diagnose-coordinator = 卷或表格中的协调器：{ $value }
-diagnose-evidence = 证据（共 { $count } 行）：
-diagnose-consequences = 后果：
-diagnose-others = 原因相同的其他诊断（--all 显示详情）
-diagnose-timeline = 时间线
 diagnose-scenario = 重放已写入 { $path }。将它拖入 kaas-orrery open 的页面即可观看。
 diagnose-no-scenario = 没有重放，因此未写入 { $path }。
-column-cause = 原因
-column-logged = 时间
-column-log-message = 消息
-column-role = 作用
-column-source = 位置
 
 ## diff
 
-diff-unknown-before = 在不完整的第一个快照中未找到：{ $count }
-diff-unknown-after = 在不完整的第二个快照中未找到：{ $count }
-diff-tables-before = 仅在第一份表格中的组：{ $count }
-diff-tables-after = 仅在第二份表格中的组：{ $count }
-diff-coordinators = 变更的协调器
-diff-other-problems = 其他问题
-diff-changes = 其他变化
-diff-known = 已知问题的详情
-diff-compared = 比较对象：{ $paths }
-diff-lost = 丢失的 Offset
-diff-reset = 回退的 Offset
-column-before = 之前
-column-after = 之后
-diff-trend = { $trend ->
-    [stalled] 停滞
-    [slow] 太慢
-    [reset] 已重置
-    [catching-up] 正在追赶
-    [caught-up] 已追上
-   *[unknown] 未知
-}
-column-trend = 趋势
-column-lag-before = 之前的积压
-column-lag-after = 之后的积压
-column-consumed = 已消费
-column-produced = 已生产
-diff-only-before = 仅在第一个卷中：{ $count }
-diff-only-after = 仅在第二个卷中：{ $count }
 
 ## assign
 
@@ -729,7 +580,6 @@ explore-bounds = { $subject ->
    *[ownership] 归属
 }：已检查 { $brokers } 个 broker、{ $groups } 个消费者组的 { $states } 个状态，最大深度 { $depth }。
 explore-holds = 在所有这些状态下都成立的不变式
-explore-violated = 被违反：{ $invariant }
 explore-deeper = 在两个 broker、一个组时，经过 { $events } 个事件后被违反：{ $invariant }
 
 ## learn

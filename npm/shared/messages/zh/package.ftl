@@ -12,4 +12,3 @@ problem-read = 无法读取（{ $reason }）
 diagnose-too-many = 文件和目录超过 { $limit } 个。请指定日志文件或更小的目录。
 diff-earlier-needs-worse = 只有 --fail-on worse 和 --restore（库：failOn、restore）会读取更早的快照。
 diff-mixed = { $name } 是 Apache Kafka 管理工具的输出，而另一个输入不是。请比较两个 kaas 卷或两份表格。
-diff-fail-on-volume = kaas 卷没有日志末端 Offset，因此看不出停滞或太慢的组。请使用条件 worse、lost 或 reset，或比较两份 kafka-consumer-groups --describe 的输出。

@@ -27,8 +27,6 @@ pub struct CauseRemedy {
     /// The actions after those.
     pub later: Vec<Message>,
     pub is_alternative: bool,
-    /// Whether the remedies before it are safe without it.
-    pub is_further: bool,
 }
 
 impl CauseRemedy {
@@ -46,7 +44,6 @@ impl CauseRemedy {
             broker: None,
             later: Vec::new(),
             is_alternative: false,
-            is_further: false,
         }
     }
 
@@ -54,7 +51,6 @@ impl CauseRemedy {
     pub fn instead(self) -> Self {
         Self {
             is_alternative: true,
-            is_further: true,
             ..self
         }
     }
@@ -114,7 +110,6 @@ impl CauseRemedy {
             if self.is_alternative {
                 step = step.instead(&self.text);
             }
-            step.0.is_further = self.is_further;
             self.heading.clone().into_iter().fold(step, Step::under)
         };
         steps.into_iter().map(placed).collect()

@@ -7,7 +7,6 @@ use orrery_model::base::cast::u32_of;
 use orrery_model::base::json::{JsonError, Path};
 use orrery_model::kaas::files::ASSIGNMENT;
 use orrery_model::kaas::ownership::View;
-use orrery_model::protocol::design::Design;
 use orrery_model::protocol::rules::Rules;
 
 use super::entries::EntryIssue;
@@ -65,14 +64,9 @@ pub(super) fn findings(volume: &Volume, view: Option<&View>, counts: &GroupCount
 /// # Errors
 /// Brokers would reject the text.
 pub fn lint(text: &str, rules: &Rules) -> Result<Vec<Problem>, JsonError> {
-    lint_under(text, (*rules).into())
-}
-
-/// Like [`lint`], with proposed rules too.
-#[doc(hidden)]
-pub fn lint_under(text: &str, design: Design) -> Result<Vec<Problem>, JsonError> {
+    let design = *rules;
     let file = AssignmentFile::parse(text)?;
-    let view = View::under(file.assignment.clone(), design);
+    let view = View::new(file.assignment.clone(), &design);
     let mut found = check_brokers_and_fields(&file, &view);
     let groups = &file.assignment.consumer_groups;
     for entries in entries_by_group(groups) {

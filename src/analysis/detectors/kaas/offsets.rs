@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use orrery_input::volume::{Content, GroupFile, Volume};
-use orrery_model::base::json::Path;
+use orrery_model::base::json::{JsonError, Path};
 use orrery_model::base::lookup::Lookup;
 use orrery_model::kaas::files::ASSIGNMENT;
 use orrery_model::kaas::offsets::{
@@ -17,7 +17,6 @@ use crate::ignore::Subject;
 use crate::keys;
 use crate::problem::Problem;
 use crate::registry::*;
-use crate::released::findings::is_byte_order_mark;
 
 pub(super) fn check_file<'v>(
     found: &mut Vec<Problem>,
@@ -232,4 +231,12 @@ impl KnownPartitions {
 
 fn new_finding(kind: &'static Kind, file: &GroupFile) -> Problem {
     Problem::new(kind, &file.path).with_group(&file.group_id)
+}
+
+#[expect(
+    clippy::disallowed_fields,
+    reason = "the id of the key is the code of the error"
+)]
+fn is_byte_order_mark(error: &JsonError) -> bool {
+    error.message.key.id == "json-byte-order-mark"
 }

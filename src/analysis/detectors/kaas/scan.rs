@@ -59,7 +59,6 @@ impl Analysis {
 
     /// Like [`Self::with_options`], with the pods that the snapshot shows.
     #[must_use]
-    #[doc(hidden)]
     pub fn of_copy(volume: &Volume, extras: &Extras, options: Options) -> Self {
         let (view, clock) = (view_of(volume), Clock::of(volume, options.now));
         Self {

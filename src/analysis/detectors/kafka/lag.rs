@@ -25,7 +25,7 @@ const SKEW_FACTOR: u64 = 5;
 const PLACES_MAX: usize = 20;
 
 /// The lag of some groups in records. Each list has the 20 largest lags above 0, largest first.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
 pub struct Lag {
     /// The sum over all partitions whose lag is known.
@@ -41,7 +41,7 @@ pub struct Lag {
 }
 
 /// A group's lag in one topic.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
 pub struct TopicLag {
     /// The group.
@@ -55,7 +55,7 @@ pub struct TopicLag {
 }
 
 /// A group's lag in one partition.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
 pub struct PartitionLag {
     /// The group.
@@ -71,7 +71,7 @@ pub struct PartitionLag {
 }
 
 /// The lag of one member's partitions.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
 pub struct MemberLag {
     /// The group.
@@ -199,7 +199,6 @@ pub(crate) fn most_lagging(tables: &Tables) -> Option<(&str, &Group, u64)> {
 }
 
 /// Whether a group lags so much that one table cannot show it to be healthy.
-#[doc(hidden)]
 pub fn has_lag(tables: &Tables) -> bool {
     most_lagging(tables).is_some()
 }

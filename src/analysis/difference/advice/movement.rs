@@ -4,10 +4,10 @@ use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 
 use crate::answer::{Answer, Side, Tone, Worse};
+use crate::evidence::changes::causes::causes;
 use crate::evidence::changes::volumes::LazyDiff;
 use crate::keys;
 use crate::redact::Redaction;
-use crate::released::moves::causes;
 
 /// With more moves than this, the answer gives no causes, because each move would have to be built.
 const EXPLAINED_MOVES_MAX: usize = 50_000;

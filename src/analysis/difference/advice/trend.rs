@@ -1,4 +1,4 @@
-//! The sentences about trends, which the answer and the released diff share.
+//! The sentences about trends.
 
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::duration;

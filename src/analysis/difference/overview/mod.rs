@@ -129,6 +129,7 @@ impl Overview {
         };
         let is_sure =
             is_order_known && !needs_time && worse.with(Standing::Changed).next().is_none();
+        answer.is_of_gate = true;
         answer.urgency = Some(match status {
             GateStatus::Failed => Urgency::StopRollout,
             GateStatus::Passed if worse.is_too_early => Urgency::Wait,

@@ -1,5 +1,6 @@
 //! What changed between two snapshots. Nothing here judges a change.
 
+pub(crate) mod causes;
 pub mod counters;
 pub mod deletions;
 pub mod differences;
@@ -24,7 +25,7 @@ use crate::keys;
 use crate::redact::Redaction;
 
 /// What each snapshot lacks. A group that is absent from such a snapshot may still exist.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 pub struct DiffGaps {
     /// What the snapshot of the first volume lacks.
     #[serde(serialize_with = "Message::as_texts")]
@@ -70,7 +71,7 @@ impl Redaction {
 }
 
 /// Counts of a diff.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
 pub struct DiffTotals {
     /// Groups in either volume.

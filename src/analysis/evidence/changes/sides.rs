@@ -11,7 +11,7 @@ use orrery_model::kaas::movement::Move;
 use orrery_model::kaas::ownership::{Tier, View};
 
 use super::volumes::LazyDiff;
-use crate::released::moves::causes;
+use crate::evidence::changes::causes::causes;
 
 /// One side of a comparison.
 #[derive(Clone, Debug, Default)]

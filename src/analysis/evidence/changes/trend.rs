@@ -20,7 +20,19 @@ const MINUTE_MS: u64 = 60_000;
 const TURN_MS: u64 = 600_000;
 
 /// What a group's offsets did, worst first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, strum::AsRefStr)]
+#[derive(
+    strum::IntoStaticStr,
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Serialize,
+    strum::AsRefStr,
+    ts_rs::TS,
+)]
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
 pub enum Trend {

@@ -31,12 +31,12 @@ pub struct LazyDiff {
     pub(crate) is_offsets_only: bool,
     /// The number of groups without a running coordinator, before and after.
     pub(crate) unserved: [u32; 2],
-    moved: Vec<Arc<str>>,
+    pub moved: Vec<Arc<str>>,
     /// The number of groups that [`Self::totals`] counts.
     groups: u32,
     groups_in_both: u32,
     /// The assignments before and after.
-    pub(crate) views: [Option<Arc<View>>; 2],
+    pub views: [Option<Arc<View>>; 2],
 }
 
 impl LazyDiff {
@@ -120,7 +120,7 @@ impl LazyDiff {
     }
 
     /// The number of groups that may exist in both states, and those of them that have moved.
-    pub(crate) fn without_created_and_deleted(&self) -> (u32, Vec<&Arc<str>>) {
+    pub fn without_created_and_deleted(&self) -> (u32, Vec<&Arc<str>>) {
         let (mut groups, mut moved) = (self.groups_in_both, Vec::from_iter(&self.moved));
         for (absent, gaps) in [
             (&self.only_before, &self.gaps.after),
@@ -188,7 +188,6 @@ pub fn has_gone_back(volume: &Volume, later: &Volume) -> bool {
 }
 
 /// Compares the times of the assignments, then those of the last writes.
-#[doc(hidden)]
 #[must_use]
 pub fn is_older(volume: &Volume, other: &Volume) -> bool {
     let (clock, other_clock) = (Clock::of(volume, None), Clock::of(other, None));

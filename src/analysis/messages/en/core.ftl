@@ -424,7 +424,7 @@ finding-fence-in-camel-case-advice =
     .note = The group's next commit writes a valid fence.
 finding-fence-key-not-a-number = Brokers skip these keys, which are not producer ids: { $items }.
 finding-fence-key-not-a-number-advice = No action is needed. The other keys still apply.
-finding-fence-newer-than-assignment = Every commit of group "{ $group }" fails with NOT_COORDINATOR: its offsets file is fenced at controller epoch/version { $stamp }, but the assignment is only { $assignment }.
+finding-fence-newer-than-assignment = Every commit of group "{ $group }" fails with NOT_COORDINATOR: its offsets file is fenced at controller epoch/version { $stamp }. A fence refuses commits under any older assignment, and the present one is only { $assignment }.
 finding-fence-newer-than-assignment-advice = { step-confirm-fence } { step-save-file } { step-remove-fence } { step-check-result }
 finding-fences-in-all = Offsets files with a fence: { $stamped } of { $files }, from controller epoch/version { $low } to { $high }. The assignment is { $assignment }.
 finding-fences-in-all-advice = No action is needed.
@@ -758,7 +758,6 @@ step-print-slots =
     .action = Print the real number of slots, the files over which kaas spreads transactional ids.
 step-analyze-slots = Analyze the volume again with that number (--transaction-slots, or the page's Snapshot tab).
 step-old-producer = If the finding remains, make sure that no old instance of the producer is running.
-advice-variables = In commands, $RELEASE is the Helm release, $BOOTSTRAP a broker's host:port, and $STATE is /data/__cluster (/cluster with storage.controlPlane.enabled).
 
 # The verdict on a volume.
 
@@ -861,6 +860,7 @@ verdict-named = { $count ->
    *[other] "{ $group }" and "{ $other }"
 }
 verdict-with-counts = { $counts }. { $rest }
+# shared
 verdict-problems = { $errors ->
     [one] 1 error
    *[other] { $errors } errors
@@ -1317,7 +1317,7 @@ step-load-offsets =
 plan-do-check-certificate =
     .action = If a listener uses TLS, check that each new broker's certificate matches its name.
     .note = kaas loads its certificate only once. If the name does not match, restart that broker once the certificate is renewed.
-plan-do-start-consumers = If no check has failed, start the consumers again.
+plan-do-start-consumers = If every guard line and check above has passed, start the consumers again.
 plan-do-restart = Restart { $count ->
     [one] broker { $brokers }.
    *[other] the brokers { $batch } at a time: { $brokers }.
@@ -1370,3 +1370,12 @@ request-assignment-missing = The volume has no assignment.json, so coordinators 
 request-assignment-unreadable = It cannot be read ({ $reason }).
 request-topic-id = { $found } is not a topic id; expected 22 base64 characters, as Kafka prints them.
 request-member-twice = The member "{ $member }" occurs twice.
+answer-hold = Hold any rollout, and restart a broker only where a step says so.
+analyze-title = { $verdict } ({ $path })
+answer-acceptance = The entries for --ignore
+answer-limits = Keep in mind
+# shared
+answer-other-repairs = The steps for the other problems
+show-more = … and { $count } more (--all shows them)
+show-shortened = { $name }… ({ $count } characters)
+summary-urgent = { $urgency }. { $conclusion }

@@ -376,6 +376,7 @@ gate-invalid = { $value } is not a condition; expected error, warning, info, non
 gate-lag-in-volume = A kaas volume has no log end offsets, so it shows no lag. "lag>N" needs the output of kafka-consumer-groups --describe.
 gate-not-checked = --fail-on { $severity } cannot pass, because some checks could not run.
 gate-not-healthy = --require-healthy: { $verdict }
+# shared
 gate-damaged = Part of the input is cut off or could not be read.
 gate-lag = --fail-on "lag>{ $limit }": { $count ->
     [one] group { $items } has a lag of
@@ -443,7 +444,6 @@ offsets-diff-kept = { $count ->
 offsets-diff-reversed = Offsets were not compared, because the second volume is older than the first
 offsets-diff-not-compared = The offsets of { $items } could not be compared, because a snapshot lacks them or they cannot be read.
 offsets-diff-lost-advice-kaas = { diff-reason-lost } Unless the group or topic was deleted on purpose, keep the first snapshot and follow the steps of kaas-orrery diff --restore. Records since that snapshot are read again.
-offsets-diff-lost-advice-kafka = { diff-reason-lost } Offsets are deleted with their group or topic, and expire after offsets.retention.minutes. Check that the second table is whole. To restore them, follow the steps of kaas-orrery diff --restore. Records since the first table are read again.
 offsets-diff-reset-advice = A group whose offset has moved back reads those records again, unless its topic was created again.
 
 ## The answer to a difference
@@ -1039,7 +1039,7 @@ worse-gap = { $which ->
    *[topics] kafka-topics gave no answer for { $time } until { $stamp }, so partitions may have been down.
 }
 worse-gap-slow-host = A slow host for the tools looks the same.
-worse-do-start-others = If no check has failed, start the consumers again, except those of the groups whose offsets are yet to be restored.
+worse-do-start-others = If every guard line and check above has passed, start the consumers again, except those of the groups whose offsets are yet to be restored.
 worse-do-check-gap =
     .action = Check in the nodes' logs which of them were down together, and in the producers' logs whether writes failed.
     .note = If they show no outage, the tools were slow.

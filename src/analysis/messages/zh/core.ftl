@@ -733,7 +733,6 @@ step-print-slots =
     .action = 输出实际的槽位数，即 kaas 用来分散存放事务 ID 的文件数。
 step-analyze-slots = 用该数值重新分析卷（--transaction-slots，或页面的“快照”标签页）。
 step-old-producer = 如果问题仍在，请确保没有旧的生产者实例在运行。
-advice-variables = 命令中的 $RELEASE 是 Helm release 名称，$BOOTSTRAP 是 broker 的 host:port，$STATE 是 /data/__cluster（启用 storage.controlPlane.enabled 时为 /cluster）。
 
 # The verdict on a volume.
 
@@ -1188,3 +1187,11 @@ plan-order-best = 没有迁移更少的重启顺序（已尝试{ $which ->
     [all] 全部
    *[other] 其中
 } { $orders } 种）。
+answer-hold = 请暂停滚动更新，只在步骤要求时重启 broker。
+analyze-title = { $verdict }（{ $path }）
+answer-acceptance = 可用于 --ignore 的条目
+answer-limits = 注意
+answer-other-repairs = 其他问题的处理步骤
+show-more = … 另有 { $count } 项（用 --all 显示）
+show-shortened = { $name }…（{ $count } 个字符）
+summary-urgent = { $urgency }。{ $conclusion }

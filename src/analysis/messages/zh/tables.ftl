@@ -322,7 +322,6 @@ offsets-diff-kept = { $count ->
 offsets-diff-reversed = 第二个卷早于第一个，因此未比较 Offset
 offsets-diff-not-compared = 无法比较 { $items } 的 Offset，因为某份快照缺少它们或无法读取。
 offsets-diff-lost-advice-kaas = { diff-reason-lost }除非该组或主题是有意删除的，请保留第一份快照，并按 kaas-orrery diff --restore 给出的步骤操作。该快照之后的记录会被重新读取。
-offsets-diff-lost-advice-kafka = { diff-reason-lost }Offset 会随消费者组或主题一起删除，也会在 offsets.retention.minutes 之后过期。请确认第二张表格完整。如需恢复，请按 kaas-orrery diff --restore 给出的步骤操作。第一张表格之后的记录会被重新读取。
 offsets-diff-reset-advice = Offset 回退的组会再次读取这些记录，除非其主题被重新创建过。
 
 diff-answer-moved = { $moved ->

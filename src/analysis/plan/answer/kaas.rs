@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
-use orrery_model::protocol::design::Proposals;
 use orrery_model::sim::Progress;
 
 use super::advice::scaled_to;
@@ -32,8 +31,6 @@ pub struct PlanInputs<'a> {
     pub changes: &'a [Change],
     /// The assumptions and limits.
     pub options: &'a PlanOptions,
-    /// The rules at the start for which `options` has no field.
-    pub proposals: Proposals,
 }
 
 impl<'a> PlanInputs<'a> {
@@ -43,14 +40,7 @@ impl<'a> PlanInputs<'a> {
         progress: &P,
     ) -> Result<(Forecast, Answer), P::Error> {
         let groups = Groups::of(self.start, self.options);
-        let (plan, facts) = predict(
-            &groups,
-            self.changes,
-            self.options,
-            self.proposals,
-            progress,
-        )
-        .await?;
+        let (plan, facts) = predict(&groups, self.changes, self.options, progress).await?;
         let judged = self.judge(&plan, &facts);
         Ok((judged.forecast(plan, &facts), judged.answer))
     }

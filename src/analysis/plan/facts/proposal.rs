@@ -1,7 +1,7 @@
 //! The changed rules that make a plan a question about a proposal.
 
 use orrery_model::base::messages::Message;
-use orrery_model::protocol::design::Design;
+use orrery_model::protocol::rules::Rules;
 
 use crate::keys;
 use crate::plan::Change;
@@ -9,13 +9,13 @@ use crate::plan::Change;
 /// The designs that are in force at the start or after a step, except that of kaas.
 ///
 /// No running cluster has them, so such a plan decides nothing and has no steps.
-pub struct Proposal(Vec<Design>);
+pub struct Proposal(Vec<Rules>);
 
 impl Proposal {
     /// `None` if kaas' own rules apply throughout.
-    pub fn of(start: Design, changes: &[Change]) -> Option<Self> {
+    pub fn of(start: Rules, changes: &[Change]) -> Option<Self> {
         let later = changes.iter().filter_map(|change| match change {
-            Change::Rule { rule, variant } => Design::only(rule, variant),
+            Change::Rule { rule, variant } => Rules::only(rule, variant),
             _ => None,
         });
         let all = [start].into_iter().chain(later);

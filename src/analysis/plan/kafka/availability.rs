@@ -11,7 +11,7 @@ use super::steps::Step;
 use crate::evidence::replicas::{Replicas, State, missing};
 
 /// How a failure bears on the decision, mildest first.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum FailureSeverity {
     /// The failure is in an offsets partition, and is already counted as an outage of that partition's groups.
     None,
@@ -36,11 +36,12 @@ pub enum Cause {
 }
 
 /// A partition that a step leaves in a worse state.
-#[derive(Serialize)]
+#[derive(Clone, Debug, Serialize, ts_rs::TS)]
+#[ts(rename = "UnavailablePartition")]
 pub struct Unavailable {
-    pub(super) topic: Arc<str>,
-    pub(super) partition: u32,
-    pub(super) state: State,
+    pub topic: Arc<str>,
+    pub partition: u32,
+    pub state: State,
     #[serde(skip)]
     pub(super) severity: FailureSeverity,
 }

@@ -105,7 +105,6 @@ impl<'t> KafkaPlanner<'t> {
     }
 
     /// Like [`Self::new`], with the other topics that the copy describes.
-    #[doc(hidden)]
     pub fn of_copy(
         tables: &'t Tables,
         extras: &Extras,
@@ -168,7 +167,6 @@ impl<'t> KafkaPlanner<'t> {
     }
 
     /// Like [`Self::rollout`], with the answer.
-    #[doc(hidden)]
     pub fn answered_rollout(
         &self,
         options: &PlanOptions,
@@ -224,7 +222,6 @@ impl<'t> KafkaPlanner<'t> {
     }
 
     /// Like [`Self::forecast`], with the answer.
-    #[doc(hidden)]
     pub async fn answered<P: Progress>(
         &self,
         options: &PlanOptions,

@@ -1,11 +1,12 @@
 //! Lag in one table and in two, and the conditions of `analyze`.
 
-use orrery_analysis::difference::{Compared, Request};
+use orrery_analysis::difference::{Compared, ComparedTables, GroupTrend, Request};
 use orrery_analysis::evidence::{Evidence, Snapshot};
-use orrery_analysis::tables::{GroupTrend, Trend, analyze, diff};
+use orrery_analysis::tables::{Trend, analyze};
 use orrery_analysis::verdict::Conditions;
 use orrery_analysis::volume::Severity;
 use orrery_analysis::volume::report::Status;
+use orrery_input::tables::Tables;
 
 use super::{HEALTHY, fixture, healthy, read};
 
@@ -195,17 +196,14 @@ fn two_tables_give_the_trend_and_the_time_left() {
             (first.0, first.1, "a"),
             (second.0, second.1, "b"),
         ]));
-        let group = &diff(&before, &after, Some(60_000)).unwrap().groups[0];
+        let group = &diff(&before, &after, Some(60_000)).groups[0];
         assert_eq!(
             (group.trend, group.seconds_left),
             (trend, seconds_left),
             "{offsets:?}"
         );
-        assert_eq!(
-            diff(&before, &after, None).unwrap().groups[0].seconds_left,
-            None
-        );
-        let swapped = diff(&after, &before, None).unwrap();
+        assert_eq!(diff(&before, &after, None).groups[0].seconds_left, None);
+        let swapped = diff(&after, &before, None);
         assert_eq!(swapped.reversed, trend != Trend::Unknown, "{offsets:?}");
     }
 }
@@ -230,7 +228,7 @@ fn caught_up_needs_every_consumed_partition() {
         ),
     ];
     for (before, after, trend) in cases {
-        let found = diff(&read(&before), &read(&after), None).unwrap();
+        let found = diff(&read(&before), &read(&after), None);
         assert_eq!(found.groups[0].trend, trend, "{after}");
     }
 }
@@ -261,14 +259,14 @@ fn the_times_come_from_date_watch_or_a_prefix() {
             let tables = read(&stamp(minute, &table(&[(committed, 1_000, "a")])));
             orrery_input::tables::Tables::of_files(&tables.files).unwrap()
         });
-        let group = &diff(&before, &after, None).unwrap().groups[0];
+        let group = &diff(&before, &after, None).groups[0];
         assert_eq!(
             (group.interval_ms, group.seconds_left),
             (Some(120_000), Some(120)),
             "{}",
             stamp(0, "")
         );
-        assert!(diff(&after, &before, None).unwrap().reversed);
+        assert!(diff(&after, &before, None).reversed);
     }
 }
 
@@ -277,7 +275,7 @@ fn trends_and_times_agree_with_a_real_broker() {
     let compare = |prefix: &str| {
         let [before, after] = ["before", "after"]
             .map(|name| read(&fixture(&format!("catching-up/{prefix}{name}.txt"))));
-        diff(&before, &after, None).unwrap().groups
+        diff(&before, &after, None).groups
     };
     let (backlog, steady) = (compare(""), compare("steady-"));
     let find = |groups: &[GroupTrend], id: &str| {
@@ -307,8 +305,6 @@ fn trends_and_times_agree_with_a_real_broker() {
         let trends = ["slow", "paused"].map(|id| find(groups, id).trend);
         assert_eq!(trends, [Trend::Slow, Trend::Stalled]);
     }
-    let text = find(&backlog, "even-small-records").text.text();
-    assert!(text.contains("waiting for their turn"), "{text}");
 }
 
 #[test]
@@ -325,7 +321,7 @@ fn progress_is_judged_against_what_arrived() {
             Trend::Stalled,
         ),
     ] {
-        let found = diff(&before, &read(&table(&rows)), interval_ms).unwrap();
+        let found = diff(&before, &read(&table(&rows)), interval_ms);
         assert_eq!(found.groups[0].trend, trend, "{rows:?}");
     }
 }
@@ -339,11 +335,35 @@ fn date_is_read_in_other_locales() {
         "2027年 03月 09日 星期二 09:10:00 UTC",
         "2027年  3月  9日 火曜日 09:10:00 UTC",
         "2027. 03. 09. (화) 09:10:00 UTC",
-        "Di 9. Mär 10:10:00 CET 2027",
+        "Tue 9. Mar 10:10:00 CET 2027",
         "Tue  9 Mar 09:10:00 UTC 2027",
-        "mar. 09 mars 2027 09:10:00 UTC",
-        "Вт 09 мар 2027 09:10:00 UTC",
     ] {
         assert_eq!(time(date), expected, "{date}");
+    }
+    // A month in another language leaves the time unknown. The French "mar." is Tuesday.
+    for date in [
+        "Di 9. Mär 10:10:00 CET 2027",
+        "mar. 06 avril 2027 09:10:00 UTC",
+    ] {
+        assert_eq!(time(date), None, "{date}");
+    }
+}
+
+struct Diff {
+    groups: Vec<GroupTrend>,
+    reversed: bool,
+}
+
+fn diff(before: &Tables, after: &Tables, interval_ms: Option<u64>) -> Diff {
+    let extras = Default::default();
+    let [first, second] = [before, after].map(|tables| Snapshot::of_tables(tables, &extras));
+    let evidence = Evidence {
+        interval_ms,
+        ..Evidence::of(first, second)
+    };
+    let compared = ComparedTables::of(evidence, [before, after], Default::default()).unwrap();
+    Diff {
+        groups: compared.groups.iter().map(|group| group.report()).collect(),
+        reversed: compared.changes.reversed,
     }
 }

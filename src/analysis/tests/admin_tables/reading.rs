@@ -64,7 +64,8 @@ fn copying_does_not_change_the_result() {
         text.replace("min.insync.re", "min.insync.re\n"),
         each_line(|line| format!("{line}\n[2026-01-01 10:00:00,000] WARN Node 2 is down")),
     ];
-    let utf16 = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let marked = format!("\u{feff}{text}");
+    let utf16 = marked.encode_utf16().flat_map(u16::to_le_bytes).collect();
     let expected = analyze(&read(&text));
     for (index, bytes) in variants
         .map(String::into_bytes)

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use orrery_analysis::volume::diff::diff;
 use orrery_analysis::volume::report::{Report, analyze};
 use orrery_analysis::volume::{File, FileKind, Volume};
 use orrery_testing::Tally;
@@ -10,6 +9,7 @@ use orrery_testing::random::any_text;
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
+use super::diff::diff;
 use super::{SNAPSHOTS, json_of, read_incrementally};
 use crate::samples::{files_of, volume as snapshot};
 

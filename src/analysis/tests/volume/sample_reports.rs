@@ -35,8 +35,8 @@ fn groups_match_the_kaas_loaders() {
                 ("coordinator", "owner"),
                 ("tier", "tier"),
                 ("entries", "entries"),
-                ("hashAnswer", "hashAnswer"),
-                ("homeBroker", "preferredIfAllAlive"),
+                ("hashCoordinator", "hashAnswer"),
+                ("preferred", "preferredIfAllAlive"),
             ] {
                 assert_eq!(group[ours], wanted[theirs], "{name}: {id:?} {ours}");
                 compared += 1;

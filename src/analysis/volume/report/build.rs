@@ -16,7 +16,8 @@ impl Analysis {
         let view = self.view.as_deref();
         let transactions = transaction_reports(volume, view, self.slots);
         let assignment = volume.accepted();
-        let brokers = view.map(|view| broker_reports(view, &self.counts, &transactions));
+        let brokers =
+            view.map(|view| broker_reports(view, &self.extras, &self.counts, &transactions));
         let totals = totals(self.counts.totals, &transactions, &self.findings);
         let assessment = assess(
             volume,
@@ -43,6 +44,7 @@ impl Analysis {
                 totals,
             },
             assessment,
+            clock: self.clock,
             view: self.view,
             groups: self.groups,
             findings: self.findings,

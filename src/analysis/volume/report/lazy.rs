@@ -12,6 +12,7 @@ use super::sections::group_report;
 use super::{Analysis, GroupReport, Options, Report};
 use crate::answer::name_moved_groups;
 use crate::detectors::kaas::list::{FindingList, Source};
+use crate::evidence::clock::Clock;
 use crate::evidence::groups::GroupRef;
 use crate::ignore::Ignore;
 use crate::registry::Kind;
@@ -31,6 +32,7 @@ pub struct LazyReport {
     pub(crate) groups: Vec<GroupRef>,
     pub(crate) findings: FindingList,
     pub(super) has_all_groups: bool,
+    pub(super) clock: Clock,
 }
 
 impl LazyReport {
@@ -42,7 +44,6 @@ impl LazyReport {
 
     /// Like [`Self::of`], with the pods that the copy shows, and without the exempt findings.
     #[must_use]
-    #[doc(hidden)]
     pub fn of_copy(
         volume: &Volume,
         extras: &Extras,
@@ -56,7 +57,6 @@ impl LazyReport {
 
     /// Builds all groups and findings.
     #[must_use]
-    #[doc(hidden)]
     pub fn into_report(self, volume: &Volume) -> Report {
         Report {
             groups: self.groups(volume, 0..self.len()).collect(),
@@ -67,7 +67,6 @@ impl LazyReport {
 
     /// Drafts the answer. It shows names unless a `redaction` is given, even if the report is redacted.
     #[must_use]
-    #[doc(hidden)]
     pub fn draft(&self, volume: &Volume, redaction: Option<&dyn Redact>) -> Draft<'_> {
         let finding = |index| self.findings.get(self.source(volume), index);
         let mut kinds = self.findings_by_kind(SAMPLE_MAX);
@@ -87,7 +86,6 @@ impl LazyReport {
     }
 
     /// Builds all problems: the findings, worst first, and then the states of brokers.
-    #[doc(hidden)]
     pub fn problems<'a>(&'a self, volume: &'a Volume) -> impl Iterator<Item = Problem> + 'a {
         self.findings.problems(self.source(volume), |_| true)
     }
@@ -110,23 +108,19 @@ impl LazyReport {
         volume: &'a Volume,
         range: Range<usize>,
     ) -> impl Iterator<Item = GroupReport> + 'a {
-        self.groups_with_kinds(volume, range)
-            .map(|(group, _)| group)
-    }
-
-    /// Like [`Self::groups`], with the result of [`Self::group_kinds`] for each group.
-    #[doc(hidden)]
-    pub fn groups_with_kinds<'a>(
-        &'a self,
-        volume: &'a Volume,
-        range: Range<usize>,
-    ) -> impl Iterator<Item = (GroupReport, Vec<&'static Kind>)> + 'a {
         range.map_while(|index| {
             let group = self.groups.get(index)?.resolve(volume);
-            let kinds = self.group_kinds(volume, index);
-            let mut codes: Vec<_> = kinds.iter().map(|kind| kind.name).collect();
-            codes.dedup();
-            Some((group_report(self.view.as_deref(), &group, codes), kinds))
+            let mut kinds =
+                Vec::from_iter(self.group_kinds(volume, index).iter().map(|kind| kind.name));
+            kinds.sort_unstable();
+            kinds.dedup();
+            Some(group_report(
+                volume,
+                &self.clock,
+                self.view.as_deref(),
+                &group,
+                kinds,
+            ))
         })
     }
 

@@ -21,11 +21,9 @@ pub use self::lazy::LazyReport;
 pub(crate) use self::sections::file_report;
 pub use crate::detectors::kaas::scan::Analysis;
 pub use crate::evidence::{group_ids, view_of};
-pub use crate::released::verdict::Verdict;
-#[doc(hidden)]
 pub use crate::verdict::ReportAnswer;
-#[doc(inline)]
 pub use crate::verdict::Status;
+pub use crate::verdict::Verdict;
 
 /// Facts that a volume does not store. Each is inferred if it is not given.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -73,7 +71,7 @@ pub struct Report {
 localize_fields!(Report: verdict, findings);
 
 /// A broker listed in `assignment.json`, with its load.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
 pub struct BrokerReport {
     /// Broker id.
@@ -82,6 +80,8 @@ pub struct BrokerReport {
     pub slot: u32,
     /// Health. If the broker is listed more than once, the last record wins.
     pub health: Health,
+    /// Whether its pod is Ready. Null if the snapshot does not show the pods.
+    pub pod_ready: Option<bool>,
     /// The broker's `lastSeen`, verbatim.
     pub last_seen: String,
     /// Groups that it coordinates.
@@ -95,8 +95,9 @@ pub struct BrokerReport {
 }
 
 /// A consumer group with its coordinator and committed offsets.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
+#[ts(rename = "KaasGroupReport")]
 pub struct GroupReport {
     /// Group id.
     pub group_id: String,
@@ -109,30 +110,28 @@ pub struct GroupReport {
     /// Number of entries for this group in `assignment.json`.
     pub entries: u32,
     /// The coordinator that the group would have without an entry.
-    pub hash_answer: Option<String>,
+    pub hash_coordinator: Option<String>,
     /// The broker that the hash selects when all brokers are alive.
-    pub home_broker: Option<String>,
+    pub preferred: Option<String>,
     /// The group's offsets file, if any.
     pub file: Option<FileReport>,
     /// The offsets that OffsetFetch finds, sorted by the bytes of `topic/partition`.
     pub offsets: Vec<OffsetReport>,
+    /// False if its file is unreadable, or missing from a partial snapshot. `offsets` is then empty although it may have some.
+    pub offsets_known: bool,
+    /// When its file was last written, in RFC 3339. Null without a file, or if the snapshot has not kept the times.
+    pub last_commit_at: Option<String>,
     /// Codes of the findings about this group, sorted, each once.
-    pub oddities: Vec<&'static str>,
-}
-
-impl GroupReport {
-    /// Whether `offsets` is what the volume holds, and not empty for lack of a readable file.
-    #[doc(hidden)]
-    pub fn has_known_offsets(&self, volume: &Volume) -> bool {
-        self.file
-            .map_or_else(|| volume.has_all_offsets_files(), |file| file.loads)
-    }
+    #[ts(type = "FindingCode[]")]
+    pub kinds: Vec<&'static str>,
 }
 
 /// A summary of an offsets file.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
 pub struct FileReport {
+    /// Relative to `__cluster`.
+    pub path: String,
     /// Whether kaas loads the file. If not, both counts are 0.
     pub loads: bool,
     /// Number of distinct keys.
@@ -142,7 +141,8 @@ pub struct FileReport {
 }
 
 /// A committed offset.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[ts(rename = "CommittedOffset")]
 pub struct OffsetReport {
     /// Topic.
     pub topic: String,
@@ -155,7 +155,7 @@ pub struct OffsetReport {
 }
 
 /// A transaction.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
 pub struct TransactionReport {
     /// Transactional id.
@@ -175,7 +175,7 @@ pub struct TransactionReport {
 }
 
 /// Counts of a report.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
 pub struct Totals {
     /// Groups.

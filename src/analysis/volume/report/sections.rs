@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use orrery_input::copy::Extras;
 use orrery_input::volume::{GroupFile, Volume};
 use orrery_model::base::cast::u32_of;
 use orrery_model::kaas::offsets::OffsetsFile;
@@ -11,14 +12,18 @@ use orrery_model::protocol::rules::Divisor;
 use super::{BrokerReport, FileReport, GroupReport, OffsetReport, Totals, TransactionReport};
 use crate::detectors::kaas::counts::GroupCounts;
 use crate::detectors::kaas::list::FindingList;
+use crate::evidence::clock::Clock;
 use crate::evidence::groups::Group;
 use crate::evidence::slots::SlotCount;
 use crate::volume::Severity;
+use crate::wording::utc_time;
 
 pub(super) fn group_report(
+    volume: &Volume,
+    clock: &Clock,
     view: Option<&View>,
     group: &Group<'_>,
-    oddities: Vec<&'static str>,
+    kinds: Vec<&'static str>,
 ) -> GroupReport {
     let ownership = view.map(|view| view.owner(group.id));
     let owner = ownership.and_then(|ownership| ownership.broker);
@@ -30,19 +35,27 @@ pub(super) fn group_report(
             .is_some_and(|(view, owner)| view.serves(owner)),
         tier: ownership.map_or(Tier::None, |ownership| ownership.tier),
         entries: group.entries.map_or(0, |entries| entries.count),
-        hash_answer: ownership
+        hash_coordinator: ownership
             .and_then(|ownership| ownership.hash_broker)
             .map(str::to_owned),
-        home_broker: view.and_then(|view| view.home(group.id)).map(str::to_owned),
+        preferred: view.and_then(|view| view.home(group.id)).map(str::to_owned),
         file: group.file.map(file_report),
         offsets: group.file.map(offset_reports).unwrap_or_default(),
-        oddities,
+        offsets_known: group.file.map_or_else(
+            || volume.has_all_offsets_files(),
+            |file| file.content.loaded().is_some(),
+        ),
+        last_commit_at: group
+            .file
+            .and_then(|file| utc_time(clock.written_ms(file.modified_ms)?)),
+        kinds,
     }
 }
 
 pub(crate) fn file_report(file: &GroupFile) -> FileReport {
     let offsets = file.content.loaded();
     FileReport {
+        path: file.path.clone(),
         loads: offsets.is_some(),
         keys_in_file: offsets.map_or(0, OffsetsFile::keys_in_file),
         reachable_offsets: offsets.map_or(0, OffsetsFile::reachable_offsets),
@@ -100,6 +113,7 @@ pub(super) fn transaction_reports(
 
 pub(super) fn broker_reports(
     view: &View,
+    extras: &Extras,
     counts: &GroupCounts,
     transactions: &[TransactionReport],
 ) -> Vec<BrokerReport> {
@@ -124,6 +138,7 @@ pub(super) fn broker_reports(
             id: id.clone(),
             slot,
             health: row.health,
+            pod_ready: extras.is_ready(id),
             last_seen: row.last_seen.clone(),
             groups: load.groups,
             explicit: load.explicit,

@@ -26,7 +26,6 @@ use crate::keys;
     Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr, strum::EnumString, strum::VariantArray,
 )]
 #[strum(serialize_all = "kebab-case")]
-#[doc(hidden)]
 pub enum KaasCause {
     BrokerNotReady,
     EntryNamesDeadBroker,
@@ -37,7 +36,6 @@ pub enum KaasCause {
     TransactionGroupElsewhere,
 }
 
-#[doc(hidden)]
 impl KaasCause {
     pub const ALL: &[Self] = Self::VARIANTS;
 
@@ -58,14 +56,12 @@ impl KaasCause {
     }
 }
 
-#[doc(hidden)]
 pub struct KaasDrill {
     incident: &'static Incident,
     /// Ends when the learner is called.
     playback: Playback,
 }
 
-#[doc(hidden)]
 impl KaasDrill {
     pub const COUNT: u32 = 5;
 

@@ -10,7 +10,6 @@ use super::incident::{GROUP, OFFSETS_FILE};
 use super::repair::{ACTION_MS, Attempt, are_running};
 use crate::keys;
 
-#[doc(hidden)]
 pub struct DrillOutcome {
     /// Whether the group commits, no record stays skipped, and the controller stays.
     pub is_solved: bool,
@@ -24,7 +23,6 @@ pub struct DrillOutcome {
     pub scenario: Value,
 }
 
-#[doc(hidden)]
 impl DrillOutcome {
     pub(super) fn of(
         Attempt {

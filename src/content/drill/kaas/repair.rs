@@ -24,7 +24,6 @@ pub(super) const ACTION_MS: Millis = 60_000;
     Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr, strum::EnumString, strum::VariantArray,
 )]
 #[strum(serialize_all = "kebab-case")]
-#[doc(hidden)]
 pub enum DrillAction {
     DeletePod,
     NewAssignment,
@@ -35,7 +34,6 @@ pub enum DrillAction {
     StopConsumers,
 }
 
-#[doc(hidden)]
 impl DrillAction {
     pub const ALL: &[Self] = Self::VARIANTS;
 

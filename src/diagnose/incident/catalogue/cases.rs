@@ -1,6 +1,6 @@
 //! Cases of a cause that have an effect and remedies of their own.
 //!
-//! They would be variants of [`Detail`], which is released and cannot grow. The simulation replays none of them.
+//! Unlike the variants of [`Detail`], the simulation replays none of them.
 
 use orrery_analysis::answer::{ResetTo, Urgency};
 use orrery_analysis::registry::Stage;

@@ -172,7 +172,6 @@ limit-further-causes = This is the most important of { $count } diagnoses in { $
 limit-unknown-files = Nothing was recognized in { $names }.
 limit-more-consumers = The full report lists further consumers.
 limit-more = The full report has { $count } more notes of this kind.
-list-cut = These are the first { $shown } of { $count }.
 section-unexplained = Symptoms without a known cause
 section-unknown = Lines that no rule knows, commonest first
 section-passing = Lines that are normal only if they stop and the consumer goes on

@@ -169,7 +169,6 @@ limit-further-causes = { $groups } 个消费者组共有 { $count } 项诊断，
 limit-unknown-files = 以下文件中没有识别出任何内容：{ $names }。
 limit-more-consumers = 完整报告还列出了其他消费者。
 limit-more = 完整报告中还有 { $count } 条此类说明。
-list-cut = 以上是 { $count } 项中的前 { $shown } 项。
 section-unexplained = 原因未明的症状
 section-unknown = 没有规则认识的行（按出现次数排序）
 section-passing = 只有不再出现且消费者继续工作时才属于正常的行

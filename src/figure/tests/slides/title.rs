@@ -234,13 +234,13 @@ enum Claim {
 
 /// The lesson, the number of its slide, and what that slide claims.
 const CLAIMS: [(&str, usize, Claim); 7] = [
-    ("08-leader-dies-before-it-assigns", 3, Claim::LagGrows),
-    ("09-static-member-restarts", 3, Claim::LagGrows),
-    ("15-shared-member-id", 1, Claim::MemberIdsInEachRun),
-    ("15-shared-member-id", 5, Claim::MemberIdsInEachRun),
-    ("22-killed-consumer", 3, Claim::LagGrows),
-    ("26-heartbeats", 3, Claim::LagGrows),
-    ("29-added-partitions", 1, Claim::OnlyOnePartition),
+    ("leader-dies-before-it-assigns", 3, Claim::LagGrows),
+    ("static-member-restarts", 3, Claim::LagGrows),
+    ("shared-member-id", 1, Claim::MemberIdsInEachRun),
+    ("shared-member-id", 5, Claim::MemberIdsInEachRun),
+    ("killed-consumer", 3, Claim::LagGrows),
+    ("heartbeats", 3, Claim::LagGrows),
+    ("added-partitions", 1, Claim::OnlyOnePartition),
 ];
 
 #[test]

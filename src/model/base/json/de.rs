@@ -114,7 +114,6 @@ pub struct Envelope<'a> {
 /// A value that is being read, with its path and the issues found so far.
 #[derive(Clone, Copy)]
 pub struct Node<'a> {
-    #[doc(hidden)]
     pub json: &'a Json,
     parent: Option<(&'a Node<'a>, Segment<'a>)>,
     role: Role<'a>,
@@ -154,7 +153,6 @@ impl<'a> Node<'a> {
     }
 
     /// Deserializes the struct or enum variant inside an envelope.
-    #[doc(hidden)]
     pub fn parse_in<T: DeserializeOwned>(self, envelope: &'a Envelope<'a>) -> Option<T> {
         self.with_role(Role::Enveloped(envelope)).parse()
     }
@@ -165,14 +163,12 @@ impl<'a> Node<'a> {
     }
 
     /// The members of an object; none for any other value.
-    #[doc(hidden)]
     pub fn members(&'a self) -> impl Iterator<Item = (&'a Member, Self)> {
         let members = self.json.as_object().unwrap_or_default().iter();
         members.map(|member| (member, self.child(Segment::Key(&member.key), &member.value)))
     }
 
     /// The elements of an array; none for any other value.
-    #[doc(hidden)]
     pub fn elements(&'a self) -> impl Iterator<Item = Self> {
         let elements = self.json.as_array().unwrap_or_default().iter().enumerate();
         elements.map(|(index, json)| self.child(Segment::Index(index), json))
@@ -199,7 +195,6 @@ impl<'a> Node<'a> {
     }
 
     /// Returns the integer, or reports that the value is none in this range.
-    #[doc(hidden)]
     pub fn integer(self, range: RangeInclusive<i128>) -> Option<i128> {
         let number = (self.dialect.integer)(self.value()?, range.clone());
         if number.is_none() {
@@ -208,7 +203,6 @@ impl<'a> Node<'a> {
         number
     }
 
-    #[doc(hidden)]
     pub fn mismatch(self, mismatch: Mismatch<'_>) {
         let is_unknown_field = matches!(mismatch, Mismatch::UnknownField(..));
         let before = self.issue_count();
@@ -218,12 +212,10 @@ impl<'a> Node<'a> {
         }
     }
 
-    #[doc(hidden)]
     pub fn report(self, message: Message) {
         self.report_at(self.json.at, message);
     }
 
-    #[doc(hidden)]
     pub fn report_at(self, at: Pos, message: Message) {
         let path = self.path();
         self.issues.borrow_mut().push(Issue {
@@ -235,7 +227,6 @@ impl<'a> Node<'a> {
     }
 
     /// Runs a check and returns its issues instead of reporting them.
-    #[doc(hidden)]
     pub fn attempt(self, check: fn(Node<'_>)) -> Vec<Issue> {
         let before = self.issue_count();
         check(self);
@@ -243,13 +234,11 @@ impl<'a> Node<'a> {
     }
 
     /// Reports the issues of an [`attempt`](Self::attempt).
-    #[doc(hidden)]
     pub fn report_all(self, issues: Vec<Issue>) {
         self.issues.borrow_mut().extend(issues);
     }
 
     /// Sorts the issues so far: those of this object first, then by field in file order.
-    #[doc(hidden)]
     pub fn sort_issues(self) {
         let members = self.json.as_object().unwrap_or_default();
         let field = |issue: &Issue| members.partition_point(|member| member.at <= issue.at);
@@ -257,7 +246,6 @@ impl<'a> Node<'a> {
     }
 
     /// Whether an issue was reported for this very value.
-    #[doc(hidden)]
     pub fn has_issue(self) -> bool {
         self.issues
             .borrow()
@@ -265,7 +253,6 @@ impl<'a> Node<'a> {
             .any(|issue| issue.path == self.path())
     }
 
-    #[doc(hidden)]
     pub fn path(self) -> Path {
         match self.parent {
             None => Path::root(),
@@ -274,7 +261,6 @@ impl<'a> Node<'a> {
         }
     }
 
-    #[doc(hidden)]
     pub fn issue_count(self) -> usize {
         self.issues.borrow().len()
     }

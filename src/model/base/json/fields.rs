@@ -173,7 +173,6 @@ pub(crate) fn not_an_object(json: &Json, path: &Path) -> JsonError {
 }
 
 /// A string, or an error that says what is there instead.
-#[doc(hidden)]
 pub fn string(json: &Json, path: &Path) -> Result<String, JsonError> {
     json.as_str().map(str::to_owned).ok_or_else(|| {
         json.error(
@@ -208,7 +207,6 @@ pub(crate) fn integer<T: Integer>(json: &Json, path: &Path) -> Result<T, JsonErr
 }
 
 /// A list, every element read by `read`.
-#[doc(hidden)]
 pub fn list<'a, T>(
     json: &'a Json,
     path: &Path,

@@ -19,7 +19,6 @@
 //! start of the value or at the first invalid character. serde_json's columns differ: it counts bytes
 //! and reports the last one read.
 
-#[doc(hidden)]
 pub mod de;
 mod fields;
 mod parser;
@@ -29,7 +28,6 @@ mod writer;
 
 pub use de::{Entries, Node};
 pub(crate) use fields::{Fields, integer, not_an_object, variant};
-#[doc(hidden)]
 pub use fields::{list, string};
 pub(crate) use parser::rows::{RowReader, RowSink, Scalar};
 pub use parser::{parse, parse_skipping};
@@ -37,5 +35,4 @@ pub use path::{Path, Step};
 pub use value::{Json, JsonError, Kind, Member, Pos};
 pub(crate) use writer::digits;
 pub use writer::quoted;
-#[doc(hidden)]
 pub use writer::{safe, safe_or_null, shortened};

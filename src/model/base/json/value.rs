@@ -121,7 +121,6 @@ impl Json {
             .map(|member| &member.value)
     }
 
-    #[doc(hidden)]
     pub fn get_mut(&mut self, name: &str) -> Option<&mut Self> {
         let Kind::Object(members) = &mut self.kind else {
             return None;
@@ -259,7 +258,6 @@ impl PartialEq for Member {
 
 impl JsonError {
     /// An error about a whole document, without a position.
-    #[doc(hidden)]
     pub fn of_document(message: Message) -> Self {
         Self {
             message,
@@ -270,7 +268,6 @@ impl JsonError {
     }
 
     /// Whether the document exceeds a limit of this reader, although it may be valid.
-    #[doc(hidden)]
     pub fn is_over_limit(&self) -> bool {
         [keys::JSON_TOO_MANY_VALUES, keys::JSON_TOO_MANY_ENTRIES].contains(&self.message.key)
     }

@@ -13,7 +13,6 @@ pub fn quoted(text: &str) -> String {
 }
 
 /// Serialises a number while JavaScript holds it exactly, else a decimal string.
-#[doc(hidden)]
 pub fn safe<S: Serializer>(number: &i64, serializer: S) -> Result<S::Ok, S::Error> {
     match number {
         number if number.unsigned_abs() < 1 << 53 => serializer.serialize_i64(*number),
@@ -22,7 +21,6 @@ pub fn safe<S: Serializer>(number: &i64, serializer: S) -> Result<S::Ok, S::Erro
 }
 
 /// [`safe`], or null.
-#[doc(hidden)]
 pub fn safe_or_null<S: Serializer>(number: &Option<i64>, serializer: S) -> Result<S::Ok, S::Error> {
     match number {
         None => serializer.serialize_none(),
@@ -43,7 +41,6 @@ pub(crate) fn digits<S: Serializer>(
 
 /// At most 60 characters of a text, cut with an ellipsis.
 #[must_use]
-#[doc(hidden)]
 pub fn shortened(text: &str) -> String {
     let mut short: String = text.chars().take(EXCERPT_MAX).collect();
     if short.len() < text.len() {

@@ -27,7 +27,6 @@ type Parts = fn(Catalogue) -> Option<&'static Translations>;
 impl Key {
     /// Creates the key of a message that `translations` has. The generated constants use it.
     #[must_use]
-    #[doc(hidden)]
     pub const fn within(translations: Parts, catalogue: Catalogue, id: &'static str) -> Self {
         Self {
             id,

@@ -7,7 +7,6 @@
 mod catalogue;
 mod key;
 mod localize;
-#[doc(hidden)]
 mod part;
 mod translations;
 
@@ -15,13 +14,16 @@ use borsh::{BorshDeserialize, BorshSerialize};
 pub use catalogue::{Catalogue, Locale};
 pub use key::Key;
 pub use localize::Localize;
-#[doc(hidden)]
 pub use part::{Part, with_whole_texts};
 use serde::{Serialize, Serializer, ser::SerializeMap};
 pub use translations::{Segment, Translations};
 
 /// A message that is not formatted yet.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, BorshSerialize, BorshDeserialize)]
+#[derive(
+    Clone, Debug, PartialEq, Eq, PartialOrd, Ord, BorshSerialize, BorshDeserialize, ts_rs::TS,
+)]
+// Results have its text.
+#[ts(type = "string", rename = "string")]
 pub struct Message {
     /// The key. Its id is also the stable code of a finding or an error.
     pub key: Key,
@@ -90,14 +92,12 @@ impl Message {
 
     /// Adds a list of names as an argument. With an empty list there is nothing to say.
     #[must_use]
-    #[doc(hidden)]
     pub fn naming(self, name: &'static str, list: String) -> Option<Self> {
         (!list.is_empty()).then(|| self.with(name, list))
     }
 
     /// One part of the message with the same arguments, if it has that part.
     #[must_use]
-    #[doc(hidden)]
     pub fn part(&self, part: Part) -> Option<Self> {
         Some(Self {
             key: self.key.part(part)?,
@@ -107,7 +107,6 @@ impl Message {
 
     /// The locale of [`Self::text`].
     #[must_use]
-    #[doc(hidden)]
     pub const fn locale(&self) -> Locale {
         self.locale
     }
@@ -125,13 +124,11 @@ impl Message {
     }
 
     /// Serializes [`Self::text`] instead of the arguments.
-    #[doc(hidden)]
     pub fn as_text<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_str(&self.text())
     }
 
     /// Like [`Self::as_text`], for an optional message.
-    #[doc(hidden)]
     pub fn as_optional_text<S: Serializer>(
         message: &Option<Self>,
         serializer: S,
@@ -140,7 +137,6 @@ impl Message {
     }
 
     /// Like [`Self::as_text`], for a list.
-    #[doc(hidden)]
     pub fn as_texts<S: Serializer>(messages: &[Self], serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_seq(messages.iter().map(Self::text))
     }

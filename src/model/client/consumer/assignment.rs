@@ -43,7 +43,6 @@ impl Consumer {
     }
 
     /// Returns whether the application gets to process records: it is neither paused nor in its listener.
-    #[doc(hidden)]
     pub const fn is_processing(&self) -> bool {
         self.pause.is_none() && self.listener.is_none()
     }

@@ -49,7 +49,6 @@ impl Consumer {
 
     /// Returns the owned partitions, except those that the listener is still taking over. A closing
     /// consumer has none.
-    #[doc(hidden)]
     pub fn consumed(&self) -> impl Iterator<Item = &Partition> {
         let added = self.listener.as_ref().map_or(&[][..], |call| &call.added);
         let owned = self.held.partitions();

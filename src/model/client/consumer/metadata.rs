@@ -77,7 +77,6 @@ impl Consumer {
     }
 
     /// Returns all partitions of the subscribed topics, or none if the consumer has terminated.
-    #[doc(hidden)]
     pub fn subscribed_partitions(&self) -> Vec<Partition> {
         let topics = self
             .subscription()
@@ -106,7 +105,6 @@ impl Consumer {
     }
 
     /// Returns whether this is a classic group's leader that has yet to learn of added partitions.
-    #[doc(hidden)]
     pub fn lacks_partitions(&self, topics: &Topics) -> bool {
         let mut assigned = self
             .assigned_partition_counts

@@ -318,7 +318,6 @@ impl Consumer {
     }
 
     /// Returns by how much each time between two polls may differ from [`Settings::poll_ms`].
-    #[doc(hidden)]
     #[must_use]
     pub const fn poll_variation_percent(&self) -> u32 {
         self.batches.percent

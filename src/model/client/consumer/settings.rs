@@ -113,7 +113,6 @@ impl Settings {
 
     /// Returns the settings for one consumer of a batch, with a unique instance id and
     /// transactional id.
-    #[doc(hidden)]
     pub fn numbered(&self, number: u64) -> Self {
         let own = |name: &Arc<str>| Arc::from(numbered(name, number));
         Self {

@@ -48,10 +48,10 @@ impl Broker {
             }
             Request::OffsetFetch(body) => self.handle_offset_fetch(context, body),
             Request::DescribeGroups(groups) => {
-                self.handle_describe_groups(groups, &context.env.design.rules)
+                self.handle_describe_groups(groups, &context.env.design)
             }
             Request::ListGroups(body) => {
-                self.handle_list_groups(body, context.env.design.rules.read_filter)
+                self.handle_list_groups(body, context.env.design.read_filter)
             }
             Request::DeleteGroups(groups) => self.handle_delete_groups(context, groups),
             Request::InitProducerId(body) => self.handle_init_producer_id(context, body),

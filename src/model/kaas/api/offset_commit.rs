@@ -50,7 +50,7 @@ impl Broker {
         if !self.accepts(group) {
             return (ErrorCode::NotCoordinator, rules::COORDINATES);
         }
-        let rule = match context.env.design.proposals.commit_check {
+        let rule = match context.env.design.commit_check {
             CommitCheck::None => rules::COMMIT_UNCHECKED,
             CommitCheck::Member if self.may_commit(group, who) => rules::MEMBER,
             CommitCheck::Member => return (ErrorCode::UnknownMemberId, rules::MEMBER),

@@ -27,7 +27,7 @@ impl Broker {
             let is_own = self.accepts(&requested.group_id);
             if is_own {
                 (self.offsets).prepare(context, &requested.group_id, CacheUse::Fetch);
-                rule = match context.env.design.proposals.offsets_load {
+                rule = match context.env.design.offsets_load {
                     OffsetsLoad::OnJoin => rules::COLD_CACHE,
                     _ => rules::LOAD_OFFSETS,
                 };

@@ -48,7 +48,6 @@ impl JsonIndex {
 
 /// A resumable [`Assignment::parse`].
 #[derive(Default)]
-#[doc(hidden)]
 pub struct Decoder {
     reader: RowReader,
     rows: Rows,

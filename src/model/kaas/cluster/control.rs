@@ -55,7 +55,6 @@ impl Cluster {
     ///
     /// A draining controller keeps the lease. If the controller is down, the lease moves to the
     /// lowest broker that is not draining, which then recomputes.
-    #[doc(hidden)]
     pub fn refresh_command(&self) -> Option<Command> {
         if self.lease.holder.as_ref().is_some_and(|id| self.is_up(id)) && self.controller.is_some()
         {
@@ -158,7 +157,7 @@ impl Cluster {
 
     /// Lets the controller keep a connected broker's report, in case the broker disconnects now.
     pub(super) fn remember_report(&mut self, id: &Arc<str>) {
-        let is_kept = self.design.proposals.failover_pin == FailoverPin::Fallback;
+        let is_kept = self.design.failover_pin == FailoverPin::Fallback;
         let broker = self
             .brokers
             .get(id)
@@ -195,7 +194,7 @@ impl Cluster {
         let (alive, inputs) = self.inputs(&holder, memory);
         let version = inputs.version;
         let last_reports = memory.last_reports.clone();
-        let computed = controller::recompute_under(inputs, self.design);
+        let computed = controller::recompute(inputs, &self.design);
         let what = EventKind::Recomputed { version };
         self.emit(Some(&holder), None, what, because, RuleId::Report);
         let caused = Cause::Recompute { version };
@@ -248,7 +247,7 @@ impl Cluster {
                 &known.draining(),
                 previous,
                 &now,
-                &self.design.rules,
+                &self.design,
             ),
             reported,
             partitions,

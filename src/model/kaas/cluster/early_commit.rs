@@ -38,7 +38,6 @@ pub enum Caches {
 
 impl Cluster {
     /// The groups that lose an offset if a commit is their first request to the broker that is about to take them over.
-    #[doc(hidden)]
     #[must_use]
     pub fn offsets_at_risk(
         &self,
@@ -57,7 +56,6 @@ impl Cluster {
     }
 
     /// Whether a broker has cached the offsets of a group that it does not coordinate.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_stale_offsets(&self) -> bool {
         let mut brokers = self.brokers.values();

@@ -27,13 +27,11 @@ impl Cluster {
     }
 
     /// Returns the committed offsets that writes of offsets files have lost.
-    #[doc(hidden)]
     pub const fn lost_offsets(&self) -> &LostOffsets {
         &self.files.lost_offsets
     }
 
     /// Returns the wall-clock time of a virtual time.
-    #[doc(hidden)]
     #[must_use]
     pub fn wall_time(&self, at: Millis) -> Option<WallTime> {
         WallTime::parse(&self.started_at.after(at))

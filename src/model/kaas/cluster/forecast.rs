@@ -56,7 +56,7 @@ impl Cluster {
 
     fn drops(&self, broker: &Broker, previous: Option<&View>, next: &View) -> u32 {
         let resident = broker.resident.keys();
-        let taken = takeover::sweep(&broker.id, resident, previous, next, &self.design.rules);
+        let taken = takeover::sweep(&broker.id, resident, previous, next, &self.design);
         u32_of(taken.lost.len())
     }
 

@@ -112,7 +112,6 @@ impl Cluster {
     }
 
     /// Returns the lowest version above those of the file and of the loaded assignment.
-    #[doc(hidden)]
     pub fn next_version(&self) -> i64 {
         let views = self.file_view().into_iter().chain(self.in_force());
         let newest = views.map(|view| view.assignment().assignment_version).max();
@@ -120,7 +119,6 @@ impl Cluster {
     }
 
     /// Raises the version and the controller epoch as far as brokers need to accept the file.
-    #[doc(hidden)]
     pub fn raised(&self, file: Assignment) -> Assignment {
         Assignment {
             assignment_version: file.assignment_version.max(self.next_version()),
@@ -130,7 +128,6 @@ impl Cluster {
     }
 
     /// Returns why no running broker would load the file, or `None` if one would or none runs.
-    #[doc(hidden)]
     pub fn rejection_of(&self, file: &Assignment) -> Option<RejectionReason> {
         let running = self.brokers.values().filter(|broker| broker.reads());
         let reasons = running.map(|broker| broker.accepts_file(file, self.lease.epoch).err());

@@ -118,11 +118,11 @@ impl Cluster {
             broker.resident.keys(),
             previous.as_deref(),
             &next,
-            &self.design.rules,
+            &self.design,
         );
         let because = Cause::Applied { version };
         // The older sweep does not log lost groups.
-        let logs = self.design.rules.sweep == Sweep::Resident;
+        let logs = self.design.sweep == Sweep::Resident;
         for (group, to) in taken.lost {
             let what = if logs {
                 EventKind::GroupLost {

@@ -129,7 +129,6 @@ impl Cluster {
 
     /// Returns whether another broker could take over the group's committed offsets: its id is a
     /// valid file name, and the file is readable and not behind the coordinator's cache.
-    #[doc(hidden)]
     pub fn has_durable_offsets(&self, group: &str) -> bool {
         let offsets = self.group_offsets(group, self.coordinator(group));
         let Ok(file) = offsets.file.transpose() else {

@@ -28,17 +28,6 @@ mod views;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 
-#[doc(hidden)]
-pub use early_commit::{Caches, Committer};
-pub use forecast::PendingLoad;
-pub use members::{GroupOffsets, MemberView, Vote};
-pub use queries::CoordinatorLookup;
-pub use requests::GroupState;
-pub use start::DEFAULT_BROKERS;
-#[doc(hidden)]
-pub use topics::topics_of;
-pub use views::{BrokerView, GroupMembership, GroupView};
-
 use borsh::{BorshDeserialize, BorshSerialize};
 
 use crate::base::error::ModelError;
@@ -49,12 +38,21 @@ use crate::kaas::context::BrokerTimer;
 use crate::kaas::controller::Decision;
 use crate::kaas::coordinator::{Broker, ReportFilter};
 use crate::kaas::files::Files;
-pub use crate::kaas::files::{ASSIGNMENT, offsets_group, offsets_path};
 use crate::protocol::Elections;
-use crate::protocol::design::Design;
 use crate::protocol::event::EventKind;
 use crate::protocol::handler::Outbox;
 use crate::protocol::rules::Rules;
+
+pub use early_commit::{Caches, Committer};
+pub use forecast::PendingLoad;
+pub use members::{GroupOffsets, MemberView, Vote};
+pub use queries::CoordinatorLookup;
+pub use requests::GroupState;
+pub use start::DEFAULT_BROKERS;
+pub use topics::topics_of;
+pub use views::{BrokerView, GroupMembership, GroupView};
+
+pub use crate::kaas::files::{ASSIGNMENT, offsets_group, offsets_path};
 
 /// A simulated kaas cluster.
 ///
@@ -63,16 +61,15 @@ use crate::protocol::rules::Rules;
 /// unchanged state.
 ///
 /// ```
-/// # mod orrery { pub use {orrery_model::base::error, orrery_model::kaas::cluster, orrery_model::kaas::command}; }
-/// use orrery::cluster::Cluster;
-/// use orrery::command::{Command, Setup};
+/// use orrery_model::kaas::cluster::Cluster;
+/// use orrery_model::kaas::command::{Command, Setup};
 ///
 /// let mut cluster = Cluster::new(&Setup::default())?;
 /// assert_eq!(cluster.owner("search", None).broker.as_deref(), Some("kaas-1"));
 /// cluster.apply(&Command::Kill { broker: "kaas-1".into() })?;
 /// cluster.apply(&Command::Recompute { apply: None })?;
 /// assert_eq!(cluster.owner("search", None).broker.as_deref(), Some("kaas-2"));
-/// # Ok::<(), orrery::error::ModelError>(())
+/// # Ok::<(), orrery_model::base::error::ModelError>(())
 /// ```
 #[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
 pub struct Cluster {
@@ -91,7 +88,7 @@ pub struct Cluster {
     config: Config,
     /// The settings of brokers that were restarted with overrides.
     config_overrides: BTreeMap<Arc<str>, Config>,
-    design: Design,
+    design: Rules,
     brokers: BTreeMap<Arc<str>, Broker>,
     /// Deregistered brokers. They can be restarted, but then have no address.
     removed: BTreeSet<Arc<str>>,
@@ -223,19 +220,17 @@ impl Cluster {
     /// Returns the selected rule variants.
     #[must_use]
     pub const fn rules(&self) -> &Rules {
-        &self.design.rules
+        &self.design
     }
 
     /// Returns the selected variants of all rules, including the proposed ones.
-    #[doc(hidden)]
     #[must_use]
-    pub const fn design(&self) -> Design {
+    pub const fn design(&self) -> Rules {
         self.design
     }
 
     /// Switches rule variants. Loaded assignments keep the previous rules until the next version.
-    #[doc(hidden)]
-    pub const fn set_design(&mut self, design: Design) {
+    pub const fn set_design(&mut self, design: Rules) {
         self.design = design;
     }
 }

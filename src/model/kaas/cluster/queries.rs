@@ -91,7 +91,7 @@ impl Cluster {
     #[must_use]
     pub fn list(&self, broker: &str) -> Vec<Arc<str>> {
         let broker = self.brokers.get(broker).filter(|b| b.up);
-        broker.map_or_else(Vec::new, |b| b.list(self.design.rules.read_filter))
+        broker.map_or_else(Vec::new, |b| b.list(self.design.read_filter))
     }
 
     /// Returns the groups listed by any running broker, sorted, as `kafka-consumer-groups --list`

@@ -14,7 +14,6 @@ use crate::kaas::command::{Setup, Start};
 use crate::kaas::coordinator::{Broker, OwnershipSource};
 use crate::kaas::files::{ASSIGNMENT, Files};
 use crate::kaas::ownership::View;
-use crate::protocol::design::{Design, Proposals};
 use crate::protocol::event::Cause;
 use crate::protocol::handler::Outbox;
 use crate::protocol::rules::Bootstrap;
@@ -26,14 +25,7 @@ impl Cluster {
     /// Fails on an invalid `startedAt`, too many brokers, a duplicate broker id or an unknown
     /// controller.
     pub fn new(setup: &Setup) -> Result<Self, ModelError> {
-        Self::with_proposals(setup, Proposals::default())
-    }
-
-    /// Like [`Self::new`], with the proposed rules too.
-    #[doc(hidden)]
-    pub fn with_proposals(setup: &Setup, proposals: Proposals) -> Result<Self, ModelError> {
-        let rules = setup.rules;
-        let design = Design { rules, proposals };
+        let design = setup.rules;
         let mut cluster = Self {
             now: 0,
             started_at: WallTime::default(),
@@ -76,7 +68,7 @@ impl Cluster {
     }
 
     fn start_bootstrap(&mut self) {
-        let source = match self.design.rules.bootstrap {
+        let source = match self.design.bootstrap {
             Bootstrap::AlwaysTrueUntilSwap => OwnershipSource::AlwaysTrue,
             Bootstrap::None => OwnershipSource::Cluster { swapped: false },
         };

@@ -79,7 +79,6 @@ impl Cluster {
 
 /// Derives partition counts from an assignment's partition list. An empty list yields topic `t`
 /// with 4 partitions.
-#[doc(hidden)]
 pub fn topics_of<'a>(rows: impl Iterator<Item = (&'a str, u64)>) -> BTreeMap<&'a str, u64> {
     let mut topics = BTreeMap::new();
     for (topic, partition) in rows {

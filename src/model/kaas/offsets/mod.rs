@@ -165,7 +165,6 @@ pub(crate) fn key_of(topic: &str, partition: i32) -> String {
 }
 
 /// Whether Kafka could have this partition. Topic names are non-empty and contain no slash.
-#[doc(hidden)]
 pub fn is_valid_partition(topic: &str, partition: i32) -> bool {
     partition >= 0 && !topic.is_empty() && !topic.contains('/')
 }

@@ -5,7 +5,6 @@ use std::num::NonZeroU32;
 use crate::base::hash::java_hash_code;
 
 /// The internal topic that stores group metadata and committed offsets.
-#[doc(hidden)]
 pub const OFFSETS_TOPIC: &str = "__consumer_offsets";
 
 /// The default of `offsets.topic.num.partitions`.

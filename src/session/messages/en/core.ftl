@@ -143,3 +143,4 @@ review-column-design = Your design
 review-differences = Differences, the most important first
 # shared
 review-no-condition = A design can fail only on "worse", and not on { $value }.
+explore-violated = Violated: { $invariant }

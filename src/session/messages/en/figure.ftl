@@ -239,7 +239,6 @@ ranking-assumption = The figures assume { $ms } ms to take over a partition.
 ranking-turn = { $above } is usually better than { $below } if a consumer needs about { $ms } ms or more to take over a partition.
 ranking-no-turn = From 0 to { $ms } ms to take over a partition, the lowest median stays with one choice.
 ranking-method = Each range covers { $runs } runs, in which the actions fall at different times between two heartbeats.
-ranking-detail = { $name }, partition-seconds unconsumed: { $range }.
 ranking-range = { $low } to { $high }
 ranking-unrecovered = does not recover
 ranking-no-kip848 = kaas has no KIP-848 run, because it does not serve ConsumerGroupHeartbeat; Apache Kafka has one.

@@ -111,3 +111,4 @@ review-column-design = 你的设计
 review-differences = 差别（按重要性排序）
 # shared
 review-no-condition = 设计只能以 "worse" 为失败条件，不能是 { $value }。
+explore-violated = 被违反：{ $invariant }

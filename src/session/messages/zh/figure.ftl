@@ -218,7 +218,6 @@ ranking-assumption = 这些数字假设接管一个分区需要 { $ms } 毫秒�
 ranking-turn = 如果消费者接管一个分区约需 { $ms } 毫秒或更久，{ $above } 通常优于 { $below }。
 ranking-no-turn = 接管一个分区的时间在 0 至 { $ms } 毫秒之间时，中位数最低的选择不变。
 ranking-method = 每个范围来自 { $runs } 次运行，各次的操作落在两次心跳之间的不同时刻。
-ranking-detail = { $name } 未被消费的分区·秒：{ $range }。
 ranking-range = { $low } 至 { $high }
 ranking-unrecovered = 未恢复
 ranking-no-kip848 = kaas 不处理 ConsumerGroupHeartbeat，因此没有 KIP-848 的运行；Apache Kafka 有。

@@ -52,7 +52,6 @@ impl Activity {
 }
 
 /// What the running coordinator knows about a group's consumers.
-#[doc(hidden)]
 pub struct CoordinatorView<'s> {
     broker: Option<Arc<str>>,
     group: Option<Box<dyn ResidentGroup + 's>>,

@@ -23,7 +23,6 @@ mod what_if;
 pub use orrery_analysis::offset_rows::OffsetRow;
 
 pub use activity::Activity;
-#[doc(hidden)]
 pub use activity::CoordinatorView;
 pub use assignment_text::{PinLocation, insert_pin, pin_locations, replace_pinned_broker};
 pub use consumers::{ConsumerDetail, Departure, consumers, has_fault, ranges};

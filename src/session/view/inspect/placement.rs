@@ -98,7 +98,7 @@ fn hash_steps(view: &View, group: &str) -> Vec<Message> {
         .iter()
         .filter_map(|index| brokers.id(*index))
         .collect();
-    let fallback = match view.design().proposals.fallback {
+    let fallback = match view.design().fallback {
         Fallback::BySlot => Message::new(keys::INSPECT_FALLBACK).with("slot", slot),
         Fallback::ById => {
             Message::new(keys::INSPECT_FALLBACK_BY_ID).with("hash", route.hash.to_string())

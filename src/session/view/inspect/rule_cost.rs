@@ -79,7 +79,7 @@ fn replay(
     let mut scenario = playback.scenario().clone();
     let mut design = scenario.design();
     design.set(rule, variant).ok_or(CostError::ReplayFailed)?;
-    (scenario.head.setup.rules, scenario.proposals) = (design.rules, design.proposals);
+    scenario.head.setup.rules = design;
     let mut replay = Playback::start(scenario).map_err(|_| CostError::ReplayFailed)?;
     if !matches!(replay.advance(now, REPLAY_MAX.into()), Ok(true)) {
         return Err(CostError::TooLarge);

@@ -1,6 +1,6 @@
 //! Applies actions to a document whose session is complete, being computed or stopped.
 
-use orrery::session::{Job, Session, SessionError};
+use orrery_session::{Job, Session, SessionError};
 
 use super::pending::{Pending, Purpose};
 use super::{DocumentAction, State, Title, describe};

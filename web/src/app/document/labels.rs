@@ -1,6 +1,6 @@
 //! Short names of actions and undo steps.
 
-use orrery::session::Change;
+use orrery_session::Change;
 
 use super::Document;
 use crate::app::messages::{keys, say, t, tell};

@@ -11,13 +11,14 @@ use std::ops::Deref;
 use std::rc::Rc;
 use std::sync::atomic::{AtomicU32, Ordering};
 
-use orrery::base::time::Millis;
-use orrery::scenario::{self, Flavor, Scenario, ScenarioError, Stride, walkthrough};
-use orrery::session::review::Script;
-use orrery::session::{
+use orrery_analysis::volume::{File, is_secret};
+use orrery_model::base::time::Millis;
+use orrery_scenario as scenario;
+use orrery_scenario::{Flavor, Scenario, ScenarioError, Stride, walkthrough};
+use orrery_session::review::Script;
+use orrery_session::{
     Edit, Files, Job, Position, Record, Session, SessionError, Systems, TimedDesign,
 };
-use orrery::volume::{File, is_secret};
 use serde::{Deserialize, Serialize};
 
 use self::pending::{Pending, Purpose};
@@ -348,7 +349,7 @@ impl Document {
 
     /// Like [`Self::snapshots`], for a link or an HTML file.
     pub fn shared_snapshots(&self) -> Vec<Vec<File>> {
-        orrery::input::copy::shared(&self.snapshots())
+        orrery_input::copy::shared(&self.snapshots())
     }
 
     /// Whether the document came from a volume or from Kafka's tables.

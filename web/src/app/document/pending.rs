@@ -3,8 +3,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use orrery::base::time::Millis;
-use orrery::session::{Files, Job, Progress, Record, Session, SessionError};
+use orrery_model::base::time::Millis;
+use orrery_session::{Files, Job, Progress, Record, Session, SessionError};
 
 use crate::app::tables::OpenedTables;
 use crate::app::volume::OpenedVolume;

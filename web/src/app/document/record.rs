@@ -1,11 +1,12 @@
 //! The JSON record of a document in links and in browser storage. See docs/ARCHITECTURE.md.
 
-use orrery::base::json::Json;
-use orrery::base::time::Millis;
-use orrery::command::Command;
-use orrery::scenario::Step;
-use orrery::session::{self, Files, Session};
-use orrery::volume::File;
+use orrery_analysis::volume::File;
+use orrery_model::base::json::Json;
+use orrery_model::base::time::Millis;
+use orrery_model::kaas::command::Command;
+use orrery_scenario::Step;
+use orrery_session as session;
+use orrery_session::{Files, Session};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use serde_json::value::RawValue;
@@ -27,7 +28,7 @@ struct Record {
 
 /// The record of release f4fd655.
 #[derive(Deserialize)]
-struct ReleasedRecord {
+struct StoredRecord {
     scenario: Box<RawValue>,
     /// Without this, the scenario is played to its end.
     undo: Option<Vec<UndoUnit>>,
@@ -89,7 +90,7 @@ impl Document {
             return Self::open(title, pending::start(files, session), secrets);
         }
         let damaged = || t(keys::DOCUMENT_DAMAGED);
-        let record: ReleasedRecord = serde_json::from_str(json).map_err(|_| damaged())?;
+        let record: StoredRecord = serde_json::from_str(json).map_err(|_| damaged())?;
         let scenario = parse(record.scenario.get())?;
         let Some(units) = record.undo else {
             return Self::of_scenario(&scenario);

@@ -1,4 +1,4 @@
-use orrery::session::NewGroups;
+use orrery_session::NewGroups;
 use serde_json::json;
 
 use super::*;
@@ -63,7 +63,7 @@ fn actions_wait_for_a_long_computation() {
     assert_eq!((caught_up.progress(), caught_up.actions().len()), (None, 1));
 }
 
-fn released(undo: &str) -> Result<Document, String> {
+fn stored(undo: &str) -> Result<Document, String> {
     let scenario = json!({"scenario": 1, "name": "n", "title": "Old", "flavor": "kaas", "steps": [
         {"at": 1500, "cluster": "drain", "broker": "kaas-1"},
         {"at": 1500, "cluster": "recompute", "apply": "none"},
@@ -76,10 +76,9 @@ fn released(undo: &str) -> Result<Document, String> {
 }
 
 #[test]
-fn every_released_undo_unit_opens() {
+fn every_stored_undo_unit_opens() {
     let document =
-        released(r#"[{"join":["search"]},{"quiet":["email"]},0,-0,-1500,2,"read","sweep"]"#)
-            .unwrap();
+        stored(r#"[{"join":["search"]},{"quiet":["email"]},0,-0,-1500,2,"read","sweep"]"#).unwrap();
     assert_eq!((document.now(), document.actions().len()), (1500, 7));
     assert_eq!(coordinator(&document, "search"), "kaas-2");
     assert_eq!(coordinator(&document, "email"), "kaas-0");
@@ -89,8 +88,8 @@ fn every_released_undo_unit_opens() {
 }
 
 #[test]
-fn a_damaged_released_record_is_refused() {
+fn a_damaged_stored_record_is_refused() {
     for undo in ["[4]", "[-1.5]", r#"[3,"read"]"#, r#"["other"]"#] {
-        assert_eq!(released(undo), Err(t(keys::DOCUMENT_DAMAGED)), "{undo}");
+        assert_eq!(stored(undo), Err(t(keys::DOCUMENT_DAMAGED)), "{undo}");
     }
 }

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use orrery::input::copy::Search;
-use orrery::input::policy::{Budget, Limits, Problem, is_secret, may_open};
-use orrery::input::{InputError, Opened, open_in_steps};
-use orrery::volume::report::Options;
-use orrery::volume::{File, FileKind, Severity};
+use orrery_analysis::volume::report::Options;
+use orrery_analysis::volume::{File, FileKind, Severity};
+use orrery_input::copy::Search;
+use orrery_input::policy::{Budget, Limits, Problem, is_secret, may_open};
+use orrery_input::{InputError, Opened, open_in_steps};
 use wasm_bindgen::JsValue;
 
 use crate::app::messages::{keys, locale, say, tell};
@@ -163,7 +163,7 @@ impl FolderReader {
                             modified_ms: Some(modified_ms),
                             ..File::from_bytes(path, bytes.to_vec(), locale())
                         };
-                        return orrery::input::detect::with_volume_path(file);
+                        return orrery_input::detect::with_volume_path(file);
                     }
                     Err(problem) => Some(problem.text_in(locale())),
                 }

@@ -1,6 +1,6 @@
 //! Documents that come with the page: served by `kaas-orrery open`, or embedded in its HTML file.
 
-use orrery::input::detect::may_belong_to_volume;
+use orrery_input::detect::may_belong_to_volume;
 
 use crate::app::messages::{keys, t};
 use crate::app::progress::{Task, TaskResult};

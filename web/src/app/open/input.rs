@@ -1,10 +1,11 @@
 //! Turns files, folders and pasted text into a scenario, Kafka's tables or the files of a volume.
 
 use js_sys::Uint8Array;
-use orrery::input::detect::{self, Format};
-use orrery::input::policy::is_secret;
-use orrery::input::{self, InputError, Opened};
-use orrery::volume::File;
+use orrery_analysis::volume::File;
+use orrery_input as input;
+use orrery_input::detect::{self, Format};
+use orrery_input::policy::is_secret;
+use orrery_input::{InputError, Opened};
 use wasm_bindgen_futures::JsFuture;
 
 use super::folder::{self, Folder};

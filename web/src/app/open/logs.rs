@@ -1,10 +1,10 @@
 //! Streams logs and settings into a diagnosis.
 
-use orrery::diagnose::Inputs;
-use orrery::input::copy::is_manifest;
-use orrery::input::detect::Format;
-use orrery::input::log::is_diagnosable;
-use orrery::input::policy::{
+use orrery_diagnose::Inputs;
+use orrery_input::copy::is_manifest;
+use orrery_input::detect::Format;
+use orrery_input::log::is_diagnosable;
+use orrery_input::policy::{
     DIAGNOSED_FILES_MAX, ROOT_DIR, is_at_top, is_partition_file, is_secret,
 };
 use wasm_bindgen::JsCast;

@@ -5,12 +5,12 @@ pub mod handover;
 pub mod input;
 mod logs;
 mod pair;
-pub mod released;
+pub mod stored;
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use orrery::volume::File;
+use orrery_analysis::volume::File;
 use yew::Callback;
 
 use self::input::Input;
@@ -99,7 +99,7 @@ impl Opener {
 
 /// Stores a loaded document and shows its notice, just before it is rendered.
 pub async fn activate(loaded: Loaded, task: &Task) -> TaskResult<Loaded> {
-    let mut loaded = released::redirect(loaded, task).await?;
+    let mut loaded = stored::redirect(loaded, task).await?;
     storage::save_volume(&mut loaded, task).await?;
     task.check()?;
     loaded
@@ -180,11 +180,11 @@ async fn load_input(input: Input, task: &Task) -> TaskResult<Loaded> {
 /// Opens the text of a scenario file.
 pub async fn scenario(text: &str, task: &Task) -> TaskResult<Loaded> {
     // Only a lab's recording is larger.
-    if text.len() > orrery::scenario::FILE_MAX {
+    if text.len() > orrery_scenario::FILE_MAX {
         task.show().await?;
     }
     let document = Document::of_text(text)?;
-    let notice = orrery::scenario::snapshot_of(text).map(|folder| {
+    let notice = orrery_scenario::snapshot_of(text).map(|folder| {
         say(keys::OPEN_SNAPSHOT_OMITTED)
             .name("folder", &folder)
             .text()

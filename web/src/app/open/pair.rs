@@ -1,7 +1,7 @@
 //! Two copies of a cluster that are opened together, or one after the other.
 
-use orrery::input::detect::is_archive_name;
-use orrery::input::policy::is_at_top;
+use orrery_input::detect::is_archive_name;
+use orrery_input::policy::is_at_top;
 
 use super::input::Input;
 use crate::app::Open;

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use orrery::kaas::movement;
-use orrery::scenario::Flavor;
-use orrery::session::{Action, Run};
+use orrery_model::kaas::movement;
+use orrery_scenario::Flavor;
+use orrery_session::{Action, Run};
 
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{keys, say, tell};

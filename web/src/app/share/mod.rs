@@ -3,14 +3,14 @@
 pub mod csv;
 mod html;
 mod journal;
-pub mod markdown;
+mod markdown;
 mod svg;
 mod tables;
 
-use orrery::cluster::ASSIGNMENT;
-use orrery::scenario::Flavor;
-use orrery::session::Systems;
-use orrery::walkthrough;
+use orrery_figure::walkthrough;
+use orrery_model::kaas::cluster::ASSIGNMENT;
+use orrery_scenario::Flavor;
+use orrery_session::Systems;
 
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{keys, locale, t, tell};

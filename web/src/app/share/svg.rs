@@ -1,8 +1,8 @@
 //! The figures on the page as one image, with the answer around them.
 
 use gloo::utils::document_element;
-use orrery::analysis::answer::{Answer, Tone, value};
-use orrery::figure::{Palette, Sheet};
+use orrery_analysis::answer::{Answer, Tone, value};
+use orrery_figure::{Palette, Sheet};
 use web_sys::Element;
 
 use crate::app::messages::{keys, locale, t, tell};

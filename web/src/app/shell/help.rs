@@ -1,6 +1,6 @@
 //! The help dialog: what the page is, and the keyboard shortcuts of the current view.
 
-use orrery::base::collect::grouped;
+use orrery_model::base::collect::grouped;
 use yew::prelude::*;
 
 use crate::app::commands;

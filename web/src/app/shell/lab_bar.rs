@@ -11,7 +11,7 @@ use crate::app::open::{self, Opener};
 use crate::app::{notice, progress};
 use crate::platform::{browser, dom};
 use crate::widgets::same::Same;
-use orrery::base::duration;
+use orrery_model::base::duration;
 
 /// The pause between two updates.
 const POLL_MS: u32 = 300;

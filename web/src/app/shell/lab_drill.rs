@@ -1,6 +1,6 @@
 //! The task of a lab's drill, and its cause once it is solved.
 
-use orrery::content::{DrillStatus, LabDrill};
+use orrery_content::{DrillStatus, LabDrill};
 use yew::prelude::*;
 
 use crate::app::messages::{keys, t};

@@ -206,7 +206,7 @@ fn listeners(single_keys: bool, opener: Opener) -> [EventListener; 4] {
         EventListener::new(&window(), "popstate", move |_| {
             opener.load(async |task| {
                 let loaded = history::resolve(task).await?;
-                let mut loaded = open::released::redirect(loaded, task).await?;
+                let mut loaded = open::stored::redirect(loaded, task).await?;
                 task.check()?;
                 history::claim(&mut loaded);
                 Ok(loaded)

@@ -33,7 +33,7 @@ pub fn SettingsMenu(props: &SettingsMenuProps) -> Html {
     html! {
         <>
             <Menu label={t(keys::SHELL_MORE)} icon="more" class="ghost">
-                <MenuItem label={t(keys::SHELL_TOUR)} on_select={props.on_navigate.reform(|()| Navigation::Present(Some(orrery::content::TOUR)))} />
+                <MenuItem label={t(keys::SHELL_TOUR)} on_select={props.on_navigate.reform(|()| Navigation::Present(Some(orrery_content::TOUR)))} />
                 <MenuItem label={t(keys::SHELL_PALETTE)} on_select={|()| palette::open()} />
                 <MenuItem label={t(keys::SHELL_HELP)} on_select={show_help.reform(|()| true)} />
                 <hr />

@@ -1,7 +1,7 @@
 //! Chooses the runs that play beside the document.
 
-use orrery::scenario::Flavor;
-use orrery::session::Systems;
+use orrery_scenario::Flavor;
+use orrery_session::Systems;
 use yew::prelude::*;
 
 use super::state::{Comparison, Editor, Setting};

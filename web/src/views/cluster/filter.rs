@@ -3,9 +3,9 @@
 use std::cell::Cell;
 use std::collections::BTreeSet;
 
-use orrery::base::messages::{Message, grouped};
-use orrery::figure::Mark;
-use orrery::session::{Run, Scene, SceneGroup};
+use orrery_figure::Mark;
+use orrery_model::base::messages::{Message, grouped};
+use orrery_session::{Run, Scene, SceneGroup};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 

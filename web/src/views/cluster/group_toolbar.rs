@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use orrery::analysis::ownership::Workload;
-use orrery::session::Edit;
+use orrery_analysis::ownership::Workload;
+use orrery_session::Edit;
 use web_sys::Element;
 use yew::prelude::*;
 

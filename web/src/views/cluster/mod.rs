@@ -17,8 +17,7 @@ pub mod state;
 mod story;
 mod toolbar;
 
-use orrery::protocol::design::Design;
-use orrery::session::Contrast;
+use orrery_session::Contrast;
 use yew::prelude::*;
 
 use self::design::{DesignView, demonstration};
@@ -33,9 +32,7 @@ use self::selection::use_selection;
 use self::shortcuts::{Shortcuts, use_shortcuts};
 use self::side_panel::side_panel;
 use self::stage::Stage;
-pub use self::stage::complete;
 use self::state::{Comparison, Editor, Selection, Setting, ViewOptions};
-pub use self::story::Ticker;
 use self::story::{Controls, HeadlineProps, Story, use_action_result};
 use self::toolbar::Toolbar;
 use crate::app::Open;
@@ -44,6 +41,9 @@ use crate::app::route::{Navigation, Options};
 use crate::platform::dom;
 use crate::views::diagnose::Marked;
 use crate::widgets::same::Same;
+
+pub use self::stage::complete;
+pub use self::story::Ticker;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct ClusterViewProps {
@@ -137,7 +137,7 @@ fn StoryAndStage(props: &ClusterViewProps) -> Html {
     let (contrast, on_contrast) = use_value(None::<Same<Contrast>>);
     let contrast = (*contrast).clone().filter(|_| options.comparison.is_some());
     // Only a faulty variant has an example.
-    let variant = Design::from(document.rules()).changes().next();
+    let variant = document.rules().changes().next();
     let headline = HeadlineProps {
         document: document.clone(),
         group: group.clone(),

@@ -1,6 +1,6 @@
 //! An edit that the user is considering. The placement chart continues with its effect.
 
-use orrery::session::Session;
+use orrery_session::Session;
 use yew::prelude::*;
 
 use crate::app::document::Document;

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use orrery::scenario::Flavor;
-use orrery::session::{Edit, Scene};
+use orrery_scenario::Flavor;
+use orrery_session::{Edit, Scene};
 use yew::prelude::*;
 
 use super::inspector::PinMenu;

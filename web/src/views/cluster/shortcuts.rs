@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use orrery::assignment::Health;
-use orrery::scenario::Flavor;
-use orrery::session::{ActionKind, Edit};
+use orrery_model::kaas::assignment::Health;
+use orrery_scenario::Flavor;
+use orrery_session::{ActionKind, Edit};
 use yew::prelude::*;
 
 use super::filter::{Criterion, Filter};

@@ -1,6 +1,6 @@
 //! Chooses the panel that opens in the story's column.
 
-use orrery::scenario::Flavor;
+use orrery_scenario::Flavor;
 use yew::prelude::*;
 
 use super::ClusterViewProps;

@@ -1,8 +1,8 @@
 //! The Cluster view's options in the route.
 
-use orrery::analysis::ownership::Workload;
-pub use orrery::figure::cluster::Density;
-use orrery::session::Variation;
+use orrery_analysis::ownership::Workload;
+pub use orrery_figure::cluster::Density;
+use orrery_session::Variation;
 use serde::de::{DeserializeOwned, value};
 use serde::{Deserialize, Serialize};
 

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use orrery::protocol::rules::Rules;
-use orrery::scenario::Flavor;
-use orrery::session::DesignChange;
-use orrery::session::{Edit, Scene, Systems};
+use orrery_model::protocol::rules::Rules;
+use orrery_scenario::Flavor;
+use orrery_session::DesignChange;
+use orrery_session::{Edit, Scene, Systems};
 use yew::prelude::*;
 
 use super::compare_menu::CompareMenu;

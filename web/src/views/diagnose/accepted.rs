@@ -3,8 +3,8 @@
 use std::cell::Cell;
 use std::collections::BTreeSet;
 
-use orrery::analysis::ignore::{Ignore, Subject, toggled};
-use orrery::volume::Problem;
+use orrery_analysis::ignore::{Ignore, Subject, toggled};
+use orrery_analysis::volume::Problem;
 use yew::prelude::*;
 
 use crate::app::messages::{keys, t, tell};
@@ -174,8 +174,8 @@ const KEYS: &str = "orrery.accepted";
 
 #[cfg(test)]
 mod tests {
-    use orrery::volume::report::analyze;
-    use orrery::volume::{File, Volume};
+    use orrery_analysis::volume::report::analyze;
+    use orrery_analysis::volume::{File, Volume};
 
     use super::*;
 

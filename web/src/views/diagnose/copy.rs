@@ -2,8 +2,9 @@
 
 use std::cell::Cell;
 
-use orrery::analysis::answer::{Command, Urgency};
-use orrery::figure::{self, Subject};
+use orrery_analysis::answer::{Command, Urgency};
+use orrery_figure as figure;
+use orrery_figure::Subject;
 use yew::prelude::*;
 
 use super::examined::{Examined, Source, use_examined};

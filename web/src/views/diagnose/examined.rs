@@ -1,12 +1,12 @@
 //! One copy of a cluster of either system, judged without the findings that the user has accepted.
 
-use orrery::analysis::answer::Step;
-use orrery::analysis::answer::Target;
-use orrery::analysis::ignore::Ignore;
-use orrery::analysis::overview::Overview;
-use orrery::analysis::tables::Analysis;
-use orrery::volume::Problem;
-use orrery::volume::report::{LazyReport, ReportAnswer};
+use orrery_analysis::answer::Step;
+use orrery_analysis::answer::Target;
+use orrery_analysis::ignore::Ignore;
+use orrery_analysis::overview::Overview;
+use orrery_analysis::tables::Analysis;
+use orrery_analysis::volume::Problem;
+use orrery_analysis::volume::report::{LazyReport, ReportAnswer};
 use yew::prelude::*;
 
 use super::accepted::{Accepted, use_accepted};

@@ -3,8 +3,8 @@
 //! kaas writes each file as one line. An excerpt is therefore the enclosing JSON entry: a window
 //! around the position would show the entries of other groups.
 
-use orrery::base::json::Pos;
-use orrery::base::messages::needs_escaping;
+use orrery_model::base::json::Pos;
+use orrery_model::base::messages::needs_escaping;
 use serde::de::IgnoredAny;
 use serde_json::Deserializer;
 use yew::prelude::*;

@@ -1,8 +1,7 @@
 //! The findings as downloads and as Markdown for a ticket.
 
-use orrery::base::markdown::escape;
-use orrery::volume::Problem;
-use orrery::volume::report::ReportAnswer;
+use orrery_analysis::volume::Problem;
+use orrery_analysis::volume::report::ReportAnswer;
 use serde_json::{Value, json};
 use yew::prelude::*;
 
@@ -56,9 +55,8 @@ pub fn actions(examined: &Same<Examined>) -> Html {
     html! { <><CopyMarkdown write={move |()| ticket(&copied)} />{ menu }</> }
 }
 
-const COLUMNS: [&str; 11] = [
-    "severity", "code", "file", "path", "line", "column", "group", "message", "advice", "command",
-    "groups",
+const COLUMNS: [&str; 10] = [
+    "severity", "code", "file", "path", "line", "column", "group", "message", "advice", "groups",
 ];
 
 /// A finding with the fields of [`COLUMNS`].
@@ -73,7 +71,6 @@ fn fields(finding: &Problem) -> Value {
         "group": finding.groups.first(),
         "message": tell(&finding.message),
         "advice": tell(&finding.advice_message()),
-        "command": finding.command(),
         "groups": finding.groups,
     })
 }
@@ -123,15 +120,17 @@ fn ticket(examined: &Examined) -> String {
         .lines
         .iter()
         .map(|line| match line.names.as_str() {
-            "" => format!("- {}\n", escape(&tell(&line.title))),
-            names => format!("- {}: {}\n", escape(&tell(&line.title)), escape(names)),
+            "" => tell(&line.title),
+            names => format!("{}: {names}", tell(&line.title)),
         });
-    examined.found.answer.markdown(2, locale()) + "\n" + &String::from_iter(lines)
+    examined.found.answer.markdown(2, locale())
+        + "\n"
+        + &orrery_model::base::markdown::text([orrery_model::base::doc::Block::items(lines)], 2)
 }
 
 #[cfg(test)]
 mod tests {
-    use orrery::volume::{File, Volume};
+    use orrery_analysis::volume::{File, Volume};
 
     use super::*;
     use crate::app::diagnosis::Diagnosis;

@@ -1,9 +1,9 @@
 //! One finding: its summary line and its details.
 
-use orrery::analysis::ignore::Subject;
-use orrery::base::messages::{Catalogue, Message};
-use orrery::input::tables::Tables;
-use orrery::volume::{Problem, Severity};
+use orrery_analysis::ignore::Subject;
+use orrery_analysis::volume::{Problem, Severity};
+use orrery_input::tables::Tables;
+use orrery_model::base::messages::{Catalogue, Message};
 use yew::prelude::*;
 
 use super::accepted;

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use orrery::analysis::ignore::Subject;
-use orrery::volume::{Problem, Severity};
+use orrery_analysis::ignore::Subject;
+use orrery_analysis::volume::{Problem, Severity};
 use yew::prelude::*;
 
 use super::accepted::{self, IgnoreList};

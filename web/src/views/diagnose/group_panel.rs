@@ -1,6 +1,6 @@
 //! The selected group: its findings, its committed offsets and their file.
 
-use orrery::volume::report::OffsetReport;
+use orrery_analysis::volume::report::OffsetReport;
 use yew::prelude::*;
 
 use super::examined::{Examined, Source};

@@ -2,10 +2,10 @@
 
 use std::cmp::Ordering;
 
-use orrery::analysis::tables::explain;
-use orrery::base::messages::grouped;
-use orrery::ownership::Tier;
-use orrery::volume::report::GroupReport;
+use orrery_analysis::tables::explain;
+use orrery_analysis::volume::report::GroupReport;
+use orrery_model::base::messages::grouped;
+use orrery_model::kaas::ownership::Tier;
 use yew::prelude::*;
 
 use super::examined::Source;
@@ -129,12 +129,18 @@ fn visible_rows(
 /// Ascending order puts the problems of a column first.
 fn compare(column: usize, left: &GroupRow, right: &GroupRow) -> Ordering {
     let (a, b) = (&left.report, &right.report);
-    let offsets = |group: &GroupReport| group.file.map(|file| (file.loads, file.reachable_offsets));
+    let offsets = |group: &GroupReport| {
+        group
+            .file
+            .as_ref()
+            .map(|file| (file.loads, file.reachable_offsets))
+    };
     match column {
         0 => a.group_id.cmp(&b.group_id),
         1 => (a.served, &a.coordinator).cmp(&(b.served, &b.coordinator)),
         2 => b.entries.cmp(&a.entries),
-        3 => (!differs_from_hash(a), &a.hash_answer).cmp(&(!differs_from_hash(b), &b.hash_answer)),
+        3 => (!differs_from_hash(a), &a.hash_coordinator)
+            .cmp(&(!differs_from_hash(b), &b.hash_coordinator)),
         4 => offsets(a).cmp(&offsets(b)),
         5 => left.fence.cmp(&right.fence),
         _ => (left.worst.is_none(), left.worst).cmp(&(right.worst.is_none(), right.worst)),
@@ -149,7 +155,7 @@ fn cells(row: &GroupRow) -> Html {
         Tier::Hash => t(keys::DIAGNOSE_BY_HASH),
         Tier::None => MISSING.to_owned(),
     };
-    let offsets = match group.file {
+    let offsets = match &group.file {
         Some(file) if file.loads => grouped(file.reachable_offsets.into()),
         Some(_) => t(keys::DIAGNOSE_UNREADABLE),
         None => MISSING.to_owned(),
@@ -163,7 +169,7 @@ fn cells(row: &GroupRow) -> Html {
             <td title={group.group_id.clone()}>{ ui::name(&group.group_id) }</td>
             <td>{ broker(&group.coordinator) }if !group.served && group.coordinator.is_some() { { " " }<span role="img" aria-label={t(keys::CLUSTER_NO_COORDINATOR)} title={t(keys::CLUSTER_NO_COORDINATOR)}>{ ui::icon_as("err", "answer-error") }</span> }</td>
             <td>{ placement }if group.entries > 1 { { format!(" ×{}", group.entries) } }</td>
-            <td>if differs_from_hash(group) { { "≠ " } }{ broker(&group.hash_answer) }</td>
+            <td>if differs_from_hash(group) { { "≠ " } }{ broker(&group.hash_coordinator) }</td>
             <td class="number">{ offsets }</td>
             <td>{ fence.as_deref().unwrap_or(MISSING) }</td>
             <td>
@@ -175,7 +181,7 @@ fn cells(row: &GroupRow) -> Html {
 }
 
 fn differs_from_hash(group: &GroupReport) -> bool {
-    group.entries > 0 && group.coordinator != group.hash_answer
+    group.entries > 0 && group.coordinator != group.hash_coordinator
 }
 
 type Filter = fn(&GroupReport) -> bool;
@@ -187,7 +193,7 @@ const FILTERS: [(Key, Filter); 6] = [
     (keys::CLUSTER_NO_COORDINATOR, |group| !group.served),
     (keys::DIAGNOSE_DIFFERS, differs_from_hash),
     (keys::DIAGNOSE_UNREADABLE, |group| {
-        group.file.is_some_and(|file| !file.loads)
+        group.file.as_ref().is_some_and(|file| !file.loads)
     }),
 ];
 
@@ -203,7 +209,7 @@ const COLUMNS: &[Column] = &[
 
 #[cfg(test)]
 mod tests {
-    use orrery::volume::{File, Volume};
+    use orrery_analysis::volume::{File, Volume};
 
     use super::*;
     use crate::app::diagnosis::Diagnosis;

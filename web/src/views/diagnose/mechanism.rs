@@ -1,7 +1,7 @@
 //! The figure of what waits for a broker, for one copy and for two.
 
-use orrery::analysis::overview::Blockage;
-use orrery::figure::blockage;
+use orrery_analysis::overview::Blockage;
+use orrery_figure::blockage;
 use yew::prelude::*;
 
 use crate::widgets::figure::use_drawing;

@@ -18,7 +18,7 @@ mod start;
 mod tables;
 mod verdict;
 
-use orrery::volume::report::Options as AnalysisOptions;
+use orrery_analysis::volume::report::Options as AnalysisOptions;
 use yew::prelude::*;
 
 use self::examined::Source;

@@ -2,8 +2,8 @@
 
 use std::num::NonZeroU32;
 
-use orrery::base::time::WallTime;
-use orrery::volume::report::Options as AnalysisOptions;
+use orrery_analysis::volume::report::Options as AnalysisOptions;
+use orrery_model::base::time::WallTime;
 use yew::prelude::*;
 
 use crate::app::diagnosis::Diagnosis;

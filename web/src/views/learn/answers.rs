@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
-use orrery::content::Lesson;
+use orrery_content::Lesson;
 use serde_json::{Value, json};
 
 use crate::platform::browser;
@@ -60,7 +60,7 @@ mod tests {
 
     #[test]
     fn stored_answers_are_graded_and_damaged_ones_are_ignored() {
-        let lesson = orrery::content::lesson("crash-against-drain").unwrap();
+        let lesson = orrery_content::lesson("crash-against-drain").unwrap();
         let grade = |value| {
             Answers::parse(&format!(r#"{{"other":"x","crash-against-drain":{value}}}"#))
                 .is_correct(lesson)

@@ -1,6 +1,6 @@
 //! The course: the path for on-call engineers, and then the other chapters, folded.
 
-use orrery::content::{BuiltIn, Chapter, Lesson, Section};
+use orrery_content::{BuiltIn, Chapter, Lesson, Section};
 use yew::prelude::*;
 
 use super::picture::use_picture;
@@ -25,7 +25,7 @@ pub fn course(answers: &Answers, on_navigate: &Callback<Navigation>) -> Html {
     let basics = Section::Basics
         .lessons()
         .next()
-        .map(|(_, lesson)| opener(&lesson.name, on_navigate));
+        .map(|lesson| opener(&lesson.name, on_navigate));
     html! {
         <>
             <h2>{ tell(&path.title()) }</h2>
@@ -49,7 +49,7 @@ pub fn course(answers: &Answers, on_navigate: &Callback<Navigation>) -> Html {
 }
 
 fn lessons(chapter: &Chapter) -> impl Iterator<Item = &'static Lesson> {
-    chapter.lessons.iter().map(|(_, lesson)| *lesson)
+    chapter.lessons.iter().copied()
 }
 
 /// Its length, and the reader's progress.

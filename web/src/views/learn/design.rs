@@ -1,6 +1,6 @@
 //! An argument of kaas' design in the list: its conclusion, and the comparison that shows it.
 
-use orrery::content::BuiltIn;
+use orrery_content::BuiltIn;
 use yew::prelude::*;
 
 use super::picture::use_picture;

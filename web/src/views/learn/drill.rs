@@ -1,6 +1,6 @@
 //! A drill. Its seed and the learner's choices are options of the view, so Back and reload keep them.
 
-use orrery::content::{Drill, Observation};
+use orrery_content::{Drill, Observation};
 use yew::prelude::*;
 
 use super::drill_chart::{DrillChart, FixTable};
@@ -164,7 +164,7 @@ fn fixes(props: &DrillProps, drill: &Same<Drill>) -> Html {
             <p class="drill-cause" tabindex="-1">{ result(true) }{ " " }<b>{ tell(&drill.cause().title()) }</b><br />{ ui::prose(&fault) }</p>
             <h3>{ t(keys::LEARN_DRILL_FIX) }</h3>
             <div class="lesson-answers" role="group" aria-label={t(keys::LEARN_DRILL_FIX)}>
-                for (fix, text) in drill.usual_fixes() {
+                for (fix, text) in drill.fixes() {
                     <button type="button" aria-pressed={(props.options.get("fix") == Some(fix.id())).to_string()}
                         onclick={props.on_navigate.reform(move |_| set_option("fix", Some(fix.id())))}><span>{ ui::prose(&text) }</span></button>
                 }
@@ -177,9 +177,8 @@ fn fixes(props: &DrillProps, drill: &Same<Drill>) -> Html {
 fn outcome(props: &DrillProps, drill: &Same<Drill>) -> Option<Html> {
     let chosen = props.options.get("fix")?;
     let (fix, _) = drill
-        .usual_fixes()
+        .fixes()
         .into_iter()
-        .chain(drill.fixes())
         .find(|(fix, _)| fix.id() == chosen)?;
     let fixed = match drill.trial(fix) {
         Ok(fixed) => fixed,

@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use orrery::analysis::ownership::{Ownership, Workload};
-use orrery::content::Drill;
-use orrery::diagnose::incident::{self, Measures};
-use orrery::figure::Frame;
-use orrery::figure::chart::{self, Track};
+use orrery_analysis::ownership::{Ownership, Workload};
+use orrery_content::Drill;
+use orrery_diagnose::incident::{self, Measures};
+use orrery_figure::Frame;
+use orrery_figure::chart::{self, Track};
 use yew::prelude::*;
 
 use crate::app::document::Document;

@@ -1,6 +1,6 @@
 //! A drill on an incident of kaas. Its number, the named cause and the actions that were run are options of the view.
 
-use orrery::content::{DrillAction, KaasCause, KaasDrill};
+use orrery_content::{DrillAction, KaasCause, KaasDrill};
 use yew::prelude::*;
 
 use super::drill::{DrillProps, Evidence, kinds};

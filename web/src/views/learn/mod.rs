@@ -9,7 +9,8 @@ mod kaas_drill;
 mod picture;
 mod runbook;
 
-use orrery::content::{self, BuiltIn, Lesson};
+use orrery_content as content;
+use orrery_content::{BuiltIn, Lesson};
 use yew::prelude::*;
 
 pub use self::answers::Answers;
@@ -90,7 +91,7 @@ fn opener(name: &'static str, on_navigate: &Callback<Navigation>) -> Callback<Mo
 /// A lesson's place in the course, from 1.
 pub fn position(lesson: &Lesson) -> usize {
     content::course()
-        .take_while(|(_, other)| other.name != lesson.name)
+        .take_while(|other| other.name != lesson.name)
         .count()
         + 1
 }

@@ -1,9 +1,9 @@
 //! One slide of a built-in walkthrough, as a picture in a list.
 
-use orrery::content::BuiltIn;
-use orrery::figure::Frame;
-use orrery::scenario::walkthrough::FigureKind;
-use orrery::walkthrough::{ShownStep, show_all};
+use orrery_content::BuiltIn;
+use orrery_figure::Frame;
+use orrery_figure::walkthrough::{ShownStep, show_all};
+use orrery_scenario::walkthrough::FigureKind;
 use yew::prelude::*;
 
 use crate::app::messages::{locale, tell};

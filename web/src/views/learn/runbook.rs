@@ -1,6 +1,7 @@
 //! The runbook, searchable by symptom and error text.
 
-use orrery::content::{self, RunbookEntry, RunbookMatches};
+use orrery_content as content;
+use orrery_content::{RunbookEntry, RunbookMatches};
 use yew::prelude::*;
 
 use super::opener;
@@ -61,7 +62,7 @@ pub fn Runbook(props: &RunbookProps) -> Html {
 }
 
 fn card(entry: &RunbookEntry, props: &RunbookProps) -> Html {
-    let lesson = entry.lesson.map(|number| &content::lessons()[number - 1]);
+    let lesson = entry.lesson.and_then(content::lesson);
     let list = |texts: &[String]| html! { <ul class="bullets">for text in texts { <li>{ with_code(text) }</li> }</ul> };
     html! {
         <article class="card runbook-entry">

@@ -4,7 +4,7 @@ mod deployment;
 mod parts;
 mod rollout;
 
-use orrery::session::{Edit, TimedDesign};
+use orrery_session::{Edit, TimedDesign};
 use yew::prelude::*;
 
 use self::deployment::DeploymentView;

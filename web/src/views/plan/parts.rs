@@ -1,6 +1,6 @@
 //! The parts that the modes of the Plan view share.
 
-use orrery::session::Systems;
+use orrery_session::Systems;
 use yew::prelude::*;
 
 use crate::app::document::DocumentAction;

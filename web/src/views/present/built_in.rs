@@ -1,6 +1,6 @@
 //! A built-in walkthrough has a document of its own, and leaves the user's as it is.
 
-use orrery::content::BuiltIn;
+use orrery_content::BuiltIn;
 use yew::prelude::*;
 
 use super::Presenter;

@@ -1,7 +1,7 @@
 //! Edits the presented step, below the overview of all.
 
-use orrery::scenario::walkthrough::{Comparison, FigureKind, Step, TEXT_MAX, Text};
-use orrery::walkthrough::{ShownStep, figure_of, set_figure, split_costs};
+use orrery_figure::walkthrough::{ShownStep, figure_of, set_figure, split_costs};
+use orrery_scenario::walkthrough::{Comparison, FigureKind, Step, TEXT_MAX, Text};
 use yew::prelude::*;
 
 use super::PresenterProps;
@@ -137,8 +137,7 @@ fn group(props: &PresenterProps, step: &Step) -> Html {
 
 fn comparison(props: &PresenterProps, step: &Step) -> Html {
     let offered =
-        Comparison::offered_beside(props.document.primary().flavor(), props.document.design())
-            .into_iter();
+        Comparison::offered(props.document.primary().flavor(), props.document.design()).into_iter();
     let mut all: Vec<_> = [(Vec::new(), t(keys::PRESENT_NOTHING))]
         .into_iter()
         .chain(offered.map(|(other, label)| (vec![other], tell(&label))))

@@ -1,9 +1,9 @@
 //! A step's figures, as large as the window allows, or what takes their place.
 
-use orrery::base::names::visible;
-use orrery::figure::{Area, Frame};
-use orrery::scenario::walkthrough::Step;
-use orrery::walkthrough::{CodeKind, Drawn, ShownStep, code_blocks, marked_parts};
+use orrery_figure::walkthrough::{CodeKind, Drawn, ShownStep, code_blocks, marked_parts};
+use orrery_figure::{Area, Frame};
+use orrery_model::base::names::visible;
+use orrery_scenario::walkthrough::Step;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 

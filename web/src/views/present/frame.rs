@@ -1,8 +1,9 @@
 //! What surrounds a step: the bar above it, and the link to the runbook.
 
-use orrery::content::{self, BuiltIn};
-use orrery::scenario::walkthrough::FigureKind;
-use orrery::walkthrough::ShownStep;
+use orrery_content as content;
+use orrery_content::BuiltIn;
+use orrery_figure::walkthrough::ShownStep;
+use orrery_scenario::walkthrough::FigureKind;
 use yew::prelude::*;
 
 use super::PresenterProps;

@@ -3,9 +3,9 @@
 use std::cell::RefCell;
 use std::sync::Arc;
 
-use orrery::scenario::walkthrough::{COMPARED_MAX, Comparison, FigureKind, Step, Text};
-use orrery::session::Variation;
-use orrery::walkthrough::{MadeSlides, ShownStep, add_slides, plain};
+use orrery_figure::walkthrough::{MadeSlides, ShownStep, add_slides, plain};
+use orrery_scenario::walkthrough::{COMPARED_MAX, Comparison, FigureKind, Step, Text};
+use orrery_session::Variation;
 use yew::Callback;
 
 use crate::app::document::{Document, DocumentAction};

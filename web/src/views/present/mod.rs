@@ -10,9 +10,9 @@ mod print;
 mod question;
 mod runs;
 
-use orrery::content::BuiltIn;
-use orrery::walkthrough::ShownStep;
-pub use orrery::walkthrough::plain;
+use orrery_content::BuiltIn;
+use orrery_figure::walkthrough::ShownStep;
+pub use orrery_figure::walkthrough::plain;
 use yew::prelude::*;
 
 pub use self::built_in::{PresentBuiltIn, opened};

@@ -2,8 +2,8 @@
 
 use gloo::events::EventListener;
 use gloo::utils::window;
-use orrery::figure::Frame;
-use orrery::walkthrough::export::SIZE;
+use orrery_figure::Frame;
+use orrery_figure::walkthrough::export::SIZE;
 use yew::prelude::*;
 
 use super::caption;

@@ -1,9 +1,9 @@
 //! The runs that a walkthrough's steps compare. They are simulated once, when it opens.
 
-use orrery::base::messages::Message;
-use orrery::scenario::walkthrough::Comparison;
-use orrery::session::Session;
-use orrery::walkthrough::ShownStep;
+use orrery_figure::walkthrough::ShownStep;
+use orrery_model::base::messages::Message;
+use orrery_scenario::walkthrough::Comparison;
+use orrery_session::Session;
 use yew::prelude::*;
 
 use crate::app::document::Document;

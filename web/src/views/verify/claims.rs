@@ -3,10 +3,11 @@
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
-use orrery::content::{
-    self, Check, Claim, Evidence, InvariantCheck, MovementCheck, SearchOutcome, Verdict,
+use orrery_content as content;
+use orrery_content::{
+    Check, Claim, Evidence, InvariantCheck, MovementCheck, SearchOutcome, Verdict,
 };
-use orrery::verify::invariant::INVARIANTS;
+use orrery_verify::invariant::INVARIANTS;
 use yew::prelude::*;
 
 use super::VerifyProps;

@@ -3,14 +3,14 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use orrery::base::messages::grouped;
-use orrery::protocol::design::Design;
-use orrery::session::review::Picture;
-use orrery::verify::counterexample::Trade;
-use orrery::verify::explore::{Bounds, Verdict};
-use orrery::verify::offsets::situation::{Outcome, Situation, Table};
-use orrery::verify::search::Subject;
-use orrery::verify::sequence::{chosen_name, design_name};
+use orrery_model::base::messages::grouped;
+use orrery_model::protocol::rules::Rules;
+use orrery_session::review::Picture;
+use orrery_verify::counterexample::Trade;
+use orrery_verify::explore::{Bounds, Verdict};
+use orrery_verify::offsets::situation::{Outcome, Situation, Table};
+use orrery_verify::search::Subject;
+use orrery_verify::sequence::{chosen_name, design_name};
 use yew::prelude::*;
 
 use super::VerifyProps;
@@ -135,7 +135,7 @@ pub fn invariants(
 }
 
 fn summary(search: &Search, subject: Subject) -> Option<String> {
-    let report = &search.finished((subject, Design::default()))?.report;
+    let report = &search.finished((subject, Rules::default()))?.report;
     let key = match subject {
         Subject::Offsets => keys::VERIFY_OFFSETS_SUMMARY,
         Subject::Ownership => keys::VERIFY_SUMMARY,
@@ -178,7 +178,7 @@ impl Matrix<'_> {
         };
         let mut rows = subject.guarantees();
         if subject == Subject::Ownership {
-            let kaas = (subject, Design::default());
+            let kaas = (subject, Rules::default());
             rows.sort_by_key(|(id, _)| {
                 verdict(&search, kaas, id).is_none_or(|own| own.steps.is_empty())
             });
@@ -249,7 +249,7 @@ impl Matrix<'_> {
         let on_play = self.props.open_scenario();
         let onclick = self.on_open.reform(move |_| {
             let search = search.borrow();
-            let other = if column.1.is_kaas() { search.chosen(subject) } else { (subject, Design::default()) };
+            let other = if column.1.is_kaas() { search.chosen(subject) } else { (subject, Rules::default()) };
             let found = search.searched(column)?.counterexample(id, search.finished(other))?;
             let play = found.verdict.scenario.clone().map(|text| {
                 let onclick = on_play.reform(move |_| text.clone().into());

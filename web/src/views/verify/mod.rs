@@ -8,12 +8,12 @@ use std::cell::Cell;
 use std::sync::Arc;
 
 use gloo::utils::document_element;
-use orrery::analysis::answer::value;
-use orrery::figure::review::Image;
-use orrery::protocol::design::Design;
-use orrery::scenario;
-use orrery::session::review::Picture;
-use orrery::verify::offsets::situation::Table;
+use orrery_analysis::answer::value;
+use orrery_figure::review::Image;
+use orrery_model::protocol::rules::Rules;
+use orrery_scenario as scenario;
+use orrery_session::review::Picture;
+use orrery_verify::offsets::situation::Table;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -34,7 +34,7 @@ thread_local! {
 #[derive(Clone, PartialEq, Properties)]
 pub struct VerifyProps {
     /// The design of the document, whose column is marked.
-    pub design: Design,
+    pub design: Rules,
     pub options: Options,
     pub on_navigate: Callback<Navigation>,
     pub on_open: Callback<Open>,

@@ -5,10 +5,11 @@ use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
 use js_sys::Date;
-use orrery::protocol::design::{Design, proposed_variants};
-use orrery::verify::counterexample::Searched;
-use orrery::verify::explore::{Bounds, variants};
-use orrery::verify::search::{self, Subject};
+use orrery_model::protocol::design::proposed_variants;
+use orrery_model::protocol::rules::Rules;
+use orrery_verify::counterexample::Searched;
+use orrery_verify::explore::{Bounds, variants};
+use orrery_verify::search::{self, Subject};
 use yew::prelude::*;
 
 use crate::platform::browser;
@@ -16,13 +17,13 @@ use crate::platform::browser;
 const SLICE_MS: f64 = 20.0;
 
 /// A column of one of the two tables. Its design has only the changes that bear on the subject.
-pub type Column = (Subject, Design);
+pub type Column = (Subject, Rules);
 
 #[derive(Default)]
 pub struct Search {
     /// `None` before the first search.
     bounds: Option<Bounds>,
-    chosen: Design,
+    chosen: Rules,
     running: Option<(Column, search::Search)>,
     searched: Vec<(Column, Searched)>,
     /// The column whose report is incomplete because the search was stopped.
@@ -30,7 +31,7 @@ pub struct Search {
 }
 
 impl Search {
-    pub fn start(bounds: Bounds, chosen: Design) -> Self {
+    pub fn start(bounds: Bounds, chosen: Rules) -> Self {
         let mut search = Self {
             bounds: Some(bounds),
             chosen,
@@ -59,7 +60,7 @@ impl Search {
 
     /// kaas, the repairs of lost offsets or else the faulty variants, and the document's design if it is none of them.
     pub fn columns(&self, subject: Subject) -> Vec<Column> {
-        let only = |(rule, variant)| Design::only(rule, variant);
+        let only = |(rule, variant)| Rules::only(rule, variant);
         let changed = match subject {
             Subject::Offsets => Vec::from_iter(
                 proposed_variants()
@@ -68,7 +69,7 @@ impl Search {
             ),
             Subject::Ownership => variants().filter_map(only).collect(),
         };
-        let all = [Design::default()].into_iter().chain(changed);
+        let all = [Rules::default()].into_iter().chain(changed);
         let mut all = Vec::from_iter(all.map(|design| (subject, design)));
         if !all.contains(&self.chosen(subject)) {
             all.push(self.chosen(subject));
@@ -89,7 +90,7 @@ impl Search {
 
     /// Both finished searches under kaas, and both under the document's design.
     pub fn compared(&self) -> Option<[[&Searched; 2]; 2]> {
-        let [kaas, own] = [Design::default(), self.chosen].map(|design| {
+        let [kaas, own] = [Rules::default(), self.chosen].map(|design| {
             let [offsets, ownership] =
                 Subject::ALL.map(|own| self.finished((own, own.noticed(design))));
             Some([offsets?, ownership?])
@@ -118,7 +119,7 @@ impl Search {
     }
 
     /// Turns to the document's design, and searches its column unless the user has stopped.
-    fn choose(&mut self, chosen: Design) {
+    fn choose(&mut self, chosen: Rules) {
         if std::mem::replace(&mut self.chosen, chosen) != chosen && self.stopped.is_none() {
             self.running = self.next_column();
         }
@@ -146,7 +147,7 @@ impl Search {
 #[hook]
 pub fn use_search(
     bounds: Bounds,
-    chosen: Design,
+    chosen: Rules,
     is_shown: bool,
 ) -> (Rc<RefCell<Search>>, UseForceUpdateHandle) {
     thread_local! {

@@ -1,7 +1,7 @@
 //! The choices of a design: the proposed rules, the timers, and the rules that are known to be bad.
 
-use orrery::protocol::rules::Rule;
-use orrery::session::{Edit, TIMERS, TimedDesign};
+use orrery_model::protocol::rules::Rule;
+use orrery_session::{Edit, TIMERS, TimedDesign};
 use yew::prelude::*;
 
 use super::labels::{choice_label, reason_for, rule_title};

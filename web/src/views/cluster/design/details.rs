@@ -1,9 +1,9 @@
 //! The details of a comparison, each in a dialog: all costs, all guarantees, the upgrade and the limits.
 
-use orrery::base::messages::{Key, Message};
-use orrery::session::keys as core;
-use orrery::session::review::{Comparison, EventRows, GuaranteeRow, Row, Trend};
-use orrery::verify::offsets::situation::Table;
+use orrery_model::base::messages::{Key, Message};
+use orrery_session::keys as core;
+use orrery_session::review::{Comparison, EventRows, GuaranteeRow, Row, Trend};
+use orrery_verify::offsets::situation::Table;
 use yew::prelude::*;
 
 use super::results::{ResultsProps, link};

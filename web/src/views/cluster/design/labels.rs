@@ -1,8 +1,9 @@
 //! The page's words for kaas' rules.
 
-use orrery::protocol::design::{Design, DesignRule, find_rule};
-use orrery::scenario::variant_name;
-use orrery::session::{DesignChange, TIMERS};
+use orrery_model::protocol::design::{DesignRule, find_rule};
+use orrery_model::protocol::rules::Rules;
+use orrery_scenario::variant_name;
+use orrery_session::{DesignChange, TIMERS};
 
 use crate::app::messages::{keys, say, t, tell};
 
@@ -23,7 +24,7 @@ pub fn rule_title(rule: &str) -> String {
 
 /// A change has the same name in the form, in verdicts and on slides.
 pub fn choice_label(rule: &str, variant: &str) -> String {
-    if Design::default().get(rule) == Some(variant) {
+    if Rules::default().get(rule) == Some(variant) {
         say(keys::DESIGN_OWN_VARIANT).arg("rule", rule).text()
     } else {
         tell(&variant_name(rule, variant))
@@ -62,7 +63,7 @@ pub fn quoted_labels(rule: &str, variant: &str) -> [String; 2] {
 mod tests {
     use std::collections::BTreeSet;
 
-    use orrery::protocol::design::all_rules;
+    use orrery_model::protocol::design::all_rules;
 
     use super::*;
 
@@ -73,7 +74,7 @@ mod tests {
             let (title, variants) = rule_labels(rule.id);
             labels.extend(variants.into_iter().map(|(_, label)| label).chain([title]));
             count += 1 + rule.variants.len();
-            assert!(orrery::content::BuiltIn::named(reason_for(rule.id)).is_some());
+            assert!(orrery_content::BuiltIn::named(reason_for(rule.id)).is_some());
         }
         assert_eq!(labels.len(), count);
     }

@@ -1,7 +1,7 @@
 //! The table of what each repair does to stored offsets, and the order of events of its selected cell.
 
-use orrery::session::review::{Event, Picture};
-use orrery::verify::offsets::situation::{Column, Outcome, Situation, Table};
+use orrery_session::review::{Event, Picture};
+use orrery_verify::offsets::situation::{Column, Outcome, Situation, Table};
 use yew::prelude::*;
 
 use super::details::Opened;

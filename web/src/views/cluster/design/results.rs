@@ -1,9 +1,9 @@
 //! The comparison of a design with kaas: its conclusion, one figure, and a few lines that lead to the details.
 
-use orrery::analysis::answer::Tone;
-use orrery::figure::review::Image;
-use orrery::session::keys as core;
-use orrery::session::review::{Comparison, Details, Line, Picture, Review, Script, Shares};
+use orrery_analysis::answer::Tone;
+use orrery_figure::review::Image;
+use orrery_session::keys as core;
+use orrery_session::review::{Comparison, Details, Line, Picture, Review, Script, Shares};
 use yew::prelude::*;
 
 use super::details::{Opened, counterexample, dialog};

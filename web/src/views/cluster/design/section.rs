@@ -1,8 +1,8 @@
 //! The sections of the form. One is open, and it decides which figure stands beside the form.
 
-use orrery::protocol::design::{Design, DesignRule, PROPOSALS};
-use orrery::protocol::rules::{RULES, Rule};
-use orrery::session::{TIMERS, TimedDesign};
+use orrery_model::protocol::design::DesignRule;
+use orrery_model::protocol::rules::{PROPOSALS, RULES, Rule, Rules};
+use orrery_session::{TIMERS, TimedDesign};
 
 use crate::app::document::Document;
 use crate::app::messages::{Key, keys};
@@ -56,7 +56,7 @@ impl Section {
             let mut designs = rule
                 .variants
                 .iter()
-                .filter_map(|own| Design::only(rule.id, own));
+                .filter_map(|own| Rules::only(rule.id, own));
             designs.any(|design| design.changes_offsets())
         };
         let (offsets, mut placement): (Vec<&Rule>, _) =

@@ -1,7 +1,7 @@
 //! What the URL selects in the review: a section of the form, a cell of the table, and the groups of the bars.
 
-use orrery::session::review::Population;
-use orrery::verify::offsets::situation::{Outcome, Situation, Table};
+use orrery_session::review::Population;
+use orrery_verify::offsets::situation::{Outcome, Situation, Table};
 
 use super::section::Section;
 use crate::app::document::Document;

@@ -1,9 +1,9 @@
 //! The searchable event log.
 
-use orrery::protocol::event::Event;
-use orrery::scenario::Flavor;
-use orrery::scenario::Playback;
-use orrery::view::activity::{is_error, is_placement};
+use orrery_model::protocol::event::Event;
+use orrery_scenario::Flavor;
+use orrery_scenario::Playback;
+use orrery_session::view::activity::{is_error, is_placement};
 use yew::prelude::*;
 
 use super::list::List;

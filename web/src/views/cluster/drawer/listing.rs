@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use orrery::protocol::api::ErrorCode;
-use orrery::view::activity::Listing;
+use orrery_model::protocol::api::ErrorCode;
+use orrery_session::view::activity::Listing;
 use yew::prelude::*;
 
 use super::list::List;

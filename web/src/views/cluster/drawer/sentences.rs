@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
-use orrery::base::duration::exact_seconds;
-use orrery::protocol::Timer;
-use orrery::protocol::api::{ApiKey, ErrorCode};
-use orrery::protocol::event::{Cause, Event, EventKind as Kind, PartitionOffset};
-use orrery::protocol::group::GroupState;
-use orrery::scenario::Flavor;
+use orrery_model::base::duration::exact_seconds;
+use orrery_model::protocol::Timer;
+use orrery_model::protocol::api::{ApiKey, ErrorCode};
+use orrery_model::protocol::event::{Cause, Event, EventKind as Kind, PartitionOffset};
+use orrery_model::protocol::group::GroupState;
+use orrery_scenario::Flavor;
 
 use crate::app::messages::{Key, Say, keys, say, t};
 use crate::widgets::ui;

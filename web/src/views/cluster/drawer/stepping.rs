@@ -1,7 +1,7 @@
 //! The units in which the user moves through time.
 
-use orrery::scenario::Stride;
-use orrery::session::{Edit, Session};
+use orrery_scenario::Stride;
+use orrery_session::{Edit, Session};
 
 use crate::app::document::DocumentAction;
 use crate::app::messages::{keys, say};

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use orrery::base::duration;
-use orrery::base::json::{self, Json, Kind};
-use orrery::session::{Edit, Session};
-use orrery::view::inspect;
+use orrery_model::base::duration;
+use orrery_model::base::json::{self, Json, Kind};
+use orrery_session::view::inspect;
+use orrery_session::{Edit, Session};
 use yew::prelude::*;
 
 use super::list::List;

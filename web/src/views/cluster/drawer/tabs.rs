@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use orrery::scenario::{Flavor, Playback};
-use orrery::session::Run;
+use orrery_scenario::{Flavor, Playback};
+use orrery_session::Run;
 use yew::prelude::*;
 
 use super::{DrawerProps, events, listing, requests, steps};

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use orrery::base::json::Pos;
-use orrery::session::{ActionKind, AssignmentCheck, Edit, UnknownBroker};
-use orrery::view::inspect::{self, FileStatus};
-use orrery::volume::Severity;
+use orrery_analysis::volume::Severity;
+use orrery_model::base::json::Pos;
+use orrery_session::view::inspect::{self, FileStatus};
+use orrery_session::{ActionKind, AssignmentCheck, Edit, UnknownBroker};
 use yew::prelude::*;
 
 use super::code::{Code, CodeEvent, Reveal};

@@ -1,6 +1,6 @@
 //! Adds brokers by id and removes them.
 
-use orrery::session::Edit;
+use orrery_session::Edit;
 use yew::prelude::*;
 
 use super::{EditorProps, use_field, use_submitter};

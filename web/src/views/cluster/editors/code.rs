@@ -4,8 +4,8 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
-use orrery::base::json::Pos;
-use orrery::volume::Severity;
+use orrery_analysis::volume::Severity;
+use orrery_model::base::json::Pos;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlInputElement};

@@ -3,10 +3,10 @@
 use std::ops::Range;
 
 use imara_diff::{Algorithm, Diff, InternedInput};
-use orrery::assignment::Assignment;
-use orrery::kaas::movement::moves;
-use orrery::ownership::View;
-use orrery::session::Run;
+use orrery_model::kaas::assignment::Assignment;
+use orrery_model::kaas::movement::moves;
+use orrery_model::kaas::ownership::View;
+use orrery_session::Run;
 use yew::prelude::*;
 
 use crate::app::messages::{keys, say, t};

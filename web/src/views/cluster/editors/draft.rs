@@ -2,12 +2,13 @@
 
 use std::rc::Rc;
 
-use orrery::base::json::{JsonError, Pos};
-use orrery::cluster::ASSIGNMENT;
-use orrery::protocol::design::Design;
-use orrery::session::AssignmentCheck;
-use orrery::view::inspect::{self, PinLocation};
-use orrery::volume::{self, Severity};
+use orrery_analysis::volume;
+use orrery_analysis::volume::Severity;
+use orrery_model::base::json::{JsonError, Pos};
+use orrery_model::kaas::cluster::ASSIGNMENT;
+use orrery_model::protocol::rules::Rules;
+use orrery_session::AssignmentCheck;
+use orrery_session::view::inspect::{self, PinLocation};
 use yew::prelude::*;
 
 use crate::app::document::Document;
@@ -96,8 +97,8 @@ impl AssignmentText {
     }
 }
 
-fn notes(text: &str, design: Design) -> Vec<Note> {
-    match volume::lint_under(text, design) {
+fn notes(text: &str, design: Rules) -> Vec<Note> {
+    match volume::lint(text, &design) {
         Ok(mut findings) => {
             findings.sort_by_key(|finding| {
                 (

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use orrery::base::limits::BROKERS_MAX;
-use orrery::session::{Edit, NewGroups};
-use orrery::view::inspect::{self, NewGroupIds};
+use orrery_model::base::limits::BROKERS_MAX;
+use orrery_session::view::inspect::{self, NewGroupIds};
+use orrery_session::{Edit, NewGroups};
 use yew::prelude::*;
 
 use super::{EditorProps, Submitter, use_field, use_submitter};

@@ -9,8 +9,8 @@ mod groups;
 mod preview;
 mod topics;
 
-use orrery::scenario::Flavor;
-use orrery::session::{Edit, Systems};
+use orrery_scenario::Flavor;
+use orrery_session::{Edit, Systems};
 use yew::prelude::*;
 
 use super::state::Editor;

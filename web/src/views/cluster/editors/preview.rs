@@ -1,6 +1,6 @@
 //! What Apply would do, from a run of that edit on a copy of the document.
 
-use orrery::session::{Edit, Session};
+use orrery_session::{Edit, Session};
 use yew::prelude::*;
 
 use crate::app::document::Document;

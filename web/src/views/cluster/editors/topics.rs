@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery::session::Edit;
+use orrery_session::Edit;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
-use orrery::assignment::Health;
-use orrery::client::{Fault, NetworkFault, TrafficFilter};
-use orrery::kaas::coordinator::{LogLine, MoveDirection};
-use orrery::scenario::Flavor;
-use orrery::session::{Edit, SceneBroker, SceneGroup};
-use orrery::view::inspect;
+use orrery_model::client::{Fault, NetworkFault, TrafficFilter};
+use orrery_model::kaas::assignment::Health;
+use orrery_model::kaas::coordinator::{LogLine, MoveDirection};
+use orrery_scenario::Flavor;
+use orrery_session::view::inspect;
+use orrery_session::{Edit, SceneBroker, SceneGroup};
 use yew::prelude::*;
 
 use super::timers::BrokerTimers;

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use orrery::assignor::Assignor;
-use orrery::client::{GroupProtocol, Settings};
-use orrery::kafka::config::ServerAssignor;
-use orrery::session::Edit;
+use orrery_model::assignor::Assignor;
+use orrery_model::client::{GroupProtocol, Settings};
+use orrery_model::kafka::config::ServerAssignor;
+use orrery_session::Edit;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
-use orrery::base::duration::exact_seconds;
-use orrery::client::{Command, Direction, Fault, GroupProtocol, NetworkFault, Pause};
-use orrery::figure::Mark;
-use orrery::session::Edit;
-use orrery::session::consumer_failure;
-use orrery::view::inspect::{self, Activity, ConsumerDetail, Departure};
+use orrery_figure::Mark;
+use orrery_model::base::duration::exact_seconds;
+use orrery_model::client::{Command, Direction, Fault, GroupProtocol, NetworkFault, Pause};
+use orrery_session::Edit;
+use orrery_session::consumer_failure;
+use orrery_session::view::inspect::{self, Activity, ConsumerDetail, Departure};
 use yew::prelude::*;
 
 use super::Subject;

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery::volume::{Problem, Severity};
+use orrery_analysis::volume::{Problem, Severity};
 use yew::prelude::*;
 
 use super::remainder;

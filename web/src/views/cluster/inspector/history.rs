@@ -1,7 +1,7 @@
 //! Past coordinators, state transitions and events, newest first.
 
-use orrery::protocol::event::Event;
-use orrery::view::inspect::{self, StateTransition, Term};
+use orrery_model::protocol::event::Event;
+use orrery_session::view::inspect::{self, StateTransition, Term};
 use yew::prelude::*;
 
 use super::state::state_name;

@@ -1,9 +1,9 @@
 //! The coordinator's view of the group: members, protocols, and the reason for each assignment.
 
-use orrery::assignor::Why;
-use orrery::client::Topics;
-use orrery::protocol::group::{Member, ResidentGroup};
-use orrery::view::inspect::{self, OwnerReason};
+use orrery_model::assignor::Why;
+use orrery_model::client::Topics;
+use orrery_model::protocol::group::{Member, ResidentGroup};
+use orrery_session::view::inspect::{self, OwnerReason};
 use yew::prelude::*;
 
 use super::{Subject, duration, reconciliation, remainder};

@@ -15,10 +15,10 @@ mod subject;
 mod timers;
 mod what_if;
 
-use orrery::base::duration::tenths;
-use orrery::protocol::api::consumer_group::GroupType;
-use orrery::scenario::Flavor;
-use orrery::view::inspect;
+use orrery_model::base::duration::tenths;
+use orrery_model::protocol::api::consumer_group::GroupType;
+use orrery_scenario::Flavor;
+use orrery_session::view::inspect;
 use yew::prelude::*;
 
 pub use self::consumers::{ConsumerActions, add_consumer};

@@ -1,7 +1,7 @@
 //! The group's committed and pending offsets.
 
-use orrery::base::messages::grouped;
-use orrery::view::inspect::{self, OffsetRow};
+use orrery_model::base::messages::grouped;
+use orrery_session::view::inspect::{self, OffsetRow};
 use yew::prelude::*;
 
 use super::{Subject, remainder};

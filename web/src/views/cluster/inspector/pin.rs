@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use orrery::assignment::Health;
-use orrery::scenario::Flavor;
-use orrery::session::Edit;
+use orrery_model::kaas::assignment::Health;
+use orrery_scenario::Flavor;
+use orrery_session::Edit;
 use yew::prelude::*;
 
 use crate::app::document::{Document, DocumentAction};

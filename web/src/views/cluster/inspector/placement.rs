@@ -1,11 +1,12 @@
 //! Why a broker coordinates the group.
 
-use orrery::base::messages::Message;
-use orrery::cluster::Cluster;
-use orrery::explain::{self, BrokerChoice, StepDetail};
-use orrery::scenario::Flavor;
-use orrery::sim::System;
-use orrery::view::inspect::{self, NoEntry};
+use orrery_analysis::explain;
+use orrery_analysis::explain::{BrokerChoice, StepDetail};
+use orrery_model::base::messages::Message;
+use orrery_model::kaas::cluster::Cluster;
+use orrery_model::sim::System;
+use orrery_scenario::Flavor;
+use orrery_session::view::inspect::{self, NoEntry};
 use yew::prelude::*;
 
 use super::Subject;

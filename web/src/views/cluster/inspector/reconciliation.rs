@@ -1,10 +1,10 @@
 //! A KIP-848 group at its coordinator: epochs, member states, and current against target assignment.
 
-use orrery::protocol::api::consumer_group::{
+use orrery_model::protocol::api::consumer_group::{
     DescribedConsumer, DescribedConsumerGroup, GroupType, TopicPartitions,
 };
-use orrery::sim::Simulation;
-use orrery::view::inspect::{self, MemberProgress};
+use orrery_model::sim::Simulation;
+use orrery_session::view::inspect::{self, MemberProgress};
 use yew::prelude::*;
 
 use super::{Subject, duration, remainder};

@@ -1,7 +1,7 @@
 //! The group's state, what it waits for, and its stale copies.
 
-use orrery::protocol::group::GroupState;
-use orrery::view::inspect::{self, StaleCopy, StateTransition};
+use orrery_model::protocol::group::GroupState;
+use orrery_session::view::inspect::{self, StaleCopy, StateTransition};
 use yew::prelude::*;
 
 use super::Subject;

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use orrery::scenario::Playback;
-use orrery::session::Run;
-use orrery::sim::{Simulation, System};
+use orrery_model::sim::{Simulation, System};
+use orrery_scenario::Playback;
+use orrery_session::Run;
 use yew::prelude::*;
 
 use crate::app::document::DocumentAction;

@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use orrery::protocol::Timer;
-use orrery::protocol::handler::Deadline;
-use orrery::session::Edit;
-use orrery::sim::System;
-use orrery::view::inspect::{self, Pending};
+use orrery_model::protocol::Timer;
+use orrery_model::protocol::handler::Deadline;
+use orrery_model::sim::System;
+use orrery_session::Edit;
+use orrery_session::view::inspect::{self, Pending};
 use yew::prelude::*;
 
 use super::{Subject, duration, remainder};

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use orrery::assignment::Health::{Alive, Dead, Draining};
-use orrery::session::Edit;
-use orrery::view::inspect::{self, Hypothesis};
+use orrery_model::kaas::assignment::Health::{Alive, Dead, Draining};
+use orrery_session::Edit;
+use orrery_session::view::inspect::{self, Hypothesis};
 use yew::prelude::*;
 
 use super::{Subject, broker_name};

@@ -4,9 +4,9 @@ use std::cell::Cell;
 use std::sync::Arc;
 
 use gloo::timers::callback::Timeout;
-use orrery::assignment::Health;
-use orrery::scenario::Flavor;
-use orrery::session::{Edit, Scene};
+use orrery_model::kaas::assignment::Health;
+use orrery_scenario::Flavor;
+use orrery_session::{Edit, Scene};
 use yew::prelude::*;
 
 use super::is_behind;

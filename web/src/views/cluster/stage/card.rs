@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery::figure::Area;
+use orrery_figure::Area;
 use yew::prelude::*;
 
 use crate::widgets::figure::use_area;

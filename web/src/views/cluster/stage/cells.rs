@@ -1,7 +1,7 @@
 //! Groups as dots or pixels: a list box over the figure's cells.
 
-use orrery::figure::Area;
-use orrery::figure::cluster::Cells;
+use orrery_figure::Area;
+use orrery_figure::cluster::Cells;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 

@@ -1,9 +1,9 @@
 //! Groups as named rows that can be selected.
 
-use orrery::figure::Mark;
-use orrery::figure::cluster::{ClusterState, risk_label};
-use orrery::scenario::Flavor;
-use orrery::session::{Run, SceneGroup};
+use orrery_figure::Mark;
+use orrery_figure::cluster::{ClusterState, risk_label};
+use orrery_scenario::Flavor;
+use orrery_session::{Run, SceneGroup};
 use yew::prelude::*;
 
 use super::cluster::GroupDisplay;

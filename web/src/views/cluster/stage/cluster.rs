@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use orrery::analysis::overview::Diagnosed;
-use orrery::figure::cluster::{self, ClusterOptions, ClusterState};
-use orrery::figure::{Area, Figure, Frame, Subject};
-use orrery::scenario::Flavor;
-use orrery::session::Scene;
+use orrery_analysis::overview::Diagnosed;
+use orrery_figure::cluster::{self, ClusterOptions, ClusterState};
+use orrery_figure::{Area, Figure, Frame, Subject};
+use orrery_scenario::Flavor;
+use orrery_session::Scene;
 use yew::prelude::*;
 
 use super::actions::{BrokerActions, Forecaster, use_forecast};

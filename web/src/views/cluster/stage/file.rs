@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use orrery::assignment::Health;
-use orrery::figure::cluster::{FileControl, Input};
-use orrery::figure::{Area, Subject};
-use orrery::session::{Edit, Scene, SceneBroker};
+use orrery_figure::cluster::{FileControl, Input};
+use orrery_figure::{Area, Subject};
+use orrery_model::kaas::assignment::Health;
+use orrery_session::{Edit, Scene, SceneBroker};
 use yew::prelude::*;
 
 use super::actions::remove;

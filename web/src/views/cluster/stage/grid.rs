@@ -1,6 +1,6 @@
 //! Finds groups that are drawn as dots or pixels.
 
-use orrery::figure::cluster::Cells;
+use orrery_figure::cluster::Cells;
 
 /// Square cells, one per group, in rows from the top left.
 #[derive(Clone, Copy, Debug, PartialEq)]

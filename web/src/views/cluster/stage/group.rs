@@ -3,13 +3,13 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
-use orrery::analysis::ownership::{Observed, Ownership};
-use orrery::assignment::Health;
-use orrery::figure::group::{self, GroupOptions, GroupState};
-use orrery::figure::records::{self, RecordOptions};
-use orrery::figure::{Figure, Frame, Subject};
-use orrery::session::Edit;
-use orrery::view::inspect;
+use orrery_analysis::ownership::{Observed, Ownership};
+use orrery_figure::group::{self, GroupOptions, GroupState};
+use orrery_figure::records::{self, RecordOptions};
+use orrery_figure::{Figure, Frame, Subject};
+use orrery_model::kaas::assignment::Health;
+use orrery_session::Edit;
+use orrery_session::view::inspect;
 use yew::prelude::*;
 
 use super::arrangement::{GAP, Heights, use_arrangement};

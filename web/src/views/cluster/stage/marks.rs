@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use orrery::base::messages::grouped;
-use orrery::figure::Mark;
-use orrery::session::{ConsumerStatus, Run, SceneGroup};
-use orrery::view::inspect::Activity;
+use orrery_figure::Mark;
+use orrery_model::base::messages::grouped;
+use orrery_session::view::inspect::Activity;
+use orrery_session::{ConsumerStatus, Run, SceneGroup};
 use yew::prelude::*;
 
 use crate::app::messages::{keys, say, t, tell};

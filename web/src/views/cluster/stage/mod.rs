@@ -24,10 +24,10 @@ mod travel;
 use std::ops::{Deref, Range};
 use std::sync::Arc;
 
-use orrery::assignment::Health;
-use orrery::figure::Frame;
-use orrery::scenario::Flavor;
-use orrery::session::{Contrast, Run, Scene, SceneBroker, Session};
+use orrery_figure::Frame;
+use orrery_model::kaas::assignment::Health;
+use orrery_scenario::Flavor;
+use orrery_session::{Contrast, Run, Scene, SceneBroker, Session};
 use yew::prelude::*;
 
 use self::runs::{Compared, ShownRun};

@@ -1,7 +1,7 @@
 //! The cluster figures, the placement chart, or both.
 
-use orrery::figure::Frame;
-use orrery::session::ActionKind;
+use orrery_figure::Frame;
+use orrery_session::ActionKind;
 use yew::prelude::*;
 
 use super::arrangement::{GAP, use_arrangement};

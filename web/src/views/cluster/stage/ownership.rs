@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use orrery::analysis::ownership::Ownership;
-use orrery::figure::Frame;
-use orrery::figure::chart::{self, Track};
+use orrery_analysis::ownership::Ownership;
+use orrery_figure::Frame;
+use orrery_figure::chart::{self, Track};
 use yew::prelude::*;
 
 use super::StageProps;

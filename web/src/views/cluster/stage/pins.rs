@@ -1,6 +1,6 @@
 //! The items of the menus that add, move and remove pins.
 
-use orrery::session::{Edit, SceneBroker, SceneGroup};
+use orrery_session::{Edit, SceneBroker, SceneGroup};
 use yew::prelude::*;
 
 use super::file::{FileControls, naming};

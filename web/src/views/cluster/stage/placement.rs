@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use orrery::figure::Frame;
-use orrery::figure::cluster::Density;
-use orrery::figure::placement::{self, Track};
+use orrery_figure::Frame;
+use orrery_figure::cluster::Density;
+use orrery_figure::placement::{self, Track};
 use yew::prelude::*;
 
 use super::StageProps;

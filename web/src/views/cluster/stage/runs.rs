@@ -4,10 +4,10 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use orrery::analysis::answer::value;
-use orrery::figure::cluster::run_summary;
-use orrery::scenario::Flavor;
-use orrery::session::{
+use orrery_analysis::answer::value;
+use orrery_figure::cluster::run_summary;
+use orrery_scenario::Flavor;
+use orrery_session::{
     Headline, Job, PhaseName, Placement, Progress, Scene, Session, SessionError, TimedDesign,
     Variation,
 };

@@ -1,9 +1,9 @@
 //! The groups of one system as a sortable table.
 
-use orrery::base::names::natural_key;
-use orrery::figure::cluster::risk_label;
-use orrery::scenario::Flavor;
-use orrery::session::{Run, SceneGroup};
+use orrery_figure::cluster::risk_label;
+use orrery_model::base::names::natural_key;
+use orrery_scenario::Flavor;
+use orrery_session::{Run, SceneGroup};
 use yew::prelude::*;
 
 use super::cluster::GroupDisplay;

@@ -1,7 +1,7 @@
 //! A chart with its playhead, on which the pointer seeks.
 
-use orrery::figure::timeline::TimeScale;
-use orrery::figure::{Area, Figure, Subject};
+use orrery_figure::timeline::TimeScale;
+use orrery_figure::{Area, Figure, Subject};
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery::figure::cluster::ClusterState;
+use orrery_figure::cluster::ClusterState;
 use yew::prelude::*;
 
 use super::StageProps;

@@ -8,8 +8,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use js_sys::{Function, JSON};
-use orrery::figure::{Area, Frame};
-use orrery::session::Scene;
+use orrery_figure::{Area, Frame};
+use orrery_session::Scene;
 use serde_json::json;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlElement};

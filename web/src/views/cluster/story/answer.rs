@@ -1,7 +1,7 @@
 //! Lays out an answer in the column. Its brief form stands first, and the rest opens on request.
 
-use orrery::analysis::answer::Answer;
-use orrery::session::{Brief, MainCost};
+use orrery_analysis::answer::Answer;
+use orrery_session::{Brief, MainCost};
 use yew::prelude::*;
 
 use crate::app::messages::{keys, t, tell};

@@ -1,7 +1,7 @@
 //! The clock, Play, Undo and the button that opens the drawer.
 
-use orrery::base::duration::Clock;
-use orrery::scenario::Stride;
+use orrery_model::base::duration::Clock;
+use orrery_scenario::Stride;
 use yew::prelude::*;
 
 use super::player::use_player;

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use orrery::analysis::answer::{Answer, Worse};
-use orrery::protocol::api::ErrorCode;
-use orrery::session::{ActionKind, Outcome, Systems};
+use orrery_analysis::answer::{Answer, Worse};
+use orrery_model::protocol::api::ErrorCode;
+use orrery_session::{ActionKind, Outcome, Systems};
 use yew::prelude::*;
 
 use super::answer::laid_out;

@@ -11,10 +11,11 @@ mod steps;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use orrery::analysis::overview::Diagnosed;
-use orrery::figure::cluster::ClusterState;
-use orrery::session::{self, Edit, Session};
-use orrery::verify::offsets::Names;
+use orrery_analysis::overview::Diagnosed;
+use orrery_figure::cluster::ClusterState;
+use orrery_session as session;
+use orrery_session::{Edit, Session};
+use orrery_verify::offsets::Names;
 use yew::prelude::*;
 
 pub use self::controls::Controls;

@@ -1,7 +1,7 @@
 //! The column before there is an answer: the question, and what to try.
 
-use orrery::content::TOUR;
-use orrery::session::{Edit, Run, Systems};
+use orrery_content::TOUR;
+use orrery_session::{Edit, Run, Systems};
 use yew::prelude::*;
 
 use super::has_later_actions;

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use orrery::analysis::answer::Answer;
-use orrery::session::Variation;
+use orrery_analysis::answer::Answer;
+use orrery_session::Variation;
 use yew::prelude::*;
 
 use super::headline::{Headline, HeadlineProps};

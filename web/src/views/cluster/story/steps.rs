@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use orrery::base::messages::Message;
-use orrery::session::{PhaseKind, Story, StoryLine, told_time};
+use orrery_model::base::messages::Message;
+use orrery_session::{PhaseKind, Story, StoryLine, told_time};
 use yew::prelude::*;
 
 use crate::app::document::{Document, DocumentAction};

@@ -1,7 +1,7 @@
 //! Quoted log lines, the timeline and the list of files.
 
-use orrery::base::messages::grouped;
-use orrery::diagnose::{FileKind, FileSummary, Line, Role, TimelineEntry};
+use orrery_diagnose::{FileKind, FileSummary, Line, Role, TimelineEntry};
+use orrery_model::base::messages::grouped;
 use yew::prelude::*;
 
 use super::{ITEMS_MAX, omitted};

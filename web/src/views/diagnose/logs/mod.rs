@@ -3,11 +3,9 @@
 mod card;
 mod lines;
 
-use orrery::base::messages::Localize;
-use orrery::diagnose::{self, Section};
+use orrery_diagnose::Section;
 use yew::prelude::*;
 
-pub use self::card::lesson;
 use self::card::{Evidence, Incident};
 use super::paste::PasteBox;
 use super::set_option;
@@ -25,6 +23,8 @@ use crate::widgets::same::Same;
 use crate::widgets::tabs::Tabs;
 use crate::widgets::ticket::CopyMarkdown;
 use crate::widgets::ui;
+
+pub use self::card::lesson;
 
 #[derive(PartialEq, Properties)]
 pub struct LogReportProps {
@@ -88,11 +88,14 @@ pub fn close_button(on_navigate: &Callback<Navigation>) -> Html {
 fn export_menu(logs: &Same<Logs>) -> Html {
     let logs = logs.clone();
     let download = Callback::from(move |redact: bool| {
-        let report = logs
-            .inputs
-            .investigate(diagnose::Options { redact })
-            .advised();
-        let json = serde_json::to_string_pretty(&report.localized(locale()));
+        let report = orrery::diagnose(
+            &logs.inputs,
+            orrery::DiagnoseOptions {
+                redact,
+                lang: locale(),
+            },
+        );
+        let json = serde_json::to_string_pretty(&report);
         browser::download(
             "diagnosis.json",
             "application/json",

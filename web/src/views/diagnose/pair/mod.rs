@@ -3,10 +3,10 @@
 mod rest;
 mod time;
 
-use orrery::analysis::answer::{Answer, Command, Tone};
-use orrery::analysis::difference::overview::Overview;
-use orrery::analysis::ignore::{Ignore, entries};
-use orrery::figure::copies::draw;
+use orrery_analysis::answer::{Answer, Command, Tone};
+use orrery_analysis::difference::overview::Overview;
+use orrery_analysis::ignore::{Ignore, entries};
+use orrery_figure::copies::draw;
 use yew::prelude::*;
 
 use super::accepted::{Accepted, IgnoreList, LIST, use_accepted};

@@ -1,12 +1,13 @@
 //! What the answer and the figure leave out, as lines and as Markdown.
 
-use orrery::analysis::answer::Tone;
-use orrery::analysis::difference::overview::Overview;
-use orrery::base::messages::Message;
+use orrery_analysis::answer::{Layout, Tone};
+use orrery_analysis::difference::overview::Overview;
+use orrery_model::base::doc::Block;
+use orrery_model::base::markdown;
+use orrery_model::base::messages::Message;
 use yew::prelude::*;
 
 use crate::app::messages::{keys, locale, say, t, tell};
-use crate::app::share::markdown::escape;
 use crate::widgets::listing::{Listing, ROWS_MAX, more};
 use crate::widgets::same::Same;
 use crate::widgets::summary::Line;
@@ -48,16 +49,17 @@ pub fn lines(overview: &Same<Overview>) -> Html {
 
 pub fn markdown(overview: &Same<Overview>, [before, after]: &[String; 2]) -> String {
     let [then, now] = overview.times.each_ref().map(tell);
-    let copies = escape(&format!("{before} ({then}) → {after} ({now})"));
-    let mut text = format!("{}\n{copies}\n\n", overview.answer.markdown(2, locale()));
+    let mut blocks = overview.answer.blocks(Layout::whole(locale()), None);
+    blocks.push(Block::line(
+        format!("{before} ({then}) → {after} ({now})"),
+        None,
+    ));
     for statement in &overview.statements {
-        text.extend(["- ", &tell(&statement.title), "\n"]);
-        for item in texts(&statement.items) {
-            text.extend(["  - ", &escape(&item), "\n"]);
-        }
+        blocks.push(Block::line(tell(&statement.title), None));
+        blocks.extend((!statement.items.is_empty()).then(|| Block::items(texts(&statement.items))));
     }
-    text.extend(listings(overview).map(|(_, listing)| listing.markdown()));
-    text
+    blocks.extend(listings(overview).flat_map(|(_, listing)| listing.blocks()));
+    markdown::text(blocks, 2)
 }
 
 fn texts(items: &[Message]) -> Vec<String> {

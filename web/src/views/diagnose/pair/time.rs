@@ -1,8 +1,8 @@
 //! Asks for the time that the copies lack: the interval of two tables, or when the second volume was copied.
 
-use orrery::analysis::difference::overview::Given;
-use orrery::base::duration;
-use orrery::base::time::WallTime;
+use orrery_analysis::difference::overview::Given;
+use orrery_model::base::duration;
+use orrery_model::base::time::WallTime;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

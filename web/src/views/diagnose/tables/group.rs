@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use orrery::figure::{Frame, group::draw_described};
+use orrery_figure::{Frame, group::draw_described};
 use yew::prelude::*;
 
 use crate::app::messages::{keys, say, t};

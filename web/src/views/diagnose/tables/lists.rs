@@ -2,8 +2,8 @@
 
 use std::cmp::Ordering;
 
-use orrery::analysis::tables::GroupReport;
-use orrery::base::messages::grouped;
+use orrery_analysis::tables::GroupReport;
+use orrery_model::base::messages::grouped;
 use yew::prelude::*;
 
 use crate::app::messages::{Key, keys, t};

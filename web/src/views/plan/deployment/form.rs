@@ -1,8 +1,8 @@
 //! A deployment as view options, as a form and as a command. Options are named like the flags.
 
-use orrery::analysis::arguments::Problem;
-use orrery::analysis::deployment::{self, Deployment, parse_options};
-use orrery::plan::number_or_text;
+use orrery_analysis::arguments::Problem;
+use orrery_analysis::deployment::{self, Deployment, parse_options};
+use orrery_analysis::plan::number_or_text;
 use serde_json::Value;
 use yew::prelude::*;
 

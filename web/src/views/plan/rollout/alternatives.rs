@@ -1,8 +1,8 @@
 //! Other ways to restart the brokers.
 
-use orrery::base::messages::grouped;
-use orrery::plan::{self, Cost, Order, Plan, PlanStart, WrittenStep};
-use orrery::protocol::design::Proposals;
+use orrery_analysis::plan;
+use orrery_analysis::plan::{Cost, Order, Plan, PlanStart, WrittenStep};
+use orrery_model::base::messages::grouped;
 use yew::prelude::*;
 
 use super::request::{Request, steps};
@@ -62,8 +62,7 @@ async fn evaluate(
 ) -> TaskResult<Results> {
     let counter = StepCounter::new(task);
     let (changes, options) = (request.changes(start)?, request.plan_options()?);
-    let rollout =
-        plan::rollout_under(start, &changes, &options, Proposals::default(), &counter).await?;
+    let rollout = plan::rollout_with_progress(start, &changes, &options, &counter).await?;
     let usual = request.with_steps(&[]).forecast(&counter).await;
     let mut candidates = usual
         .map(|(usual, _)| standard_restarts(&usual.plan))

@@ -1,8 +1,8 @@
 //! A plan as edits, for a walkthrough or for both systems.
 
-use orrery::analysis::answer::Target;
-use orrery::plan::PlanStep;
-use orrery::session::Edit;
+use orrery_analysis::answer::Target;
+use orrery_analysis::plan::PlanStep;
+use orrery_session::Edit;
 
 use super::request::{Request, steps};
 use super::start_of;

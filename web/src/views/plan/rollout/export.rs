@@ -1,8 +1,9 @@
 //! A plan as Markdown or CSV.
 
-use orrery::analysis::answer::{Answer, Costs};
-use orrery::plan::{Load, Plan};
-use orrery::scenario::Flavor;
+use orrery_analysis::answer::{Answer, Costs, Layout};
+use orrery_analysis::plan::{Load, Plan};
+use orrery_model::base::doc::Block;
+use orrery_scenario::Flavor;
 
 use super::request::Request;
 use super::{lead, moves, paths, start_of, steps};
@@ -10,7 +11,6 @@ use crate::app::document::Document;
 use crate::app::messages::{keys, locale, t, tell};
 use crate::app::progress::{Task, TaskResult};
 use crate::app::route::Options;
-use crate::app::share::markdown::{code, escape, table_head, table_row};
 use crate::views::background::StepCounter;
 use crate::views::diagnose::pair;
 use crate::views::plan::Report;
@@ -54,30 +54,34 @@ pub fn markdown(
     plan: &Plan,
     answer: &Answer,
 ) -> String {
-    let mut blocks = vec![
-        answer.markdown(2, locale()),
-        escape(&lead(request, title).text()) + "\n",
+    let mut blocks = answer.blocks(Layout::whole(locale()), None);
+    blocks.extend([
+        Block::line(lead(request, title).text(), None),
         table(plan, &answer.costs),
-    ];
+    ]);
     if let Some(paths) = paths {
-        let command = code(&request.command(&paths));
-        blocks.push(format!("{} {command}\n", t(keys::PLAN_COMMAND_SAME)));
+        blocks.extend([
+            Block::line(t(keys::PLAN_COMMAND_SAME), None),
+            Block::Commands {
+                lines: vec![request.command(&paths)],
+            },
+        ]);
     }
-    blocks.join("\n")
+    orrery_model::base::markdown::text(blocks, 2)
 }
 
-fn table(plan: &Plan, costs: &Costs) -> String {
+fn table(plan: &Plan, costs: &Costs) -> Block {
     let brokers = steps::brokers(plan);
     let names = brokers.iter().map(|(broker, is_listed)| match is_listed {
-        true => (*broker).to_owned(),
-        false => format!("{broker} ({})", t(keys::PLAN_UNLISTED)),
+        true => format!(">{broker}"),
+        false => format!(">{broker} ({})", t(keys::PLAN_UNLISTED)),
     });
     let row = |label: String, metrics: [String; 5], load: &[Load], reason: String| {
         let loads = brokers
             .iter()
             .map(|(id, _)| id)
             .map(|broker| steps::load_text(load, broker));
-        table_row(
+        Vec::from_iter(
             [label]
                 .into_iter()
                 .chain(metrics)
@@ -86,21 +90,21 @@ fn table(plan: &Plan, costs: &Costs) -> String {
         )
     };
     let headings = [keys::PLAN_STEP].into_iter().chain(steps::METRICS).map(t);
-    let mut out = table_head(headings.chain(names).chain([t(keys::PLAN_REASON)]));
-    out += &row(
+    let mut rows = vec![row(
         t(keys::PLAN_START),
         Default::default(),
         &plan.load,
         String::new(),
-    );
+    )];
     for step in &plan.steps {
-        out += &row(
+        rows.push(row(
             tell(&step.action),
             steps::metrics(step.moved.len() as u64, step.unserved, &step.bill, costs),
             &step.load,
             steps::explanation(step),
-        );
+        ));
     }
     let totals = steps::metrics(plan.moves.into(), plan.unserved(), &plan.bill, costs);
-    out + &table_row([t(keys::PLAN_TOTAL)].into_iter().chain(totals))
+    rows.push([t(keys::PLAN_TOTAL)].into_iter().chain(totals).collect());
+    Block::table(headings.chain(names).chain([t(keys::PLAN_REASON)]), rows)
 }

@@ -1,7 +1,7 @@
 //! The form for a plan's steps and assumptions.
 
-use orrery::plan::{Consumers, WrittenStep};
-use orrery::protocol::design::all_rules;
+use orrery_analysis::plan::{Consumers, WrittenStep};
+use orrery_model::protocol::design::all_rules;
 use yew::prelude::*;
 
 use super::request::{self, Request, STEP_KINDS, Start};

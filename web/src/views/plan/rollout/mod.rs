@@ -9,10 +9,10 @@ mod request;
 mod steps;
 mod systems;
 
-use orrery::analysis::answer::{Command, Costs, Target};
-use orrery::analysis::evidence::Snapshot;
-use orrery::plan::{Forecast, PlanStart};
-use orrery::scenario::Flavor;
+use orrery_analysis::answer::{Command, Costs, Target};
+use orrery_analysis::evidence::Snapshot;
+use orrery_analysis::plan::{Forecast, PlanStart};
+use orrery_scenario::Flavor;
 use yew::prelude::*;
 
 use self::alternatives::Alternatives;

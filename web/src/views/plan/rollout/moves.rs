@@ -1,8 +1,8 @@
 //! The list of every move in a plan.
 
-use orrery::base::names::natural_key;
-use orrery::kaas::movement::Move;
-use orrery::plan::{Forecast, Plan};
+use orrery_analysis::plan::{Forecast, Plan};
+use orrery_model::base::names::natural_key;
+use orrery_model::kaas::movement::Move;
 use yew::prelude::*;
 
 use crate::app::messages::{keys, say, t, tell};

@@ -2,14 +2,14 @@
 //!
 //! The URL options have the names of the flags of `kaas-orrery plan`.
 
-use orrery::analysis::answer::{Answer, Target, path_word, word};
-use orrery::analysis::arguments::ArgumentError;
-use orrery::base::json::Json;
-use orrery::plan::{
-    self, Change, Forecast, KafkaPlanner, PlanInputs, PlanOptions, PlanStart, WrittenStep,
+use orrery_analysis::answer::{Answer, Target, path_word, word};
+use orrery_analysis::arguments::ArgumentError;
+use orrery_analysis::plan;
+use orrery_analysis::plan::{
+    Change, Forecast, KafkaPlanner, PlanInputs, PlanOptions, PlanStart, WrittenStep,
     number_or_text, step_flags,
 };
-use orrery::protocol::design::Proposals;
+use orrery_model::base::json::Json;
 use serde_json::{Value, json};
 
 use crate::app::messages::{Key, keys, say, tell};
@@ -102,7 +102,7 @@ impl Start {
     /// What precedes the number in a broker id.
     pub fn broker_prefix(&self) -> String {
         let id = self.brokers().pop().unwrap_or_default();
-        orrery::session::broker_prefix(&id).to_owned()
+        orrery_session::broker_prefix(&id).to_owned()
     }
 
     pub fn brokers(&self) -> Vec<String> {
@@ -147,7 +147,6 @@ impl Request {
                     start,
                     changes,
                     options,
-                    proposals: Proposals::default(),
                 };
                 inputs.answered(progress).await
             }

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use orrery::analysis::answer::Costs;
-use orrery::base::messages::grouped;
-use orrery::base::names::natural_key;
-use orrery::plan::impact::{Amount, Impact};
-use orrery::plan::{Forecast, Load, Plan, PlanStep};
+use orrery_analysis::answer::Costs;
+use orrery_analysis::plan::impact::{Amount, Impact};
+use orrery_analysis::plan::{Forecast, Load, Plan, PlanStep};
+use orrery_model::base::messages::grouped;
+use orrery_model::base::names::natural_key;
 use yew::prelude::*;
 
 use crate::app::messages::{Key, keys, t, tell};
@@ -152,7 +152,7 @@ pub fn PlanFigure(props: &ForecastProps) -> Html {
     figure::use_drawing(
         (props.forecast.clone(), props.draining.clone()),
         |frame, (forecast, draining)| {
-            orrery::figure::plan::draw_from(frame, &forecast.plan, draining)
+            orrery_figure::plan::draw_from(frame, &forecast.plan, draining)
         },
         &|_, _| None,
     )

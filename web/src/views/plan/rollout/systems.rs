@@ -1,6 +1,6 @@
 //! The steps of a plan, simulated in both systems.
 
-use orrery::figure::{Frame, placement};
+use orrery_figure::{Frame, placement};
 use yew::prelude::*;
 
 use super::edits;

@@ -1,15 +1,16 @@
 //! Why a broker responded, or will respond, as it does.
 
-use orrery::base::messages::{Arg, grouped, joined};
-use orrery::kaas::rules;
-use orrery::ownership::Tier;
-use orrery::protocol::api::consumer_group::GroupType;
-use orrery::protocol::event::{EventKind, Inputs};
-use orrery::protocol::rules::{RuleId, RuleRef, Verdict};
-use orrery::scenario::{self, Action, Playback, Request};
-use orrery::sim::System;
-use orrery::view::activity::{Exchange, ResponseSummary};
-use orrery::view::compose::Prediction;
+use orrery_model::base::messages::{Arg, grouped, joined};
+use orrery_model::kaas::ownership::Tier;
+use orrery_model::kaas::rules;
+use orrery_model::protocol::api::consumer_group::GroupType;
+use orrery_model::protocol::event::{EventKind, Inputs};
+use orrery_model::protocol::rules::{RuleId, RuleRef, Verdict};
+use orrery_model::sim::System;
+use orrery_scenario as scenario;
+use orrery_scenario::{Action, Playback, Request};
+use orrery_session::view::activity::{Exchange, ResponseSummary};
+use orrery_session::view::compose::Prediction;
 use yew::prelude::*;
 
 use super::super::sentences::duration;

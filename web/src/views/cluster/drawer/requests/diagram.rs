@@ -1,6 +1,6 @@
 //! Draws a sequence diagram: clients on the left, brokers on the right, labels between them.
 
-use orrery::view::activity::{Exchange, SequenceRow};
+use orrery_session::view::activity::{Exchange, SequenceRow};
 use yew::prelude::*;
 
 use super::super::list::List;

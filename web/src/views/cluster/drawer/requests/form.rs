@@ -1,9 +1,9 @@
 //! The form for a hand-written request, with its predicted response.
 
 use gloo::timers::callback::Timeout;
-use orrery::scenario::{Type, requests};
-use orrery::session::Edit;
-use orrery::view::compose::{Composer, Draft, FieldError, Form, FormField, Member, Script};
+use orrery_scenario::{Type, requests};
+use orrery_session::Edit;
+use orrery_session::view::compose::{Composer, Draft, FieldError, Form, FormField, Member, Script};
 use yew::prelude::*;
 
 use super::super::tabs::TabProps;

@@ -8,8 +8,8 @@ mod states;
 
 use std::sync::Arc;
 
-use orrery::view::activity::Traffic;
-use orrery::view::compose::{Composer, Draft};
+use orrery_session::view::activity::Traffic;
+use orrery_session::view::compose::{Composer, Draft};
 use yew::prelude::*;
 
 use self::sequence::Sequence;

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use orrery::protocol::api::{ApiKey, ErrorCode};
-use orrery::scenario::{Flavor, Playback};
-use orrery::view::activity::{Exchange, ResponseSummary, SequenceRow, Traffic};
+use orrery_model::protocol::api::{ApiKey, ErrorCode};
+use orrery_scenario::{Flavor, Playback};
+use orrery_session::view::activity::{Exchange, ResponseSummary, SequenceRow, Traffic};
 
 use super::super::events::with_subject;
 use super::super::tabs::TabProps;

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use orrery::figure::Frame;
-use orrery::figure::group::{GroupState, draw_coordinator};
+use orrery_figure::Frame;
+use orrery_figure::group::{GroupState, draw_coordinator};
 use yew::prelude::*;
 
 use crate::app::messages::locale;

@@ -1,0 +1,63 @@
+//! A problem of one snapshot, as results list it.
+
+use orrery_model::base::messages::Message;
+use serde::{Serialize, Serializer};
+use ts_rs::TS;
+
+use super::Problem;
+use crate::registry::Severity;
+
+/// Something wrong or odd at one place.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct Finding {
+    /// The name that the command prints, and that `--explain` and `ignore` take. Later versions add names.
+    #[ts(type = "FindingCode")]
+    pub code: &'static str,
+    /// The same as `code`.
+    #[ts(type = "FindingCode")]
+    pub kind: &'static str,
+    pub severity: Severity,
+    /// The file, which for a volume is relative to `__cluster`.
+    pub file: String,
+    /// The JSON path of the value, such as `$.consumerGroups[3].broker`.
+    pub path: Option<String>,
+    /// From 1.
+    pub line: Option<u32>,
+    /// In characters, from 1.
+    pub column: Option<u32>,
+    pub message: String,
+    /// What to do about it.
+    pub advice: String,
+    /// The affected groups.
+    pub groups: Vec<String>,
+    /// The affected partitions of `__consumer_offsets`, for a finding that is about some.
+    pub partitions: Option<Vec<u32>>,
+    /// The values that `message` names.
+    #[ts(type = "MessageArgs")]
+    pub args: Message,
+}
+
+impl From<&Problem> for Finding {
+    fn from(problem: &Problem) -> Self {
+        Self {
+            code: problem.code(),
+            kind: problem.code(),
+            severity: problem.kind.severity,
+            file: problem.file.clone(),
+            path: problem.path.clone(),
+            line: problem.at.map(|at| at.line),
+            column: problem.at.map(|at| at.column),
+            message: problem.message.text(),
+            advice: problem.advice(),
+            groups: problem.groups.clone(),
+            partitions: problem.partitions.clone(),
+            args: problem.message.clone(),
+        }
+    }
+}
+
+impl Serialize for Problem {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        Finding::from(self).serialize(serializer)
+    }
+}

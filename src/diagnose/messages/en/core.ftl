@@ -1,0 +1,18 @@
+column-cause = cause
+# shared
+column-group = group
+column-log-message = message
+column-logged = time
+# shared
+column-member = member
+column-role = role
+column-source = line
+diagnose-consequences = Consequences:
+diagnose-coordinator = Coordinator in the volume or table: { $value }
+diagnose-evidence = { $count ->
+    [one] Evidence:
+   *[other] Evidence ({ $count } lines in all):
+}
+diagnose-member = Consumer: { $value }
+diagnose-others = More with the same causes (--all describes each)
+diagnose-timeline = Timeline

@@ -1,0 +1,135 @@
+//! The report on a kaas volume.
+
+use std::rc::Rc;
+
+use orrery_analysis::answer::Target;
+use orrery_analysis::redact::Redaction;
+use orrery_analysis::verdict::Redact;
+use orrery_analysis::volume::report::{
+    BrokerReport, GroupReport, LazyReport, Options, Totals, TransactionReport,
+};
+use orrery_input::volume::Volume;
+use orrery_model::base::json;
+use orrery_model::base::list::List;
+use orrery_scenario::Flavor;
+use serde::Serialize;
+use ts_rs::TS;
+
+use super::{AnalyzeOptions, Assessment};
+use crate::layout::report::Details;
+use crate::{Error, Snapshot, keys, layout};
+
+/// The report on a kaas volume.
+#[derive(Clone, Debug, Serialize, TS)]
+#[serde(rename_all = "camelCase")]
+pub struct KaasReport {
+    #[ts(type = "\"kaas\"")]
+    system: Flavor,
+    #[serde(flatten)]
+    pub assessment: Assessment,
+    /// When the snapshot was taken, or else the time of its last write, in RFC 3339.
+    pub snapshot_time: Option<String>,
+    /// The given or inferred number of transaction slots.
+    pub transaction_slots: Option<u32>,
+    /// Whether brokers accept assignment.json. If not, no group has a known coordinator.
+    pub assignment_accepted: bool,
+    /// It is a decimal string beyond 2^53, as is `controllerEpoch`.
+    #[serde(serialize_with = "json::safe_or_null")]
+    #[ts(type = "number | string | null")]
+    pub assignment_version: Option<i64>,
+    #[serde(serialize_with = "json::safe_or_null")]
+    #[ts(type = "number | string | null")]
+    pub controller_epoch: Option<i64>,
+    /// The broker that wrote the assignment.
+    pub controller: Option<String>,
+    /// When it did, in RFC 3339.
+    pub generated_at: Option<String>,
+    /// In the order of their slots.
+    pub brokers: Vec<BrokerReport>,
+    /// Every group that has a pin or a file, sorted by the bytes of its id.
+    #[ts(as = "Vec<GroupReport>")]
+    pub groups: List<GroupReport>,
+    /// Every transaction in a slot that kaas reads, sorted by the bytes of its id.
+    pub transactions: Vec<TransactionReport>,
+    pub totals: Totals,
+}
+
+pub(super) fn report(
+    snapshot: &Snapshot,
+    volume: &Rc<Volume>,
+    mut options: AnalyzeOptions,
+) -> Result<KaasReport, Error> {
+    let facts = snapshot.completed(Options {
+        now: options.now,
+        transaction_slots: options.transaction_slots,
+    });
+    let mut analyzed = LazyReport::of_copy(volume, snapshot.extras(), facts, &mut options.ignore);
+    let mut redaction = options.redact.then(|| Redaction::of(&[&**volume]));
+    if let Some(redaction) = &mut redaction {
+        redaction.lazy_report(&mut analyzed);
+    }
+    let hidden = redaction
+        .as_ref()
+        .map(|redaction| -> &dyn Redact { redaction });
+    let judged = options
+        .fail_on
+        .judge_volume(volume, &analyzed, hidden)
+        .map_err(Error::of("failOn"))?;
+    let (report, kinds) = (
+        analyzed.report.clone(),
+        analyzed.findings_by_kind(usize::MAX),
+    );
+    let source = Rc::new((volume.clone(), analyzed, redaction));
+    let kinds = kinds.into_iter().map(|kind| {
+        let source = source.clone();
+        List::new(kind.indexes.len(), move |range| {
+            let (volume, analyzed, redaction) = &*source;
+            let indexes = kind.indexes.get(range).unwrap_or_default().iter();
+            let mut findings =
+                Vec::from_iter(indexes.flat_map(|at| analyzed.findings(volume, *at..at + 1)));
+            if let Some(redaction) = redaction {
+                findings
+                    .iter_mut()
+                    .for_each(|finding| redaction.finding(finding));
+            }
+            findings
+        })
+    });
+    let own = source.clone();
+    let groups = List::new(source.1.len(), move |range| {
+        let (volume, analyzed, redaction) = &*own;
+        let mut groups = Vec::from_iter(analyzed.groups(volume, range));
+        if let Some(redaction) = redaction {
+            groups.iter_mut().for_each(|group| redaction.group(group));
+        }
+        groups
+    });
+    let details = Details {
+        kinds: kinds.collect(),
+        counts: [report.totals.errors, report.totals.warnings],
+        pseudonyms: options.redact.then_some(keys::ANALYZE_REDACTED),
+        tables: layout::kaas::tables(report.clone(), groups.clone()),
+    };
+    let target = Target::of(snapshot.extras()).unless_redacted(options.redact);
+    Ok(KaasReport {
+        system: Flavor::Kaas,
+        assessment: Assessment::new(
+            (judged, report.verdict),
+            || source.1.problems(volume),
+            target,
+            details,
+            &options,
+        ),
+        snapshot_time: report.snapshot_time,
+        transaction_slots: report.transaction_slots,
+        assignment_accepted: report.assignment_accepted,
+        assignment_version: report.assignment_version,
+        controller_epoch: report.controller_epoch,
+        controller: report.controller,
+        generated_at: report.generated_at,
+        brokers: report.brokers,
+        groups,
+        transactions: report.transactions,
+        totals: report.totals,
+    })
+}

@@ -1,0 +1,105 @@
+//! The results of routing, of simulations and of searches.
+
+use std::sync::Arc;
+
+use orrery_analysis::deployment;
+use orrery_analysis::ownership::impact::RunImpact;
+use orrery_content::RunbookEntry;
+use orrery_model::base::messages::Locale;
+use orrery_verify::explore::Report;
+use serde::Serialize;
+use ts_rs::TS;
+
+use crate::Answer;
+
+/// Where a key goes by the hash.
+#[derive(Clone, Debug, Serialize, TS)]
+#[serde(rename_all = "camelCase")]
+pub struct Route {
+    /// Null if no broker is alive.
+    pub coordinator: Option<String>,
+    /// The FNV-1a hash of the key.
+    pub hash: u32,
+    /// The hash modulo the number of brokers: an index into their sorted ids. Null without brokers.
+    pub slot: Option<u32>,
+    /// The broker of that slot, alive or not.
+    pub preferred: Option<String>,
+    /// If the fallback broker serves instead, its index among the sorted alive brokers.
+    pub alternate_index: Option<u32>,
+}
+
+/// A rolling deployment under each protocol.
+#[derive(Clone, Debug, Serialize, TS)]
+#[serde(rename_all = "camelCase")]
+pub struct DeploymentComparison {
+    pub answer: Answer,
+    #[serde(flatten)]
+    pub runs: deployment::DeploymentComparison,
+}
+
+impl DeploymentComparison {
+    #[must_use]
+    pub fn new(runs: deployment::DeploymentComparison, lang: Locale) -> Self {
+        Self {
+            answer: Answer::new(runs.answer(), lang),
+            runs,
+        }
+    }
+}
+
+/// The impact on simulated consumers, from the start of the run. Records are counted only in a group all of whose consumers
+/// were started with the same `producedPerSecond`. Give them `recordsPerSecond` and `autoCommitIntervalMs` too.
+#[derive(Clone, Debug, Serialize, TS)]
+#[serde(rename_all = "camelCase")]
+pub struct Impact {
+    /// Null unless some coordinators are down and will not be replaced without a further step. The consumers of their groups then
+    /// keep their partitions but cannot commit or rebalance, so the numbers can be 0.
+    pub no_failover: Option<NoFailover>,
+    #[serde(flatten)]
+    pub impact: RunImpact,
+}
+
+/// The groups that get no coordinator.
+#[derive(Clone, Debug, Serialize, TS)]
+#[serde(rename_all = "camelCase")]
+pub struct NoFailover {
+    pub groups: Vec<Arc<str>>,
+    /// Names the remedy.
+    pub message: String,
+}
+
+/// The guarantees about ownership, in every order of events.
+#[derive(Clone, Debug, Serialize, TS)]
+#[serde(rename_all = "camelCase")]
+pub struct Explored {
+    #[serde(flatten)]
+    pub ownership: Report,
+    /// The same for the guarantees about offsets. That search always has one group on two brokers, and ends early at 50,000 states.
+    pub offsets: Report,
+    /// One sentence for each given rule that has no effect on the searches.
+    pub remarks: Vec<String>,
+    /// Null unless a rule is changed.
+    pub against_kaas: Option<AgainstKaas>,
+}
+
+/// How changed rules compare with kaas.
+#[derive(Clone, Debug, Serialize, TS)]
+#[serde(rename_all = "camelCase")]
+pub struct AgainstKaas {
+    pub conclusion: String,
+    /// The ids of the invariants that only they keep.
+    pub repaired: Vec<&'static str>,
+    /// The ids of those that only kaas keeps.
+    pub broken: Vec<&'static str>,
+}
+
+/// One cause or symptom. Its texts mark code with backticks.
+#[derive(Clone, Debug, Serialize, TS)]
+#[serde(rename_all = "camelCase")]
+#[ts(rename = "RunbookEntry")]
+pub struct FoundEntry {
+    #[serde(flatten)]
+    pub entry: RunbookEntry,
+    /// Whether even the first result has only some words of the question.
+    pub is_guess: bool,
+}
