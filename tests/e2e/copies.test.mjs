@@ -6,8 +6,8 @@ import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 
-import { tests } from "../node/support/project.mjs";
-import { CONSUMER_GROUPS, installTools } from "../node/support/tools.mjs";
+import { tests } from "../support/node/project.mjs";
+import { CONSUMER_GROUPS, installTools } from "../support/node/tools.mjs";
 import { answerLines, assertSameAnswer, command } from "./support/answers.mjs";
 import { assignmentFile, download, drop, numberedGroups, reload, temporaryFolder } from "./support/documents.mjs";
 import {

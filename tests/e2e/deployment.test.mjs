@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { cli } from "../node/support/project.mjs";
+import { cli } from "../support/node/project.mjs";
 import {
   assertAccessible,
   assertInViewport,

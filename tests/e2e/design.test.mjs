@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { tests } from "../node/support/project.mjs";
+import { tests } from "../support/node/project.mjs";
 import { openDesign, showSection } from "./support/design.mjs";
 import { assertNoHorizontalScroll, PHONE } from "./support/drawer.mjs";
 import {

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { folder, tests } from "../node/support/project.mjs";
+import { folder, tests } from "../support/node/project.mjs";
 import { answerLines } from "./support/answers.mjs";
 import { drop, pasteOnPage } from "./support/documents.mjs";
 import { openPage } from "./support/page.mjs";

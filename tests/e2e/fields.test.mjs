@@ -4,8 +4,8 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { tests } from "../node/support/project.mjs";
-import { installTools } from "../node/support/tools.mjs";
+import { tests } from "../support/node/project.mjs";
+import { installTools } from "../support/node/tools.mjs";
 import { drop, temporaryFolder } from "./support/documents.mjs";
 import { assertAccessible, button, clipboard, copyLink, openPage, showView } from "./support/page.mjs";
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { incident } from "../node/support/faults.mjs";
+import { incident } from "../support/node/faults.mjs";
 import { drop } from "./support/documents.mjs";
 import { assertAccessible, openPage } from "./support/page.mjs";
 

@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { basename, join } from "node:path";
 import { test } from "node:test";
 
-import { stepText } from "../node/support/printed.mjs";
-import { tests } from "../node/support/project.mjs";
+import { stepText } from "../support/node/printed.mjs";
+import { tests } from "../support/node/project.mjs";
 import { answerLines } from "./support/answers.mjs";
 import { cli, drop } from "./support/documents.mjs";
 import { button, idle, openPage, showView } from "./support/page.mjs";

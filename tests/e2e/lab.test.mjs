@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { runScenario } from "kaas-orrery";
 
-import { labWithClients, until } from "../node/support/kafka.mjs";
+import { labWithClients, until } from "../support/node/kafka.mjs";
 import { withDetails } from "./support/cluster.mjs";
 import { assertAccessible, button, downloaded, openPage } from "./support/page.mjs";
 import { brokerCard, inspect } from "./support/panels.mjs";

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 
-import { tests } from "../node/support/project.mjs";
+import { tests } from "../support/node/project.mjs";
 import {
   CLI,
   cli,

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 
-import { cli, tests } from "../node/support/project.mjs";
+import { cli, tests } from "../support/node/project.mjs";
 import { answerLines, assertSameAnswer } from "./support/answers.mjs";
 import {
   assertAccessible,

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 
-import { tests } from "../node/support/project.mjs";
+import { tests } from "../support/node/project.mjs";
 import { cli, drop, reload, temporaryFolder } from "./support/documents.mjs";
 import { button, choose, clipboard, copyLink, idle, openPage, showView } from "./support/page.mjs";
 import { settled } from "./support/panels.mjs";

@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { inflateSync } from "node:zlib";
 
-import { tests } from "../node/support/project.mjs";
+import { tests } from "../support/node/project.mjs";
 import { download, drop, reload, temporaryFolder } from "./support/documents.mjs";
 import { assertAccessible, copyLink, openPage, showView } from "./support/page.mjs";
 

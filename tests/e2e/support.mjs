@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 import { chromium } from "playwright-core";
 import sirv from "sirv";
 
-import { unpackSample } from "../node/support/samples.mjs";
+import { unpackSample } from "../support/node/samples.mjs";
 import { loadAxe } from "./axe.mjs";
 import { trackRenders, waitForRendersAfterActions } from "./rendering.mjs";
 

@@ -4,7 +4,7 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { tests } from "../node/support/project.mjs";
+import { tests } from "../support/node/project.mjs";
 import { cli, drop } from "./support/documents.mjs";
 import { button, idle, openFile, openPage, showView } from "./support/page.mjs";
 

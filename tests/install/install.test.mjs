@@ -6,7 +6,7 @@ import { delimiter, join, relative, resolve } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 
-import { cli, folder, json, tests } from "../node/support/project.mjs";
+import { cli, folder, json, tests } from "../support/node/project.mjs";
 
 const root = resolve(tests, "..");
 const gitUrl = commit(root);

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 
 import { formatNotices } from "../../xtask/js/notices.js";
-import { folder } from "../node/support/project.mjs";
+import { folder } from "../support/node/project.mjs";
 
 function dependency(name, license, files) {
   const directory = folder();

@@ -5,8 +5,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { test } from "node:test";
 
-import { folder } from "../node/support/project.mjs";
-import { unpackSample } from "../node/support/samples.mjs";
+import { folder } from "../support/node/project.mjs";
+import { unpackSample } from "../support/node/samples.mjs";
 
 const trackedFiles = (...patterns) =>
   execFileSync("git", ["ls-files", "-z", ...patterns], { encoding: "utf8" }).match(/[^\0]+/g);

@@ -6,7 +6,7 @@ import { createInterface } from "node:readline";
 import { test } from "node:test";
 
 import { buildServer } from "../../xtask/js/server.js";
-import { folder } from "../node/support/project.mjs";
+import { folder } from "../support/node/project.mjs";
 
 async function start(t, ...args) {
   const server = spawn(process.execPath, args);

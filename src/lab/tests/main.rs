@@ -1,4 +1,4 @@
-//! The lab, driven with bytes and virtual time. tests/node/lab*.test.mjs use real sockets.
+//! The lab, driven with bytes and virtual time. The tests in tests/node/lab use real sockets.
 #![allow(
     clippy::as_conversions,
     clippy::disallowed_methods,

@@ -1,4 +1,4 @@
-//! The verdict on a group, in virtual time. tests/node/lab-service.test.mjs uses a real client.
+//! The verdict on a group, in virtual time. tests/node/lab/service.test.mjs uses a real client.
 
 use std::collections::BTreeMap;
 

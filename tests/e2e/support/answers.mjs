@@ -4,7 +4,7 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-import { runCommand } from "../../node/support/command.mjs";
+import { runCommand } from "../../support/node/command.mjs";
 import { CLI } from "./documents.mjs";
 
 const ROOT = fileURLToPath(new URL("../../../", import.meta.url));

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-import { cli as command } from "../../node/support/project.mjs";
+import { cli as command } from "../../support/node/project.mjs";
 import { button, choose, downloaded, idle, ready } from "./page.mjs";
 
 export const EXAMPLE = "Example: three brokers";

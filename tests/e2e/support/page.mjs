@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { loadAxe } from "../axe.mjs";
 import { open, ready, rendered } from "../support.mjs";
 
-export { sampleArchive as snapshot } from "../../node/support/samples.mjs";
+export { sampleArchive as snapshot } from "../../support/node/samples.mjs";
 export { ready, rendered, serve, singleFile, unpacked } from "../support.mjs";
 
 const CONTEXT = { viewport: { width: 1280, height: 720 }, permissions: ["clipboard-read", "clipboard-write"] };

@@ -1,4 +1,4 @@
-// Records the client script's transcript on Apache Kafka. tests/node/lab-script.test.mjs replays it on the lab.
+// Records the client script's transcript on Apache Kafka. tests/node/lab/script.test.mjs replays it on the lab.
 import { writeFileSync } from "node:fs";
 
 import { createTopics, offsetsTopic } from "./admin.mjs";

@@ -1,5 +1,5 @@
 // Copies a cluster and restores a group with the scripts of each given Apache Kafka distribution, and records their
-// output. tests/node/kafka-tools.test.mjs replays it. The last distribution also runs the broker.
+// output. tests/node/copy/kafka-tools.test.mjs replays it. The last distribution also runs the broker.
 // Usage: node record-tools.mjs DIRECTORY...
 // ORRERY_CLI names the cli.js of another build.
 import assert from "node:assert/strict";
@@ -8,7 +8,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFil
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
 
-import { CALL_NAME, installTools } from "../../node/support/tools.mjs";
+import { CALL_NAME, installTools } from "../../support/node/tools.mjs";
 import { createTopics, offsetsTopic, withAdmin, withProducer } from "./admin.mjs";
 import { startKafka } from "./kafka.mjs";
 import { Program, pathOf, scratch, until } from "./processes.mjs";

@@ -87,7 +87,7 @@ impl Installed {
     /// A command for Node in which the tests of `tests/node` use this installation.
     pub fn node(&self, node: &Path) -> Command {
         let mut node = command(node);
-        node.arg("--import=./tests/node/support/installed.mjs");
+        node.arg("--import=./tests/support/node/installed.mjs");
         node.env("ORRERY_PACKAGE", &self.project);
         // Node would parse these certificates at each of its many starts, and no test uses TLS.
         node.env_remove("NODE_EXTRA_CA_CERTS");

@@ -27,14 +27,14 @@ pub const INSTALL: Suite = Suite {
 pub const NODE: Suite = Suite {
     directory: "tests/node",
     quick: &[
-        "cli.",
-        "gates.",
-        "guard-basics.",
-        "guide.",
-        "offsets.",
-        "plan.",
-        "readme.",
-        "rollouts.",
+        "analyze/verdicts.",
+        "command/cli.",
+        "diff/offsets.",
+        "diff/worse.",
+        "docs/guide.",
+        "docs/readme.",
+        "guard/basics.",
+        "plan/plan.",
     ],
 };
 
@@ -70,9 +70,9 @@ impl Suite {
     }
 }
 
-/// The last component of a path that [`Suite::files`] has returned.
+/// A path that [`Suite::files`] has returned, without the suite's directory.
 pub fn file_name(path: &str) -> &str {
-    path.rsplit_once('/').map_or(path, |(_, name)| name)
+    path.splitn(3, '/').last().unwrap_or(path)
 }
 
 fn test_files(directory: &str) -> Result<Vec<String>> {

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 import { runbook } from "kaas-orrery";
 
-import { printedCommands, runbookCommands } from "../../../node/support/printed.mjs";
+import { printedCommands, runbookCommands } from "../../../support/node/printed.mjs";
 import { until } from "../processes.mjs";
 import { STATIC_SESSION_MS } from "./kafka-cluster.mjs";
 import { fewReplicas, removedReplicas } from "./replicas.mjs";

@@ -7,7 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { runScenario } from "kaas-orrery";
 import { startLab } from "kaas-orrery/lab";
 
-import { installTools } from "../../../node/support/tools.mjs";
+import { installTools } from "../../../support/node/tools.mjs";
 import { scratch } from "../processes.mjs";
 import { writeCallback } from "./scripts.mjs";
 

@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFil
 import { delimiter, dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 
-import { printedCommands, printedSteps, writtenOffsets } from "../../../node/support/printed.mjs";
+import { printedCommands, printedSteps, writtenOffsets } from "../../../support/node/printed.mjs";
 import { createTopics, withAdmin } from "../admin.mjs";
 import { Program, scratch, textOf, until } from "../processes.mjs";
 import { keyValues } from "../toolchains.mjs";

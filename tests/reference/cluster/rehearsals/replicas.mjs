@@ -5,7 +5,7 @@ import { join } from "node:path";
 
 import kafkajs from "kafkajs";
 
-import { printedCommands } from "../../../node/support/printed.mjs";
+import { printedCommands } from "../../../support/node/printed.mjs";
 import { until } from "../processes.mjs";
 
 /** The replicas of each partition, and `min.insync.replicas`. kafkajs writes to no partition of a topic that has one offline. */
