@@ -68,7 +68,7 @@ test("findings are searched, grouped, stepped through and exported", async (t) =
   assert.equal((await save("CSV")).split("\r\n").length, REPORT.findings.length + 2);
   const sections = (await save("Markdown")).match(/^##? .*/gm);
   const headings = sections.filter(
-    (heading) => !/^## (Act now|Act soon|Check further|Review|Keep in mind)$/.test(heading),
+    (heading) => !/^## (Act now|Act soon|Check further|Wait, and check again|Not urgent|Keep in mind)$/.test(heading),
   );
   const repairs = ["## Give the groups a coordinator", "## Either move the groups to running brokers"];
   assert.deepEqual(headings.slice(1, 3), repairs);
@@ -134,7 +134,7 @@ test("modification times, a snapshot time and a slot count give the command line
   const page = await openPage(t);
   async function assertVerdict(...flags) {
     const { verdict, answer } = JSON.parse(cli([0, 1], "analyze", folder, "--format", "json", ...flags));
-    const state = answer.limits.find((limit) => /State as of/.test(limit));
+    const state = [...answer.limits, ...answer.notes].find((text) => /State as of/.test(text));
     await heading(page, answer.conclusion).waitFor();
     if (!(await page.locator(".answer-notes").count())) await button(page, "Details").click();
     await page.getByText(state).waitFor();

@@ -41,7 +41,7 @@ const assignment: Assignment = {
   brokers: [{ id: "kaas-0", health: "alive", lastSeen: "2026-12-01T00:00:00Z" }],
   partitions: [],
 };
-const explanation = explain("orders", assignment, { rules: { divisor: "alive-count" } });
+const explanation = explain("orders", assignment, { flavor: "kaas", rules: { divisor: "alive-count" } });
 for (const { changes, text } of explanation.counterfactual) {
   for (const change of changes) if (change.kind === "health") console.log(change.broker, change.health, text);
 }

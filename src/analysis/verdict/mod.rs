@@ -1,7 +1,7 @@
 //! The verdict on a volume or on admin tables, as facts.
 //!
 //! Each kind of input has an `assess` function that finds them. Both the answer and the
-//! [`Verdict`](crate::volume::report::Verdict) are derived from its result.
+//! [`Verdict`] are derived from its result.
 
 mod answer;
 mod conditions;

@@ -17,7 +17,7 @@ pub fn sentence(rule: &RuleRef) -> Option<Message> {
 /// Defines a constant and a catalogue key for each rule, and the list `ALL`.
 macro_rules! define_rules {
     ($($(#[doc = $doc:literal])+ $name:ident = $id:literal, $source:literal $(, $verdict:ident)?;)+) => {
-        $($(#[doc = $doc])+ #[doc(hidden)] pub const $name: &RuleRef = &RuleRef {
+        $($(#[doc = $doc])+ pub const $name: &RuleRef = &RuleRef {
             id: $id,
             source: $source,
             verdict: define_rules!(@ $($verdict)?),

@@ -58,7 +58,7 @@ impl Verdict {
 /// Defines a constant for each rule, and the list `ALL`.
 macro_rules! define_rules {
     ($($(#[$doc:meta])* $name:ident = $id:literal, $source:literal;)+) => {
-        $($(#[$doc])* #[doc(hidden)] pub const $name: &RuleRef = &RuleRef { id: $id, source: $source, verdict: None };)+
+        $($(#[$doc])* pub const $name: &RuleRef = &RuleRef { id: $id, source: $source, verdict: None };)+
 
         /// All rules of this module, in the order of `docs/RULES.md`.
         pub const ALL: &[&RuleRef] = &[$($name,)+];

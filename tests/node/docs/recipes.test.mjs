@@ -13,6 +13,7 @@ test("recipes in JavaScript", () => {
   const place = folder();
   const copies = join(tests, "cases/kaas-runs/broker-killed/snapshots");
   copyFileSync(join(copies, "1-before.tar.gz"), join(place, "before.tar.gz"));
+  copyFileSync(join(copies, "2-kaas-1-dead.tar.gz"), join(place, "during.tar.gz"));
   copyFileSync(join(copies, "3-kaas-1-back.tar.gz"), join(place, "after.tar.gz"));
   const tables = ["offsets-topic", "describe", "state"].map((name) => readFileSync(join(tests, `cases/kafka-tables/healthy/${name}.txt`), "utf8"));
   writeFileSync(join(place, "cluster.txt"), tables.join("\n"));

@@ -18,7 +18,7 @@ use super::{DiffGaps, DiffTotals};
 use crate::evidence::lacking_tables::unread;
 use crate::keys;
 
-/// What changed in the cluster as a whole. The fields are those of [`Diff`](crate::tables::Diff).
+/// What changed in the cluster as a whole.
 #[derive(Clone)]
 pub struct TableChanges {
     pub moved: Vec<Move>,

@@ -12,7 +12,7 @@ use super::{DiffGaps, DiffTotals};
 use crate::evidence::clock::{Clock, PRECISION_MS};
 use crate::evidence::{group_ids, view_of};
 
-/// A [`Diff`](crate::volume::diff::Diff) that keeps only group ids, and builds each move with its
+/// A comparison of volumes that keeps only group ids, and builds each move with its
 /// reason on demand.
 pub struct LazyDiff {
     /// Groups with an entry or offsets file only in the first volume.
