@@ -1110,6 +1110,7 @@ step-remove-old-voters =
     .note = The quorum does not count a controller that runs with a new disk.
 step-add-voters =
     .action = Make { $count ->
+        [0] each removed controller a voter
         [one] controller { $items } a voter
        *[other] controllers { $items } voters
     } again.

@@ -900,7 +900,10 @@ step-remove-old-voters =
     .action = 把控制器 { $items }（{ $count } 个）的旧磁盘从投票者中移除。
     .note = 使用新磁盘的控制器不被计入仲裁。
 step-add-voters =
-    .action = 让控制器 { $items }（{ $count } 个）重新成为投票者。
+    .action = 让{ $count ->
+        [0] 每个被移除的控制器
+       *[other] 控制器 { $items }（{ $count } 个）
+    }重新成为投票者。
     .note = 请在各控制器的主机上运行此命令。该控制器必须正以 Observer 身份运行，且 Lag 接近 0。
 step-check-voters = 确认每个控制器都是 Leader，或是 Lag 接近 0 的 Follower。
 step-remove-voters = 在节点停止之前，先把这些投票者从仲裁中移除。
