@@ -7,8 +7,8 @@ use std::sync::Arc;
 use orrery_analysis::ownership::{Consumption, Workload};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration;
-use orrery_model::base::messages::{Locale, Message, grouped, needs_escaping};
-use orrery_model::base::names::{shown, visible};
+use orrery_model::base::messages::{Locale, Message, grouped};
+use orrery_model::base::names::{keeping_joiners, shown, visible};
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::assignment::Health;
 use orrery_session::SceneBroker;
@@ -56,21 +56,9 @@ pub(super) fn paragraphs(text: &str) -> Vec<String> {
     parts.map(|lines| lines.join(" ")).collect()
 }
 
-/// Makes control characters visible, except the joiners within emoji and in scripts such as Persian.
+/// Makes control characters visible.
 pub(super) fn readable(text: &str) -> String {
-    let is_wide = |ch: char| !ch.is_ascii() && !needs_escaping(ch);
-    let (mut out, mut start) = (String::new(), 0);
-    for (at, joiner) in text.match_indices(['\u{200c}', '\u{200d}']) {
-        let (before, after) = (text.get(start..at), text.get(at + joiner.len()..));
-        if let Some((before, after)) = before.zip(after)
-            && before.ends_with(is_wide)
-            && after.starts_with(is_wide)
-        {
-            out.extend([&visible(before), joiner]);
-            start = at + joiner.len();
-        }
-    }
-    out + &visible(text.get(start..).unwrap_or_default())
+    keeping_joiners(text, visible)
 }
 
 /// The texts between braces.

@@ -2,10 +2,11 @@
 
 use std::io::Write as _;
 
-use orrery_model::base::markdown::escape_markup;
+use orrery_analysis::answer::Layout;
+use orrery_model::base::doc::Block;
+use orrery_model::base::markdown;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names::visible;
-use orrery_scenario::walkthrough::Answer;
 use orrery_scenario::{Outcome, RunReport, Scenario};
 use orrery_session::{Job, Session};
 
@@ -74,7 +75,7 @@ pub fn checked(scenario: &Scenario, locale: Locale) -> Result<(Export, RunReport
         && report.outcome() != Outcome::Passed
     {
         let notice = Message::new(keys::WALKTHROUGH_FAILED).text_in(locale);
-        text.insert_str(0, &format!("> {notice}\n\n"));
+        text.insert_str(0, &(markdown::text([Block::line(notice, None)], 1) + "\n"));
     }
     Ok((export, report))
 }
@@ -82,16 +83,19 @@ pub fn checked(scenario: &Scenario, locale: Locale) -> Result<(Export, RunReport
 /// The name and text of the document, and then of each figure.
 #[must_use]
 pub fn files(title: &str, steps: &[ShownStep], locale: Locale) -> Vec<(String, String)> {
-    let mut document = format!(
-        "# {}\n\n{}\n",
-        escape_markup(&readable(title)),
-        Message::new(keys::WALKTHROUGH_SIMULATED).text_in(locale)
-    );
+    let start = [
+        Block::title(readable(title), None),
+        Block::line(
+            Message::new(keys::WALKTHROUGH_SIMULATED).text_in(locale),
+            None,
+        ),
+    ];
+    let mut document = markdown::text(start, 1);
     let mut files = Vec::new();
     for (number, step) in (1..).zip(steps) {
         let name = step.has_figure().then(|| format!("step-{number:02}.svg"));
-        let title = escape_markup(&step.title(locale));
-        document += &format!("\n## {number}. {title}\n");
+        let heading = Block::heading(format!("{number}. {}", step.title(locale)), None);
+        document += &format!("\n{}", markdown::text([heading], 1));
         document += &step.markdown(name.as_deref(), locale);
         files.extend(name.map(|name| (name, step.svg(locale))));
     }
@@ -119,33 +123,43 @@ impl ShownStep {
     /// What follows the step's heading: its text, its answers, and its code or the link to its figure.
     #[must_use]
     pub fn markdown(&self, figure: Option<&str>, locale: Locale) -> String {
-        let answers = &self.step.answers;
-        let item = |answer: &Answer| format!("- {}", paragraph(&self.say(&answer.text, locale)));
-        let code = code_blocks(&self.step).into_iter().map(|block| {
-            let lines = block
-                .lines
-                .iter()
-                .map(|line| format!("\n    {}", visible(&unmarked(line))));
-            let label = block.kind.label().text_in(locale);
-            format!("**{label}**\n{}", String::from_iter(lines))
+        let lines = self
+            .paragraphs(locale)
+            .into_iter()
+            .map(|text| Block::line(text, None));
+        let image = figure.map(|path| Block::Image {
+            text: self.title(locale),
+            path: path.to_owned(),
         });
-        let paragraphs = self.paragraphs(locale);
-        let blocks = [
-            Vec::from_iter(paragraphs.iter().map(|text| paragraph(text))).join("\n\n"),
-            figure
-                .map(|path| format!("![{}]({path})", escape_markup(&self.title(locale))))
-                .unwrap_or_default(),
-            Vec::from_iter(code).join("\n\n"),
-            String::from_iter(self.answer().map(|answer| answer.markdown(3, locale)))
-                .trim_end()
-                .to_owned(),
-            Vec::from_iter(answers.iter().map(item)).join("\n"),
-        ];
-        blocks
+        let code = code_blocks(&self.step)
+            .into_iter()
+            .map(|block| Block::Code {
+                label: block.kind.label().text_in(locale),
+                lines: block
+                    .lines
+                    .iter()
+                    .map(|line| unmarked(line).to_string())
+                    .collect(),
+            });
+        let answer = self
+            .answer()
+            .into_iter()
+            .flat_map(|answer| answer.blocks(Layout::whole(locale), None));
+        let choices = self
+            .step
+            .answers
             .iter()
-            .filter(|block| !block.is_empty())
-            .flat_map(|block| ["\n", block, "\n"])
-            .collect()
+            .map(|choice| self.say(&choice.text, locale));
+        let choices = (choices.len() > 0).then(|| Block::items(choices));
+        let text = markdown::text(
+            lines.chain(image).chain(code).chain(answer).chain(choices),
+            3,
+        );
+        if text.is_empty() {
+            text
+        } else {
+            format!("\n{text}")
+        }
     }
 
     /// The figures of all its runs.
@@ -168,18 +182,5 @@ impl ShownStep {
             .map(|(corner, figure)| (*corner, figure));
         sheet.figures(&Vec::from_iter(figures));
         sheet.finish()
-    }
-}
-
-/// Escapes Markdown markup, including what would start a list, a quotation or a rule.
-fn paragraph(text: &str) -> String {
-    let text = escape_markup(text);
-    let rest = text.trim_start_matches(|c: char| c.is_ascii_digit());
-    let (digits, _) = text.split_at(text.len() - rest.len());
-    let marks = if digits.is_empty() { "-+>=" } else { ".)" };
-    if rest.starts_with(|c| marks.contains(c)) {
-        format!("{digits}\\{rest}")
-    } else {
-        text
     }
 }

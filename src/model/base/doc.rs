@@ -59,6 +59,16 @@ pub enum Block {
     Commands {
         lines: Vec<String>,
     },
+    /// Lines of a log or of a terminal, under their label.
+    Code {
+        label: String,
+        lines: Vec<String>,
+    },
+    /// `path` is that of a file that is written with the document.
+    Image {
+        text: String,
+        path: String,
+    },
     Link {
         text: String,
         url: String,

@@ -3,7 +3,7 @@
 use std::iter::once;
 
 use super::doc::Block;
-use super::names::with_escapes;
+use super::names::{keeping_joiners, with_escapes};
 
 const TEXT_CHARS_MAX: usize = 2_000;
 const NAMES_PER_ROW: usize = 6;
@@ -88,6 +88,16 @@ fn lines(block: Block, level: usize) -> Box<dyn Iterator<Item = String>> {
             );
         }
         Block::Commands { lines } => fenced(lines.iter().map(String::as_str)),
+        Block::Code { label, lines } => {
+            let lines = lines
+                .iter()
+                .map(|line| format!("    {}", with_escapes(line)));
+            [format!("**{}**", inline(&label)), String::new()]
+                .into_iter()
+                .chain(lines)
+                .collect()
+        }
+        Block::Image { text, path } => vec![format!("![{}]({path})", inline(&text))],
         Block::Link { text, url } => vec![format!("[{}](<{url}>)", inline(&text))],
         Block::Gap | Block::Withheld { .. } => Vec::new(),
     };
@@ -105,7 +115,7 @@ fn fenced<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<String> {
 }
 
 fn inline(text: &str) -> String {
-    let text = with_escapes(text);
+    let text = keeping_joiners(text, with_escapes);
     match text.char_indices().nth(TEXT_CHARS_MAX) {
         Some((end, _)) => escape_markup(text.get(..end).unwrap_or_default()) + "…",
         None => escape_markup(&text),
@@ -142,8 +152,7 @@ fn paragraph(text: &str, marks_code: bool) -> String {
 /// Escapes markup and mentions in a text that has no control characters.
 ///
 /// HTML becomes character references, because only CommonMark promises that a backslash escapes it.
-#[must_use]
-pub fn escape_markup(text: &str) -> String {
+fn escape_markup(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for c in text.chars() {
         match c {

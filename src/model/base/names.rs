@@ -141,6 +141,24 @@ pub fn with_escapes(text: &str) -> Cow<'_, str> {
     Cow::Owned(out)
 }
 
+/// Applies `escape` to all but the joiners within emoji and in scripts such as Persian.
+#[must_use]
+pub fn keeping_joiners(text: &str, escape: fn(&str) -> Cow<'_, str>) -> String {
+    let is_wide = |ch: char| !ch.is_ascii() && !needs_escaping(ch);
+    let (mut out, mut start) = (String::new(), 0);
+    for (at, joiner) in text.match_indices(['\u{200c}', '\u{200d}']) {
+        let (before, after) = (text.get(start..at), text.get(at + joiner.len()..));
+        if let Some((before, after)) = before.zip(after)
+            && before.ends_with(is_wide)
+            && after.starts_with(is_wide)
+        {
+            out.extend([&escape(before), joiner]);
+            start = at + joiner.len();
+        }
+    }
+    out + &escape(text.get(start..).unwrap_or_default())
+}
+
 /// The most characters of a name that [`shown`] keeps.
 const LONGEST: usize = 96;
 

@@ -50,5 +50,5 @@ test("an export fails when its scenario does", () => {
   const path = join(tests, "cases/overclaims/failed-expectation.json");
   const { passed, failures, files } = exportWalkthrough(readFileSync(path, "utf8"));
   assert.deepEqual([passed, failures.length, cli(1, ["export", path, "--html"]).status], [false, 1, 1]);
-  assert.match(files.find(({ name }) => name === "walkthrough.md").text, /^> An expectation of this scenario fails/);
+  assert.match(files.find(({ name }) => name === "walkthrough.md").text, /^An expectation of this scenario fails/);
 });
