@@ -5,7 +5,6 @@ use std::num::NonZeroU32;
 use orrery_analysis::answer::{self as source, Command, Layout, Target, Tone};
 use orrery_analysis::guard::Contents;
 use orrery_analysis::problem::{Finding, Problem};
-use orrery_analysis::redact::Redaction;
 use orrery_analysis::registry::Severity;
 use orrery_analysis::volume::report::Options;
 use orrery_analysis::{explain as kaas, tables as kafka};
@@ -166,7 +165,7 @@ fn of_volume(
         .limits
         .unwrap_or_else(|| analyzed.report.verdict.unchecked.clone());
     if options.redact {
-        Redaction::of(&[volume]).explanation(
+        snapshot.redaction(volume).clone().explanation(
             &mut lookup,
             &mut findings,
             notes.iter_mut().chain(&mut limits),
@@ -217,12 +216,10 @@ fn of_tables(
     options: &ExplainOptions,
     target: Target,
 ) -> KafkaExplanation {
-    let explain = if options.redact {
-        kafka::explain_redacted
-    } else {
-        kafka::explain
-    };
-    let lookup = explain(tables, snapshot.extras(), group, options.partitions);
+    let lookup =
+        snapshot
+            .explainer(tables, options.redact)
+            .explain(tables, group, options.partitions);
     let answer = source::Answer {
         limits: lookup.unchecked.clone(),
         notes: lookup.notes.clone(),

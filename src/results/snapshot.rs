@@ -1,6 +1,6 @@
 //! A snapshot that has been read, and can be asked many questions.
 
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -8,6 +8,8 @@ use orrery_analysis::arguments::assignment_of;
 use orrery_analysis::evidence;
 use orrery_analysis::guard::Contents;
 use orrery_analysis::ignore::Ignore;
+use orrery_analysis::redact::Redaction;
+use orrery_analysis::tables::Explainer;
 use orrery_analysis::volume::report::{LazyReport, Options};
 use orrery_input::InputError;
 use orrery_input::copy::Extras;
@@ -27,6 +29,9 @@ struct Shared {
     extras: Extras,
     /// The last analysis that an explanation has needed.
     analyzed: RefCell<Option<(Options, Rc<LazyReport>)>>,
+    redaction: OnceCell<Redaction>,
+    /// Without and with pseudonyms.
+    explainers: [OnceCell<Explainer>; 2],
 }
 
 impl Snapshot {
@@ -83,6 +88,8 @@ impl Snapshot {
             contents,
             extras,
             analyzed: RefCell::default(),
+            redaction: OnceCell::new(),
+            explainers: Default::default(),
         }))
     }
 
@@ -113,6 +120,19 @@ impl Snapshot {
             now: options.now.or(self.extras().time),
             ..options
         }
+    }
+
+    pub(crate) fn redaction(&self, volume: &Volume) -> &Redaction {
+        self.0.redaction.get_or_init(|| Redaction::of(&[volume]))
+    }
+
+    pub(crate) fn explainer(&self, tables: &Tables, redact: bool) -> &Explainer {
+        let new = if redact {
+            Explainer::redacted
+        } else {
+            Explainer::new
+        };
+        self.0.explainers[usize::from(redact)].get_or_init(|| new(tables, self.extras()))
     }
 
     /// The analysis of its volume, without exemptions.

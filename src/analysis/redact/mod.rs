@@ -24,7 +24,7 @@ pub use self::assigned::redact_assignments;
 pub use self::text::hide_names;
 
 /// A consistent mapping from names to pseudonyms such as `group-1`, `topic-3` and `broker-2`.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Redaction {
     pseudonyms: Pseudonyms,
 }

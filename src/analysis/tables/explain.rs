@@ -84,26 +84,66 @@ pub fn explain(
     group: &str,
     partitions: Option<NonZeroU32>,
 ) -> Explanation {
-    explain_as(tables, extras, group, group, partitions)
+    Explainer::new(tables, extras).explain(tables, group, partitions)
 }
 
-/// Like [`explain`], with the pseudonyms of [`Tables::redacted`].
-#[must_use]
-pub fn explain_redacted(
-    tables: &Tables,
-    extras: &Extras,
-    group: &str,
-    partitions: Option<NonZeroU32>,
-) -> Explanation {
-    let pseudonym = tables.group_pseudonyms()(group);
-    let [(tables, extras)] = Tables::redacted_copies([(tables, extras)]);
-    explain_as(&tables, &extras, group, &pseudonym, partitions)
+/// Explains many groups of the same tables, with one run of the detectors.
+#[derive(Debug)]
+pub struct Explainer {
+    problems: Vec<Problem>,
+    redacted: Option<Tables>,
+}
+
+impl Explainer {
+    #[must_use]
+    pub fn new(tables: &Tables, extras: &Extras) -> Self {
+        let input = Input {
+            whole: tables,
+            judged: tables,
+            extras,
+            replicas: &Replicas::of(tables, extras),
+        };
+        Self {
+            problems: kafka::all(input, &mut Ignore::default()),
+            redacted: None,
+        }
+    }
+
+    /// Its explanations have the pseudonyms of [`Tables::redacted`].
+    #[must_use]
+    pub fn redacted(tables: &Tables, extras: &Extras) -> Self {
+        let [(tables, extras)] = Tables::redacted_copies([(tables, extras)]);
+        Self {
+            problems: Self::new(&tables, &extras).problems,
+            redacted: Some(tables),
+        }
+    }
+
+    /// `tables` are those that it was made from.
+    #[must_use]
+    pub fn explain(
+        &self,
+        tables: &Tables,
+        group: &str,
+        partitions: Option<NonZeroU32>,
+    ) -> Explanation {
+        match &self.redacted {
+            Some(redacted) => explain_as(
+                redacted,
+                &self.problems,
+                group,
+                &tables.group_pseudonyms()(group),
+                partitions,
+            ),
+            None => explain_as(tables, &self.problems, group, group, partitions),
+        }
+    }
 }
 
 /// `group` is the name that the group with this id has in the tables.
 fn explain_as(
     tables: &Tables,
-    extras: &Extras,
+    problems: &[Problem],
     id: &str,
     group: &str,
     partitions: Option<NonZeroU32>,
@@ -188,7 +228,7 @@ fn explain_as(
         partitions: count.get(),
         group: known.map(|(_, known)| GroupReport::new(tables, group, known)),
         lag: Lag::of(known),
-        findings: findings(tables, extras, group, row),
+        findings: findings(tables, problems, group, row),
         notes: [
             absence,
             row.and_then(failover),
@@ -230,31 +270,23 @@ fn preferred_leader(row: &OffsetsPartition) -> Option<Message> {
 /// The findings that bear on the group or on its offsets partition, even if no table names the group.
 fn findings(
     tables: &Tables,
-    extras: &Extras,
+    problems: &[Problem],
     group: &str,
     row: Option<&OffsetsPartition>,
 ) -> Vec<Problem> {
-    let mut all = kafka::all(
-        Input {
-            whole: tables,
-            judged: tables,
-            extras,
-            replicas: &Replicas::of(tables, extras),
-        },
-        &mut Ignore::default(),
-    );
     let rows = tables
         .groups
         .get(group)
         .into_iter()
         .flat_map(|group| &group.offsets);
     let read = BTreeSet::from_iter(rows.filter_map(|row| Some(&*row.partition.as_ref()?.0)));
-    all.retain_mut(
-        |finding| match row.filter(|row| finding.partitions().contains(&row.index)) {
+    let of_group =
+        |finding: &Problem| match row.filter(|row| finding.partitions().contains(&row.index)) {
             Some(row) => {
+                let mut finding = finding.clone();
                 finding.at.iter_mut().for_each(|at| at.line = row.at.line);
                 finding.groups = vec![group.to_owned()];
-                true
+                Some(finding)
             }
             None => {
                 let is_of_topic = || {
@@ -265,11 +297,11 @@ fn findings(
                                 .is_some_and(|topic| read.contains(topic))
                     })
                 };
-                finding.is_finding
+                let bears = finding.is_finding
                     && finding.partitions().is_empty()
-                    && (finding.bears_on(group) || is_of_topic())
+                    && (finding.bears_on(group) || is_of_topic());
+                bears.then(|| finding.clone())
             }
-        },
-    );
-    all
+        };
+    problems.iter().filter_map(of_group).collect()
 }

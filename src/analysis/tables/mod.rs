@@ -6,7 +6,7 @@ mod report;
 mod verdict;
 
 pub use self::assign::{AssignorInput, assignor_input};
-pub use self::explain::{Explanation, ExplanationStep, explain, explain_redacted};
+pub use self::explain::{Explainer, Explanation, ExplanationStep, explain};
 pub use self::report::Analysis;
 pub use self::report::{BrokerReport, GroupReport, Report, Totals, analyze};
 pub(crate) use self::verdict::skipped;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// Numbers the names of each kind in order of first use: `group-1`, `group-2`, `topic-1`.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Pseudonyms(BTreeMap<&'static str, BTreeMap<String, Arc<str>>>);
 
 impl Pseudonyms {
