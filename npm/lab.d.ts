@@ -199,7 +199,7 @@ export interface Lab {
    */
   apply(steps: LabStep | LabStep[] | string): Promise<void>;
   /** Takes the events since the last call: at most the newest 10,000, without successful heartbeats. */
-  events(): ClusterEvent[];
+  events(): (ClusterEvent & Record<string, unknown>)[];
   /** Writes what has happened as a scenario. Its name defaults to `lab`, and need not match the file name. */
   scenario(name?: string): SavedScenario;
   /** The verdict on each group so far. By default, all problems but `repeated` and `two-owners` fail. */

@@ -1,5 +1,5 @@
 // The types of the results. src/results/tests/types.rs generates this file from their Rust structs.
-import type { Evidence } from "./types.js";
+import type { Assignment, DesignRules } from "./types.js";
 
 /** The named values of a sentence. */
 export type MessageArgs = Record<string, string | number>;
@@ -119,6 +119,14 @@ least: number,
 most: number,
 };
 
+/** The impact on one group from its first consumer's start to the end of the run. `Impact` can count a minute more. */
+export type Bill = {
+group: string,
+/** Every partition that was subscribed to or assigned. */
+partitions: Array<PartitionBill>,
+refusals: Array<ErrorResponses>,
+};
+
 /** A broker listed in `assignment.json`, with its load. */
 export type BrokerReport = {
 /** Broker id. */
@@ -141,6 +149,44 @@ transactions: number,
 partitions: number,
 };
 
+/** A summary of one broker. */
+export type BrokerView = {
+/** Broker id. */
+id: string,
+/** The broker's index in the assignment's sorted broker list, if it is listed. */
+slot: number | null,
+/** The broker's health in the assignment, if it is listed. */
+health: Health | null,
+/** Whether the process is running. */
+up: boolean,
+/** Whether the broker has announced its shutdown. */
+draining: boolean,
+/** Whether the broker holds the controller lease. */
+controller: boolean,
+/** The assignment version that the broker has loaded. */
+appliedVersion: number | string | null,
+/** The number of groups pinned to the broker. */
+entries: number,
+/** The number of groups placed on the broker by hash. */
+hash: number,
+/** The number of groups in the broker's memory. */
+resident: number,
+/** The number of stale groups: those in memory that the assignment places elsewhere. */
+ghosts: number,
+};
+
+/** What triggered an event. */
+export type Cause = { "cause": "command" } | { "cause": "recompute",
+/** The assignment version. */
+version: number | string, } | { "cause": "aliveSetChanged" } | { "cause": "becameController" } | { "cause": "topicEvent" } | { "cause": "fileRead" } | { "cause": "applied",
+/** The assignment version. */
+version: number | string, } | { "cause": "join" } | { "cause": "request",
+/** Name or number of the request. */
+request: string, } | { "cause": "timer",
+/** The kind of timer. */
+timer: string,
+};
+
 /** The root cause of an incident. Up to `DuplicateMemberId`, the commonest come first. */
 export type CauseId = "poll-timeout" | "session-timeout" | "member-churn" | "coordinator-moved" | "coordinator-unavailable" | "rebalance-timeout" | "coordinator-loading" | "metadata-changed" | "offsets-expired" | "duplicate-instance-id" | "protocol-mismatch" | "not-authorized" | "invalid-session-timeout" | "conflicting-settings" | "sync-timeout" | "group-full" | "duplicate-member-id" | "offset-out-of-range" | "offsets-deleted" | "unstable-offsets" | "unclean-shutdown" | "commit-during-rebalance" | "rebalance-loop" | "poison-record" | "processing-stalled" | "topic-missing" | "broker-unreachable" | "assignor-failed" | "group-id-shared" | "producer-fenced";
 
@@ -159,11 +205,236 @@ verdict: ClaimVerdict,
 /** The reason for the verdict. */
 why: Translated,
 /** The supporting evidence, then the opposing evidence. */
-evidence: Evidence[],
+evidence: Array<Evidence>,
 };
 
 /** Whether a claim is true. */
 export type ClaimVerdict = "holds" | "conditional" | "false" | "not-modelled";
+
+/** A response, with the rule that decided it. */
+export type ClusterAnswer = {
+/** The name of the request, or its number. */
+request: string,
+/** The virtual time in ms at which the broker answered. */
+at: number,
+/** It has Kafka's field names for the request's version. Error codes are names. */
+response: Record<string, unknown>,
+/** The first error code in the response, such as that of a refused commit. It is absent if there is none. */
+error?: string,
+/** docs/RULES.md has its source. */
+rule: RuleId,
+/** The file, and for Kafka the method, in the source of the real system. */
+source: string,
+/** What to think of a behaviour that surprises. Null for others. */
+verdict: RuleVerdict | null,
+/** The values on which the rule decided. */
+inputs: MessageArgs,
+};
+
+/** An event as scripts get it. */
+export type ClusterEvent = {
+/** Its line in a trace. */
+text: string,
+/** Virtual time in ms. */
+at: number,
+/** The broker on which the event occurred, if any. */
+broker: string | null,
+/** The simulated client on which the event occurred, if any. */
+client?: string,
+/** The affected group, if any. */
+group: string | null,
+/** The command, request or timer that triggered the event. */
+because: Cause,
+/** The rule that applied. */
+rule: RuleId, } & ({ "what": "brokerStarted" } | { "what": "brokerStopped" } | { "what": "brokerDrains" } | { "what": "brokerDisconnected" } | { "what": "brokerConnected" } | { "what": "brokerIsolated" } | { "what": "brokerRejoined" } | { "what": "brokerRegistered" } | { "what": "brokerDeregistered" } | { "what": "reportsQuiet",
+/** The omitted groups, or empty for all. */
+groups: Array<string>, } | { "what": "reportsTruthful" } | { "what": "controllerElected",
+/** The controller epoch, which counts lease transitions. */
+epoch: number | string, } | { "what": "recomputed",
+/** The assignment version. */
+version: number | string, } | { "what": "entryMinted",
+/** The selected broker, or empty if no broker is alive. */
+to: string,
+/** Epoch of the entry. */
+epoch: number, } | { "what": "entryRepicked",
+/** Broker of the old entry. */
+from: string,
+/** The selected broker, or empty if no broker is alive. */
+to: string,
+/** Epoch of the entry. */
+epoch: number, } | { "what": "entryRetired",
+/** Broker of the old entry. */
+from: string, } | { "what": "fileWritten",
+/** Path below `__cluster`. */
+path: string, } | { "what": "fileWriteFailed",
+/** Path below `__cluster`. */
+path: string, } | { "what": "fileRemoved",
+/** Path below `__cluster`. */
+path: string, } | { "what": "writesFail",
+/** Path or `dir/*`. */
+path: string, } | { "what": "writesWork",
+/** Path or `dir/*`. */
+path: string, } | { "what": "assignmentApplied",
+/** Controller epoch of the file. */
+epoch: number | string,
+/** Version of the file. */
+version: number | string, } | { "what": "assignmentRefused",
+/** Why the file was rejected. */
+reason: RejectionReason, } | { "what": "sourceSwapped" } | { "what": "groupCreated" } | { "what": "groupLost",
+/** The new coordinator, if any. */
+to: string | null,
+/** Assignment version. */
+version: number | string, } | { "what": "groupRelinquished",
+/** Assignment version. */
+version: number | string, } | { "what": "groupGained",
+/** The previous coordinator, if any. */
+from: string | null,
+/** Assignment version. */
+version: number | string, } | { "what": "joinRefused" } | { "what": "topicChanged",
+/** Topic name. */
+topic: string,
+/** The partition count, or 0 if the topic was deleted. */
+partitions: number, } | { "what": "answered",
+/** Name or number of the request. */
+request: string,
+/** The API, or null for a closed connection. */
+api: string,
+/** The first error in the response. */
+error: string,
+/** The values on which the rule decided. */
+inputs: MessageArgs, } | { "what": "parked",
+/** Name or number of the request. */
+request: string,
+/** The API. */
+api: string, } | { "what": "requestForgotten",
+/** Name or number of the request. */
+request: string,
+/** The API. */
+api: string, } | { "what": "stateChanged",
+/** The old state. */
+from: GroupState,
+/** The new state. */
+to: GroupState,
+/** The generation after the transition. */
+generation: number, } | { "what": "memberIdGiven",
+/** The member id. */
+member: string, } | { "what": "memberAdded",
+/** The member id. */
+member: string, } | { "what": "memberReplaced",
+/** The previous member id. */
+old: string,
+/** The new member id. */
+member: string, } | { "what": "memberRemoved",
+/** The member id. */
+member: string, } | { "what": "leaderChosen",
+/** The leader's member id. */
+member: string, } | { "what": "protocolChosen",
+/** The protocol name. */
+protocol: string, } | { "what": "joinPhaseEnds",
+/** Virtual time in ms. */
+by: number, } | { "what": "groupEpochBumped",
+/** The new group epoch. */
+epoch: number, } | { "what": "targetAssigned",
+/** The assignment epoch. */
+epoch: number,
+/** The assignor's name. */
+assignor: string, } | { "what": "memberReconciled",
+/** The member id. */
+member: string,
+/** The member epoch. */
+epoch: number,
+/** The member's state. */
+state: ReconciliationState,
+/** The partitions that the member may consume. */
+partitions: Array<EventOffset>,
+/** The partitions that it must revoke. */
+revoking: Array<EventOffset>, } | { "what": "staticMemberLeft",
+/** The member id. */
+member: string, } | { "what": "regexResolved",
+/** The pattern. */
+regex: string,
+/** The matching topics. */
+topics: Array<string>, } | { "what": "groupConverted",
+/** The new type. */
+to: GroupType, } | { "what": "offsetsStored",
+/** Partitions and their offsets. */
+offsets: Array<EventOffset>,
+/** The producer id, if the offsets are pending in a transaction. */
+producer: string | null, } | { "what": "offsetsRemoved",
+/** The partitions. */
+offsets: Array<EventOffset>, } | { "what": "transactionEnded",
+/** The producer id. */
+producer: string | null,
+/** `true` if the transaction committed, `false` if it aborted. */
+commit: boolean, } | { "what": "roundWithoutTimer" } | { "what": "offsetsIgnored" } | { "what": "offsetsUnstorable" } | { "what": "transactionChanged",
+/** The transactional id. */
+transaction: string,
+/** Kafka's name of the old state. */
+from: string,
+/** Kafka's name of the new state. */
+to: string,
+/** The producer's epoch. */
+epoch: number, } | { "what": "groupRemoved" } | { "what": "groupUnloaded" } | { "what": "groupLoaded",
+/** The group state. */
+state: GroupState,
+/** The group's generation. */
+generation: number, } | { "what": "offsetsLeaderChanged",
+/** The partitions. */
+partitions: Array<number>,
+/** The new leader, if any. */
+to: string | null, } | { "what": "clientStarted" } | { "what": "clientEnded" } | { "what": "clientFenced" } | { "what": "clientPaused" } | { "what": "clientResumed" } | { "what": "clientSubscribed" } | { "what": "topicsSeen" } | { "what": "coordinatorFound",
+/** The coordinator. */
+by: string, } | { "what": "coordinatorLost",
+/** The previous coordinator. */
+by: string, } | { "what": "clientCalled",
+/** The responding broker. */
+by: string,
+/** The API. */
+api: string, } | { "what": "clientRefused",
+/** The responding broker. */
+by: string,
+/** The API. */
+api: string,
+/** The error name, or `DISCONNECTED` for a closed connection. */
+error: string, } | { "what": "clientJoined",
+/** The generation. */
+generation: number,
+/** Whether the client is the group leader. */
+leads: boolean, } | { "what": "clientStateChanged",
+/** The old state. */
+from: string,
+/** The new state. */
+to: string,
+/** The member epoch. */
+epoch: number, } | { "what": "clientMisconfigured",
+/** Kafka's name of the setting. */
+setting: string,
+/** Its value, which may be the default. */
+value: number,
+/** The session timeout, which the value must be below. */
+sessionTimeoutMs: number, } | { "what": "clientAssignmentRejected",
+/** The whole assignment. */
+partitions: Array<EventOffset>, } | { "what": "clientOffsetMissing",
+/** The partitions without one. */
+partitions: Array<EventOffset>, } | { "what": "clientClosing" } | { "what": "clientLeft" } | { "what": "clientAssigned",
+/** All partitions that the client now owns. */
+partitions: Array<EventOffset>, } | { "what": "partitionsGivenUp",
+/** The partitions. */
+partitions: Array<EventOffset>, });
+
+/** A kaas cluster at one moment. */
+export type ClusterState = {
+/** Virtual time in ms. */
+at: number,
+/** In slot order, and then those that `assignment.json` does not list. */
+brokers: Array<BrokerView>,
+/** Sorted by id. */
+groups: (GroupView & Partial<GroupMembership>)[],
+/** What `kafka-consumer-groups --list` shows: the groups that any broker lists. */
+listed: Array<string>,
+/** The pending timers, earliest first, without the intervals of the clock `auto`. */
+next: Array<Deadline>,
+};
 
 /** A committed offset. */
 export type CommittedOffset = {
@@ -179,6 +450,35 @@ metadata: string | null,
 
 /** How well the evidence supports a cause, best first. */
 export type Confidence = "high" | "medium" | "low";
+
+/** What only a group of the consumer protocol has. */
+export type ConsumerGroup = {
+type: GroupType,
+/** Increases with every change that needs a new target assignment. It equals `generationId`. */
+groupEpoch: number,
+/** The group epoch for which the target assignment was computed. */
+assignmentEpoch: number,
+consumers: Array<ConsumerGroupMember>,
+};
+
+/** A member of such a group, as its coordinator sees it. Partitions are listed by topic name. */
+export type ConsumerGroupMember = {
+memberId: string,
+/** The `group.instance.id` of a static member. */
+instanceId: string | null,
+clientId: string,
+/** The member's protocol. A group has both kinds during an online migration. */
+type: GroupType,
+/** It is -2 while a static member has left and its partitions are reserved. */
+memberEpoch: number,
+state: ReconciliationState,
+/** The partitions that it holds, including `revoking`. */
+assignment: Record<string, number[]>,
+/** The partitions that it must give up before its epoch advances. */
+revoking: Record<string, number[]>,
+/** The partitions that it holds once the group is Stable. */
+targetAssignment: Record<string, number[]>,
+};
 
 /** One figure, with a value for each column. */
 export type Cost = {
@@ -251,6 +551,20 @@ read: Array<string>,
 missing: Array<string>,
 /** What was taken as given, or lies outside the verdict. */
 assumed: Array<string>,
+};
+
+/** A pending timer of a broker. `Kind` is a `Timer` or, by default, its name. */
+export type Deadline = {
+/** The virtual time in ms at which the timer fires. */
+at: number,
+/** The broker that owns the timer. */
+broker: string,
+/** The kind of timer. */
+what: string,
+/** The affected group, if any. */
+group: string | null,
+/** The affected member, if any. */
+member: string | null,
 };
 
 /** The controller's decision on one group's entry. */
@@ -548,6 +862,40 @@ error: string,
 count: number,
 };
 
+/** How often a broker answered a request with an error, by Kafka's names. */
+export type ErrorResponses = {
+broker: string,
+request: string,
+/** It is `DISCONNECTED` if the connection broke. */
+error: string,
+times: number,
+};
+
+/** A topic partition with an optional offset. */
+export type EventOffset = {
+/** Topic name. */
+topic: string,
+/** The partition index. */
+partition: number,
+/** The offset, for events that carry one. */
+offset: string | null,
+};
+
+/** One item of evidence. */
+export type Evidence = {
+/** Whether it supports or opposes the claim. */
+supports: boolean, } & ({
+/** The text of the scenario file. */
+scenario: string, } | InvariantCheck | MovementCheck);
+
+/** The brokers of a cluster. */
+export type EvidenceBrokers = {
+/** The ids of all brokers, including dead ones. */
+brokers: Array<string>,
+/** The ids of the live brokers. */
+alive: Array<string>,
+};
+
 /** The coordinator of a group in either system. */
 export type Explanation = KaasExplanation | KafkaExplanation;
 
@@ -573,6 +921,25 @@ levels: Array<number>,
 isComplete: boolean,
 /** One for each invariant. */
 verdicts: Array<InvariantVerdict>,
+};
+
+/** An expectation that was not met, or a step that was rejected. */
+export type Failure = {
+/** The index of the step, from 0. */
+step: number,
+/** Virtual time in ms. */
+at: number,
+/** The kind of step, such as `expectOwner`. */
+kind: string,
+differences: Array<FailureDifference>,
+/** The whole observed value. */
+actual: unknown,
+};
+
+export type FailureDifference = {
+path: string,
+expected: unknown,
+got: unknown,
 };
 
 /** What an input contains. */
@@ -680,6 +1047,25 @@ recordsAtRisk: number | null,
 unconsumedMs: number,
 };
 
+/** A group's state and membership on its coordinator. */
+export type GroupMembership = {
+/** The group state. */
+state: string,
+/** The number of completed join phases. */
+generationId: number,
+/** The most recent protocol type in a JoinGroup request, or empty. */
+protocolType: string,
+/** The selected protocol, or empty. */
+protocolName: string,
+/** The leader's member id, or empty. */
+leader: string,
+/** The member ids, sorted. */
+members: Array<string>,
+};
+
+/** The state of a group. It prints as Kafka's name, and sorts by that name. */
+export type GroupState = "Assigning" | "CompletingRebalance" | "Dead" | "Empty" | "PreparingRebalance" | "Reconciling" | "Stable";
+
 /**
  * One group in two sets of tables. Counts are in records, over the partitions with a committed
  * offset in both, and null if there are none.
@@ -703,6 +1089,27 @@ intervalMs: number | null,
 secondsLeft: number | null,
 /** The partitions that are left out, because one table has no committed offset for them. */
 partitionsNotCompared: number,
+};
+
+/** The protocol of a group or of one of its members. */
+export type GroupType = "classic" | "consumer";
+
+/** A summary of one group. It also has the fields of `GroupMembership` while its coordinator has it in memory. */
+export type GroupView = {
+/** Group id. */
+id: string,
+/** The coordinator according to the assignment. */
+coordinator: string | null,
+/** Whether the group is pinned or placed by hash. */
+tier: Tier,
+/** The broker that hash placement selects, ignoring entries. */
+hashCoordinator: string | null,
+/** The group's hash slot, or null if there are no slots. */
+slot: number | null,
+/** The epoch of the group's entry, if it is pinned. */
+epoch: number | null,
+/** The brokers that hold the group in memory. */
+residentOn: Array<string>,
 };
 
 /** One kind of harm. */
@@ -751,6 +1158,13 @@ recordsAtRisk: number | null,
 /** The time without a consumer, summed over all partitions. */
 unconsumedMs: number,
 };
+
+/** A search of all event orders in a cluster with three brokers and two groups. */
+export type InvariantCheck = {
+/** The id of the invariant. */
+invariant: string,
+/** The rule variants that differ from the default, as in a scenario's `rules`. */
+rules?: DesignRules, } & ({ "holds": number } | { "breaks": number });
 
 /** Whether an invariant holds in all states that were reached. */
 export type InvariantVerdict = {
@@ -1029,6 +1443,21 @@ replicas: number | null,
 inSync: number | null,
 };
 
+export type KafkaBrokerView = {
+id: string,
+up: boolean,
+};
+
+/** An Apache Kafka cluster at one moment. */
+export type KafkaClusterState = {
+/** Virtual time in ms. */
+at: number,
+brokers: Array<KafkaBrokerView>,
+groups: (KafkaGroupView & Partial<LoadedGroup & ConsumerGroup>)[],
+/** The pending timers, earliest first. */
+next: Array<Deadline>,
+};
+
 /** The comparison of Apache Kafka's tables. */
 export type KafkaDiff = {
 system: "kafka",
@@ -1153,6 +1582,15 @@ partitionsWithoutLag: number,
 isPartial: boolean,
 };
 
+/** It also has the fields of `LoadedGroup` while its coordinator has it in memory. */
+export type KafkaGroupView = {
+id: string,
+/** The leader of its offsets partition, if that has one. */
+coordinator: string | null,
+/** Its partition of `__consumer_offsets`. */
+partition: number,
+};
+
 /** One step of the calculation. */
 export type KafkaLookupStep = {
 /** The step as a sentence. */
@@ -1265,6 +1703,22 @@ broker: string,
 groups: number,
 };
 
+/** A group in a broker's memory. Under the consumer protocol (KIP-848), it also has the fields of `ConsumerGroup`. */
+export type LoadedGroup = {
+state: GroupState,
+generationId: number,
+protocolType: string | null,
+protocolName: string | null,
+/** The leader's member id. */
+leader: string | null,
+/** The member ids. */
+members: Array<string>,
+/** The committed offsets by `topic/partition`. Unlike other offsets these are numbers, which are exact up to 2^53. */
+offsets: Record<string, number>,
+/** The offsets of open transactions, by producer id. */
+pendingOffsets: Record<string, Record<string, number>>,
+};
+
 /** A place in an input. */
 export type LogLine = {
 /** The input's name. */
@@ -1339,6 +1793,18 @@ reason: string,
 rule: RuleId,
 };
 
+/** A comparison of hash placement before and after a change of brokers. */
+export type MovementCheck = {
+/** The number of groups, named `group-0`, `group-1` and so on. */
+groups: number,
+/** The brokers before the change. */
+before: EvidenceBrokers,
+/** The brokers after the change. */
+after: EvidenceBrokers,
+/** The expected number of groups that change coordinator. */
+moved: number,
+};
+
 /** The groups that get no coordinator. */
 export type NoFailover = {
 groups: Array<string>,
@@ -1367,6 +1833,20 @@ topic: string,
 partition: number,
 before: string,
 after: string | null,
+};
+
+/** A consumer counts as reading what it holds, also while it is paused. */
+export type PartitionBill = {
+/** As `topic/number`. */
+partition: string,
+/** The time without a consumer. The wait for a first consumer is left out if it ends in the group's first 10 s. */
+unreadMs: number,
+/** The time in which several consumers read it at once. */
+contestedMs: number,
+/** How often another consumer began to read it. */
+moved: number,
+/** How often the consumer that had given it up got it back. */
+returned: number,
 };
 
 /** A group's lag in one partition. */
@@ -1438,6 +1918,22 @@ above: RebalanceProtocol,
 
 /** How a group rebalances. */
 export type RebalanceProtocol = "eager" | "cooperative" | "consumer";
+
+/** What the controller writes next. */
+export type Recompute = {
+/** Its entries are sorted by group id, although kaas leaves their order open. */
+assignment: Assignment,
+/** The same as text, which is exact for numbers of any size. */
+text: string,
+/** One for each group that has or had an entry or is reported, sorted by group id. */
+decisions: Array<Decision>,
+};
+
+/** The coordinator's state of one member of a consumer group. */
+export type ReconciliationState = "STABLE" | "UNREVOKED_PARTITIONS" | "UNRELEASED_PARTITIONS";
+
+/** Why a kaas broker rejected `assignment.json`. */
+export type RejectionReason = "missing" | "unreadable" | "stale-epoch" | "not-newer";
 
 /** The simulation of a diagnosed incident. */
 export type Replay = {
@@ -1520,6 +2016,39 @@ alternateIndex: number | null,
 
 /** How an unexpected behaviour is classified. */
 export type RuleVerdict = "by-design" | "defect";
+
+/** A scenario's run. */
+export type RunReport = {
+/** One event a line. The command adds it with `--trace`. */
+trace: Array<string>,
+/** The library simulates it when it is first read. */
+answer: Answer,
+name: string,
+/** Whether it ran to its end, and every expectation held. */
+ok: boolean,
+failures: Array<Failure>,
+/** The scenario's path. Only the command adds it. */
+file?: string,
+/** The limit at which the run ended early, if it did. */
+stopped: string | null,
+/** It is empty if the scenario starts no consumer. */
+bills: Array<Bill>,
+/**
+ * Null unless some coordinators are down and will not be replaced without a further step. The consumers of their groups then
+ * keep their partitions but cannot commit or rebalance, so the numbers can be 0.
+ */
+noFailover: NoFailover | null,
+/** The virtual time up to which it is counted. */
+countedUntilMs: number,
+/** Sorted by id. */
+groups: Array<GroupImpact>,
+repeatedRecords: number | null,
+skippedRecords: number | null,
+/** Further records that a consumer's crash may have skipped. */
+recordsAtRisk: number | null,
+/** The time without a consumer, summed over all partitions. */
+unconsumedMs: number,
+};
 
 /** One cause or symptom. Its texts mark code with backticks. */
 export type RunbookEntry = {
@@ -1791,6 +2320,165 @@ unserved: number | null,
 /** A one-sentence summary. */
 text: string,
 };
+
+/** The kind of a `ClusterEvent`. Each comment starts with where it occurs. A filter for a kind of the other system matches nothing. */
+export type What =
+  /** Both: A broker started with empty memory. */
+  | "brokerStarted"
+  /** Both: A broker was killed or shut down, and lost its memory. No further event reports the groups that it held. */
+  | "brokerStopped"
+  /** Both: A broker announced its shutdown or was demoted. It still serves requests. */
+  | "brokerDrains"
+  /** kaas: A broker's heartbeat stream to the controller closed. */
+  | "brokerDisconnected"
+  /** kaas: A broker's heartbeat stream to the controller opened. */
+  | "brokerConnected"
+  /** Both: The step `isolate` cut a broker off from the controller. Clients still reach it. */
+  | "brokerIsolated"
+  /** Both: The step `rejoin` ended a broker's isolation. */
+  | "brokerRejoined"
+  /** Both: A broker was added to the cluster. */
+  | "brokerRegistered"
+  /** Both: A broker was removed from the cluster. */
+  | "brokerDeregistered"
+  /** kaas: After the step `quiet`, a broker's reports omit these groups, or all if the list is empty. */
+  | "reportsQuiet"
+  /** kaas: After the step `report`, a broker's reports are complete again. */
+  | "reportsTruthful"
+  /** kaas: A broker acquired the Lease and became the controller. */
+  | "controllerElected"
+  /** kaas: The controller computed a new assignment. */
+  | "recomputed"
+  /** kaas: The controller pinned a group that had no pin. The step `pin` gives only `fileWritten`. */
+  | "entryMinted"
+  /** kaas: The controller moved a pin away from a broker that is not alive. */
+  | "entryRepicked"
+  /** kaas: The controller removed a group's pin. */
+  | "entryRetired"
+  /** kaas: A file under `__cluster` was written. */
+  | "fileWritten"
+  /** kaas: A write failed, and the file keeps its content. */
+  | "fileWriteFailed"
+  /** kaas: A file under `__cluster` was removed. */
+  | "fileRemoved"
+  /** kaas: The step `writeFails` made writes fail. */
+  | "writesFail"
+  /** kaas: The step `writeWorks` let writes succeed again. */
+  | "writesWork"
+  /** kaas: A broker loaded a new assignment.json. Its sweep follows. */
+  | "assignmentApplied"
+  /** kaas: A broker rejected assignment.json, and keeps the one that it has. */
+  | "assignmentRefused"
+  /** kaas: After the step `hotSwap`, a bootstrapping broker follows the assignment instead of accepting every group. */
+  | "sourceSwapped"
+  /** Both: A coordinator created a group in memory, without members. */
+  | "groupCreated"
+  /** kaas: The sweep dropped a group from `broker`, which no longer coordinates it. Kafka's equivalent is `groupUnloaded`. */
+  | "groupLost"
+  /** kaas: Only with the faulty `rules: { sweep: "owned" }`, whose sweep drops a group without logging it. The real sweep gives `groupLost`. */
+  | "groupRelinquished"
+  /** kaas: A broker became the coordinator of a pinned group. A group that is placed by hash moves without this event. */
+  | "groupGained"
+  /** kaas: Only for the step `touch`: the broker does not coordinate the group. A rejected JoinGroup gives `answered`. */
+  | "joinRefused"
+  /** Both: A topic was created, expanded or, with 0 partitions, deleted. */
+  | "topicChanged"
+  /** Both: A broker sent a response. */
+  | "answered"
+  /** Both: A coordinator deferred its response to a request. */
+  | "parked"
+  /** kaas: The coordinator dropped a deferred request, which gets no response. */
+  | "requestForgotten"
+  /** Both: A group changed its state, such as from `Stable` to `PreparingRebalance`. */
+  | "stateChanged"
+  /** Kafka: The coordinator issued an id with which a new member must join again. */
+  | "memberIdGiven"
+  /** Both: A member was added to a group. */
+  | "memberAdded"
+  /** Kafka: A static member rejoined under a new member id. */
+  | "memberReplaced"
+  /** Both: A member left or timed out. */
+  | "memberRemoved"
+  /** Both: A member became the leader of a classic group. */
+  | "leaderChosen"
+  /** Both: An assignor was selected for the new generation of a classic group. */
+  | "protocolChosen"
+  /** Both: The deadline of a join phase was set, in virtual ms. The phase has not ended yet. */
+  | "joinPhaseEnds"
+  /** Kafka: Only under the consumer protocol: the members, subscriptions or topics of a group changed. */
+  | "groupEpochBumped"
+  /** Kafka: Only under the consumer protocol: the coordinator computed a target assignment. */
+  | "targetAssigned"
+  /** Kafka: Only under the consumer protocol: a member moved towards its target assignment. */
+  | "memberReconciled"
+  /** Kafka: Only under the consumer protocol: a static member left, and its partitions stay reserved. */
+  | "staticMemberLeft"
+  /** Kafka: Only under the consumer protocol: a subscribed regex matches other topics than before. */
+  | "regexResolved"
+  /** Kafka: A group changed between the classic and the consumer protocol. */
+  | "groupConverted"
+  /** Both: Offsets were committed, loaded or added to a transaction. */
+  | "offsetsStored"
+  /** Both: Committed offsets were removed. */
+  | "offsetsRemoved"
+  /** Both: A transaction with a group's offsets committed or aborted. */
+  | "transactionEnded"
+  /** kaas: The rebalance timer fired with no JoinGroup pending, so the rebalance continues without a deadline. */
+  | "roundWithoutTimer"
+  /** kaas: A group's offsets file could not be parsed, and is treated as missing. */
+  | "offsetsIgnored"
+  /** kaas: A group id is no valid file name, so its offsets exist only in memory. */
+  | "offsetsUnstorable"
+  /** kaas: The state of a transactional id was written to its slot file. */
+  | "transactionChanged"
+  /** Both: A group was deleted or has expired. For a group that moves, see `groupLost` and `groupUnloaded`. */
+  | "groupRemoved"
+  /** Kafka: A broker dropped a group because it no longer leads the group's offsets partition. */
+  | "groupUnloaded"
+  /** Kafka: A new coordinator loaded a group from its offsets partition. */
+  | "groupLoaded"
+  /** Kafka: Partitions of `__consumer_offsets` have another leader, or none. */
+  | "offsetsLeaderChanged"
+  /** Consumer: It started polling. */
+  | "clientStarted"
+  /** Consumer: It closed, crashed or had a fatal error. */
+  | "clientEnded"
+  /** Consumer: It stopped because another process took its instance id or transactional id. */
+  | "clientFenced"
+  /** Consumer: The step `pause` froze its process or its poll loop. A pause in a rebalance starts with `partitionsGivenUp`. */
+  | "clientPaused"
+  /** Consumer: The step `resume` ended its pause. */
+  | "clientResumed"
+  /** Consumer: The step `subscribe` changed its subscription. */
+  | "clientSubscribed"
+  /** Consumer: Its metadata of the topics changed. */
+  | "topicsSeen"
+  /** Consumer: FindCoordinator named a broker, which may still be down. */
+  | "coordinatorFound"
+  /** Consumer: It marked its coordinator as unknown. */
+  | "coordinatorLost"
+  /** Consumer: It received REBALANCE_IN_PROGRESS and must rejoin. */
+  | "clientCalled"
+  /** Consumer: It received another error response, or lost its connection. */
+  | "clientRefused"
+  /** Consumer: Only under the classic protocol: its JoinGroup succeeded. */
+  | "clientJoined"
+  /** Consumer: Only under the consumer protocol: its member state changed. */
+  | "clientStateChanged"
+  /** Consumer: It did not start because a setting is invalid. */
+  | "clientMisconfigured"
+  /** Consumer: It rejected an assignment with a topic that it does not subscribe to. */
+  | "clientAssignmentRejected"
+  /** Consumer: It has no valid committed offset, and its `autoOffsetReset` is `"none"`. */
+  | "clientOffsetMissing"
+  /** Consumer: It stopped processing, and waits for its last commit before it ends. */
+  | "clientClosing"
+  /** Consumer: It left its group. */
+  | "clientLeft"
+  /** Consumer: It received its assignment, and now owns these partitions. */
+  | "clientAssigned"
+  /** Consumer: It revoked or lost these partitions. */
+  | "partitionsGivenUp";
 
 export type Assignor =
   | "cooperative-sticky"

@@ -12,12 +12,15 @@ import type {
   AssignedDifference,
   Assignor,
   Claim,
-  Decision,
+  ClusterAnswer,
+  ClusterEvent,
+  ClusterState,
   DeploymentComparison,
   DesignReview,
   DiagnosisReport,
   Diff,
   Drill,
+  Evidence,
   Explanation,
   Explored,
   Flavor,
@@ -26,16 +29,16 @@ import type {
   Impact,
   KaasDrill,
   KaasReport,
+  KafkaClusterState,
   KafkaReport,
-  MessageArgs,
   Plan,
+  Recompute,
   Report,
   Restore,
   Route,
-  RuleId,
   RunbookEntry,
+  RunReport,
   SystemComparison,
-  Tier,
 } from "./results.js";
 import type { Scenario, Step as ScenarioStep } from "./scenario.js";
 
@@ -451,16 +454,6 @@ export interface RecomputeInputs {
   controller?: string;
 }
 
-/** See {@link recompute}. */
-export interface Recompute {
-  /** What is written. Entries are sorted by group id; kaas leaves their order open. */
-  assignment: Assignment;
-  /** The same as text, exact for numbers of any size. */
-  text: string;
-  /** One for each group that has or had an entry or is reported, sorted by group id. */
-  decisions: Decision[];
-}
-
 /** Variants of the design rules; the first of each is the real one and the default, the others show what a broken rule does. */
 export interface RuleVariants {
   /** What the hash is divided by. */
@@ -508,7 +501,7 @@ export interface DesignRules extends RuleVariants, ProposedRules {}
  *   scenario's head names as `snapshot`, with paths relative to `__cluster`; without them such a scenario is refused.
  * @throws OrreryError where it is not valid, with all `problems`.
  */
-export function runScenario(scenario: string | Scenario | object, options?: AnswerOptions & { seed?: number; snapshot?: Volume }): RunReport & Impact;
+export function runScenario(scenario: string | Scenario | object, options?: AnswerOptions & { seed?: number; snapshot?: Volume }): RunReport;
 
 /**
  * A scenario's walkthrough as `walkthrough.md` and one SVG file per step, as `kaas-orrery export --markdown` writes them.
@@ -581,22 +574,6 @@ export interface DesignTimers {
  * @throws OrreryError where it is not valid, or has steps that this version cannot play.
  */
 export function recordScenario(scenario: string | Scenario | object, options?: { all?: boolean; snapshot?: Volume }): string;
-
-/** See {@link runScenario}. */
-export interface RunReport {
-  /** It is simulated when it is first read. */
-  answer: Answer;
-  name: string;
-  /** Played to its end, and all as expected. */
-  ok: boolean;
-  failures: Failure[];
-  /** The limit at which the run ended early, or null. */
-  stopped: string | null;
-  /** The impact on each group by partition, and the error responses that it got; empty if the scenario starts no consumer. */
-  bills: Bill[];
-  /** What happened, one event a line: the same bytes as everywhere. */
-  trace: string[];
-}
 
 /** Simulates one rolling deployment of consumers under the eager, cooperative and consumer (KIP-848) protocols. */
 export function compareDeployment(options?: DeploymentOptions): DeploymentComparison;
@@ -679,38 +656,6 @@ export interface DeploymentOptions extends AnswerOptions {
   processedPerSecond?: number;
 }
 
-/** The impact of failovers and rebalances on one group from its first consumer's start to the end of the run. {@link Impact} can count a minute more. */
-export interface Bill {
-  group: string;
-  /** Partitions that were ever subscribed to or read, as `topic/number`. A consumer reads what it holds, also while it is paused. */
-  partitions: {
-    partition: string;
-    /** Virtual ms without a consumer. The wait for a first consumer is left out if it ends in the group's first 10 s. */
-    unreadMs: number;
-    /** Virtual ms in which two or more consumers read it at once. */
-    contestedMs: number;
-    /** How often another consumer began to read it. */
-    moved: number;
-    /** How often the consumer that had given it up got it back. */
-    returned: number;
-  }[];
-  /** Answers with an error, by broker and by Kafka's names of the request and the error; `DISCONNECTED` if the connection broke. */
-  refusals: { broker: string; request: string; error: string; times: number }[];
-}
-
-/** An expectation that was not met. */
-export interface Failure {
-  /** Step number, from 0. */
-  step: number;
-  /** Virtual ms. */
-  at: number;
-  /** E.g. `expectOwner`. */
-  kind: string;
-  differences: { path: string; expected: unknown; got: unknown }[];
-  /** The whole value looked at. */
-  actual: unknown;
-}
-
 /**
  * A cluster with one virtual clock: apply commands, let time pass, take the events. The same commands give the same
  * events everywhere. With `flavor: "kafka"` it is one of Apache Kafka. Free it, or declare it with `using`.
@@ -736,7 +681,7 @@ export class Cluster<State extends ClusterState | KafkaClusterState = ClusterSta
   /** Lets time pass up to this virtual ms; it never goes back. */
   advanceTo(ms: number): this;
   /** What happened since the last call. */
-  events(): ClusterEvent[];
+  events(): (ClusterEvent & Record<string, unknown>)[];
   /** Answers since the last call, in the order in which brokers gave them. */
   answers(): ClusterAnswer[];
   /** Brokers and groups as they are; and what will happen if nobody speaks. */
@@ -774,335 +719,6 @@ export type ClusterCommand = { cluster: string; [field: string]: unknown };
 /** A request step of the scenario format, e.g. `{request: "Heartbeat", member: "join"}`. */
 export type ClusterRequest = { request: string; [field: string]: unknown };
 
-/** An answer, and the check that produced it. */
-export interface ClusterAnswer {
-  /** Name of the request, or its number. */
-  request: string;
-  /** Virtual ms at which the broker answered. */
-  at: number;
-  /** Kafka's own field names for the request's version; error codes are names. */
-  response: Record<string, unknown>;
-  /** The first error code in the response, such as that of a refused commit. It is absent if there is none. */
-  error?: string;
-  /** The rule that decided; docs/RULES.md has its source. */
-  rule: RuleId;
-  /** File, and for Kafka method, in the source of the real system. */
-  source: string;
-  /** What to think of a behaviour that surprises; null for others. */
-  verdict: "by-design" | "defect" | null;
-  /** What the rule looked at. */
-  inputs: MessageArgs;
-}
-
-/** One change of state. {@link What} lists the further fields of each kind. */
-export interface ClusterEvent {
-  /** Virtual ms. */
-  at: number;
-  /** Broker at which it happened, if at one. */
-  broker: string | null;
-  /** The simulated consumer at which it happened, if at one. */
-  client?: string;
-  /** Group concerned, if one. */
-  group: string | null;
-  what: What;
-  because: { cause: Cause; version?: number | string; request?: string; timer?: string };
-  rule: RuleId;
-  /** Its line in a trace. */
-  text: string;
-  [field: string]: unknown;
-}
-
-/**
- * The kind of a {@link ClusterEvent}, in its field `what`. Each comment starts with where the kind occurs: in kaas, in
- * Apache Kafka, in both, or in a simulated consumer of either. A filter for a kind of the other system matches nothing.
- */
-export type What =
-  /** Both: A broker started with empty memory. */
-  | "brokerStarted"
-  /** Both: A broker was killed or shut down, and lost its memory. No further event reports the groups that it held. */
-  | "brokerStopped"
-  /** Both: A broker announced its shutdown or was demoted. It still serves requests. */
-  | "brokerDrains"
-  /** kaas: A broker's heartbeat stream to the controller closed. */
-  | "brokerDisconnected"
-  /** kaas: A broker's heartbeat stream to the controller opened. */
-  | "brokerConnected"
-  /** Both: The step `isolate` cut a broker off from the controller. Clients still reach it. */
-  | "brokerIsolated"
-  /** Both: The step `rejoin` ended a broker's isolation. */
-  | "brokerRejoined"
-  /** Both: A broker was added to the cluster. */
-  | "brokerRegistered"
-  /** Both: A broker was removed from the cluster. */
-  | "brokerDeregistered"
-  /** kaas: After the step `quiet`, a broker's reports omit these groups, or all if the list is empty. Fields: `groups`. */
-  | "reportsQuiet"
-  /** kaas: After the step `report`, a broker's reports are complete again. */
-  | "reportsTruthful"
-  /** kaas: A broker acquired the Lease and became the controller. Fields: `epoch`. */
-  | "controllerElected"
-  /** kaas: The controller computed a new assignment. Fields: `version`. */
-  | "recomputed"
-  /** kaas: The controller pinned a group that had no pin. The step `pin` gives only `fileWritten`. Fields: `to`, `epoch`. */
-  | "entryMinted"
-  /** kaas: The controller moved a pin away from a broker that is not alive. Fields: `from`, `to`, `epoch`. */
-  | "entryRepicked"
-  /** kaas: The controller removed a group's pin. Fields: `from`. */
-  | "entryRetired"
-  /** kaas: A file under `__cluster` was written. Fields: `path`. */
-  | "fileWritten"
-  /** kaas: A write failed, and the file keeps its content. Fields: `path`. */
-  | "fileWriteFailed"
-  /** kaas: A file under `__cluster` was removed. Fields: `path`. */
-  | "fileRemoved"
-  /** kaas: The step `writeFails` made writes fail. Fields: `path`. */
-  | "writesFail"
-  /** kaas: The step `writeWorks` let writes succeed again. Fields: `path`. */
-  | "writesWork"
-  /** kaas: A broker loaded a new assignment.json. Its sweep follows. Fields: `epoch`, `version`. */
-  | "assignmentApplied"
-  /** kaas: A broker rejected assignment.json, and keeps the one that it has. Fields: `reason`. */
-  | "assignmentRefused"
-  /** kaas: After the step `hotSwap`, a bootstrapping broker follows the assignment instead of accepting every group. */
-  | "sourceSwapped"
-  /** Both: A coordinator created a group in memory, without members. */
-  | "groupCreated"
-  /** kaas: The sweep dropped a group from `broker`, which no longer coordinates it. Kafka's equivalent is `groupUnloaded`. Fields: `to`, `version`. */
-  | "groupLost"
-  /** kaas: Only with the faulty `rules: { sweep: "owned" }`, whose sweep drops a group without logging it. The real sweep gives `groupLost`. Fields: `version`. */
-  | "groupRelinquished"
-  /** kaas: A broker became the coordinator of a pinned group. A group that is placed by hash moves without this event. Fields: `from`, `version`. */
-  | "groupGained"
-  /** kaas: Only for the step `touch`: the broker does not coordinate the group. A rejected JoinGroup gives `answered`. */
-  | "joinRefused"
-  /** Both: A topic was created, expanded or, with 0 partitions, deleted. Fields: `topic`, `partitions`. */
-  | "topicChanged"
-  /** Both: A broker sent a response. Fields: `request`, `api`, `error`, `inputs`. */
-  | "answered"
-  /** Both: A coordinator deferred its response to a request. Fields: `request`, `api`. */
-  | "parked"
-  /** Both: A group changed its state, such as from `Stable` to `PreparingRebalance`. Fields: `from`, `to`, `generation`. */
-  | "stateChanged"
-  /** Kafka: The coordinator issued an id with which a new member must join again. Fields: `member`. */
-  | "memberIdGiven"
-  /** Both: A member was added to a group. Fields: `member`. */
-  | "memberAdded"
-  /** Kafka: A static member rejoined under a new member id. Fields: `old`, `member`. */
-  | "memberReplaced"
-  /** Both: A member left or timed out. Fields: `member`. */
-  | "memberRemoved"
-  /** Both: A member became the leader of a classic group. Fields: `member`. */
-  | "leaderChosen"
-  /** Both: An assignor was selected for the new generation of a classic group. Fields: `protocol`. */
-  | "protocolChosen"
-  /** Both: The deadline of a join phase was set, in virtual ms. The phase has not ended yet. Fields: `by`. */
-  | "joinPhaseEnds"
-  /** Kafka: Only under the consumer protocol: the members, subscriptions or topics of a group changed. Fields: `epoch`. */
-  | "groupEpochBumped"
-  /** Kafka: Only under the consumer protocol: the coordinator computed a target assignment. Fields: `epoch`, `assignor`. */
-  | "targetAssigned"
-  /** Kafka: Only under the consumer protocol: a member moved towards its target assignment. Fields: `member`, `epoch`, `state`, `partitions`, `revoking`. */
-  | "memberReconciled"
-  /** Kafka: Only under the consumer protocol: a static member left, and its partitions stay reserved. Fields: `member`. */
-  | "staticMemberLeft"
-  /** Kafka: Only under the consumer protocol: a subscribed regex matches other topics than before. Fields: `regex`, `topics`. */
-  | "regexResolved"
-  /** Kafka: A group changed between the classic and the consumer protocol. Fields: `to`. */
-  | "groupConverted"
-  /** Both: Offsets were committed, loaded or added to a transaction. Fields: `offsets`, `producer`. */
-  | "offsetsStored"
-  /** Both: Committed offsets were removed. Fields: `offsets`. */
-  | "offsetsRemoved"
-  /** Both: A transaction with a group's offsets committed or aborted. Fields: `producer`, `commit`. */
-  | "transactionEnded"
-  /** kaas: The rebalance timer fired with no JoinGroup pending, so the rebalance continues without a deadline. */
-  | "roundWithoutTimer"
-  /** kaas: A group's offsets file could not be parsed, and is treated as missing. */
-  | "offsetsIgnored"
-  /** kaas: A group id is no valid file name, so its offsets exist only in memory. */
-  | "offsetsUnstorable"
-  /** kaas: The state of a transactional id was written to its slot file. Fields: `transaction`, `from`, `to`, `epoch`. */
-  | "transactionChanged"
-  /** kaas: The coordinator dropped a deferred request, which gets no response. Fields: `request`, `api`. */
-  | "requestForgotten"
-  /** Both: A group was deleted or has expired. For a group that moves, see `groupLost` and `groupUnloaded`. */
-  | "groupRemoved"
-  /** Kafka: A broker dropped a group because it no longer leads the group's offsets partition. */
-  | "groupUnloaded"
-  /** Kafka: A new coordinator loaded a group from its offsets partition. Fields: `state`, `generation`. */
-  | "groupLoaded"
-  /** Kafka: Partitions of `__consumer_offsets` have another leader, or none. Fields: `partitions`, `to`. */
-  | "offsetsLeaderChanged"
-  /** Consumer: It started polling. */
-  | "clientStarted"
-  /** Consumer: It closed, crashed or had a fatal error. */
-  | "clientEnded"
-  /** Consumer: It stopped because another process took its instance id or transactional id. */
-  | "clientFenced"
-  /** Consumer: The step `pause` froze its process or its poll loop. A pause in a rebalance starts with `partitionsGivenUp`. */
-  | "clientPaused"
-  /** Consumer: The step `resume` ended its pause. */
-  | "clientResumed"
-  /** Consumer: The step `subscribe` changed its subscription. */
-  | "clientSubscribed"
-  /** Consumer: Its metadata of the topics changed. */
-  | "topicsSeen"
-  /** Consumer: FindCoordinator named a broker, which may still be down. Fields: `by`. */
-  | "coordinatorFound"
-  /** Consumer: It marked its coordinator as unknown. Fields: `by`. */
-  | "coordinatorLost"
-  /** Consumer: It received REBALANCE_IN_PROGRESS and must rejoin. Fields: `by`, `api`. */
-  | "clientCalled"
-  /** Consumer: It received another error response, or lost its connection. Fields: `by`, `api`, `error`. */
-  | "clientRefused"
-  /** Consumer: Only under the classic protocol: its JoinGroup succeeded. Fields: `generation`, `leads`. */
-  | "clientJoined"
-  /** Consumer: Only under the consumer protocol: its member state changed. Fields: `from`, `to`, `epoch`. */
-  | "clientStateChanged"
-  /** Consumer: It did not start because a setting is invalid. Fields: `setting`, `value`, `sessionTimeoutMs`. */
-  | "clientMisconfigured"
-  /** Consumer: It rejected an assignment with a topic that it does not subscribe to. Fields: `partitions`. */
-  | "clientAssignmentRejected"
-  /** Consumer: It has no valid committed offset, and its `autoOffsetReset` is `"none"`. Fields: `partitions`. */
-  | "clientOffsetMissing"
-  /** Consumer: It stopped processing, and waits for its last commit before it ends. */
-  | "clientClosing"
-  /** Consumer: It left its group. */
-  | "clientLeft"
-  /** Consumer: It received its assignment, and now owns these partitions. Fields: `partitions`. */
-  | "clientAssigned"
-  /** Consumer: It revoked or lost these partitions. Fields: `partitions`. */
-  | "partitionsGivenUp";
-
-/** What led to an event. */
-export type Cause =
-  /** A step. */
-  | "command"
-  /** kaas: the controller computed the assignment `version`. */
-  | "recompute"
-  /** kaas: the controller noticed that the alive brokers have changed. */
-  | "aliveSetChanged"
-  /** kaas: a broker became the controller. */
-  | "becameController"
-  /** A topic was created, expanded or deleted. */
-  | "topicEvent"
-  /** kaas: a broker polled the shared volume. */
-  | "fileRead"
-  /** kaas: a broker loaded the assignment `version`. */
-  | "applied"
-  /** The step `touch`, or a simulated consumer that prepares to join. A JoinGroup is a `request`. */
-  | "join"
-  /** The request named in `request`, or its response. */
-  | "request"
-  /** The timer named in `timer`. */
-  | "timer";
-
-/** An Apache Kafka cluster at one moment. */
-export interface KafkaClusterState extends Pick<ClusterState, "at" | "next"> {
-  brokers: { id: string; up: boolean }[];
-  groups: {
-    id: string;
-    /** Leader of the group's offsets partition, if it has one. */
-    coordinator: string | null;
-    /** The group's partition of `__consumer_offsets`. */
-    partition: number;
-    /** Kafka's name of the state. This field and the following exist only while the coordinator has the group loaded. */
-    state?: string;
-    generationId?: number;
-    protocolType?: string | null;
-    protocolName?: string | null;
-    /** Member id of the leader. */
-    leader?: string | null;
-    /** Member ids. */
-    members?: string[];
-    /** Committed offsets by `topic/partition`. Unlike other offsets these are numbers, exact up to 2^53. */
-    offsets?: Record<string, number>;
-    /** Offsets of open transactions by producer id, then as in `offsets`. */
-    pendingOffsets?: Record<string, Record<string, number>>;
-    /** This field and the following exist only for a group of the consumer protocol (KIP-848). */
-    type?: "consumer";
-    /** Increases with every change that needs a new target assignment. Equal to `generationId`. */
-    groupEpoch?: number;
-    /** The group epoch for which the target assignment was computed. */
-    assignmentEpoch?: number;
-    consumers?: ConsumerGroupMember[];
-  }[];
-}
-
-/** A member of a group of the consumer protocol, as its coordinator sees it. Partitions are listed by topic name. */
-export interface ConsumerGroupMember {
-  memberId: string;
-  /** The `group.instance.id` of a static member. */
-  instanceId: string | null;
-  clientId: string;
-  /** The member's protocol. A group has both kinds during an online migration. */
-  type: "classic" | "consumer";
-  /** -2 while a static member has left and its partitions are reserved. */
-  memberEpoch: number;
-  state: "STABLE" | "UNREVOKED_PARTITIONS" | "UNRELEASED_PARTITIONS";
-  /** The partitions that it holds, including `revoking`. */
-  assignment: Record<string, number[]>;
-  /** The partitions that it must give up before its epoch advances. */
-  revoking: Record<string, number[]>;
-  /** The partitions that it holds once the group is Stable. */
-  targetAssignment: Record<string, number[]>;
-}
-
-/** A kaas cluster at one moment. */
-export interface ClusterState {
-  /** Virtual ms. */
-  at: number;
-  /** In slot order, then those without a row. */
-  brokers: {
-    id: string;
-    slot: number | null;
-    /** Health in the file; null without a row. */
-    health: Health | null;
-    /** Whether its process runs. */
-    up: boolean;
-    draining: boolean;
-    /** Whether it holds the lease. */
-    controller: boolean;
-    /** Version that it works with. */
-    appliedVersion: number | string | null;
-    /** Groups that it coordinates by an entry, as the file says. */
-    entries: number;
-    /** Groups that it coordinates by the hash, as the file says. */
-    hash: number;
-    /** Groups in its memory. */
-    resident: number;
-    /** Groups in its memory that the file gives to somebody else. */
-    ghosts: number;
-  }[];
-  /** Sorted by id. */
-  groups: {
-    id: string;
-    coordinator: string | null;
-    tier: Tier;
-    hashCoordinator: string | null;
-    slot: number | null;
-    /** Epoch of its entry. */
-    epoch: number | null;
-    /** Brokers that have it in memory. */
-    residentOn: string[];
-    /** Kafka's name of its state; this and the following only while its coordinator has it in memory. */
-    state?: string;
-    /** Rounds of joins that were completed. */
-    generationId?: number;
-    protocolType?: string;
-    /** The protocol chosen; empty: none. */
-    protocolName?: string;
-    /** Member id of its leader; empty: none. */
-    leader?: string;
-    /** Ids of its members. */
-    members?: string[];
-  }[];
-  /** What `kafka-consumer-groups --list` shows: the groups that any broker lists. kaas only. */
-  listed?: string[];
-  /** What will happen if nobody speaks, in order; the intervals of the clock `auto` aside. */
-  next: { at: number; broker: string; what: string; group: string | null; member: string | null }[];
-}
-
 // ---------------------------------------------------------------------------------- runbook and drills
 
 /** The runbook entries for an id, error text, log line or question, best match first. Without a query, all entries. */
@@ -1123,28 +739,6 @@ export function claims(): Claim[];
 
 /** Asks the model anew: the evidence of a claim that it no longer shows, so none if all is well. Node only; takes up to a second. */
 export function recheck(claim: Claim): Evidence[];
-
-/** What the model shows for a claim (`supports`) or against it. */
-export type Evidence = { supports: boolean } & (
-  | {
-      /** As text; what it expects comes true. See {@link runScenario}. */
-      scenario: string;
-    }
-  | {
-      /** Under these rules, so many events cannot break the invariant (`holds`), or can (`breaks`). See {@link explore}. */
-      invariant: string;
-      rules?: DesignRules;
-      holds?: number;
-      breaks?: number;
-    }
-  | {
-      /** Of the groups `group-0`, `group-1` and so on, so many get another coordinator by the hash. See {@link coordinatorsFor}. */
-      groups: number;
-      before: BrokerSet;
-      after: BrokerSet;
-      moved: number;
-    }
-);
 
 // ---------------------------------------------------------------------------------------------- errors
 

@@ -47,8 +47,7 @@ export function recompute(previous, inputs, rules) {
     rules: check.optionalJson(rules, "rules"),
   };
   const call = () => core().recompute(texts.previous.text, texts.inputs.text, texts.rules.text);
-  const { json, text, decisions } = ask(call, writtenOf(texts));
-  return { assignment: JSON.parse(json), text, decisions };
+  return JSON.parse(ask(call, writtenOf(texts)));
 }
 
 export function runScenario(scenario, settings) {
@@ -110,19 +109,19 @@ export class Cluster {
   }
 
   events() {
-    return decoded(this.#alive().events());
+    return JSON.parse(this.#alive().events());
   }
 
   answers() {
-    return decoded(this.#alive().answers());
+    return JSON.parse(this.#alive().answers());
   }
 
   state() {
-    return decoded(this.#alive().state());
+    return JSON.parse(this.#alive().state());
   }
 
   impact() {
-    return decoded(this.#alive().impact());
+    return JSON.parse(this.#alive().impact());
   }
 
   answer(settings) {
@@ -153,10 +152,6 @@ export class Cluster {
 if (Symbol.dispose) Object.defineProperty(Cluster.prototype, Symbol.dispose, { value: Cluster.prototype.free });
 
 /** The module returns a result as JSON text where that is faster than building the objects. */
-function decoded(result) {
-  return typeof result === "string" ? JSON.parse(result) : result;
-}
-
 function languageOf(settings) {
   return answerLanguage(check.options(settings, "options", ["lang"]));
 }

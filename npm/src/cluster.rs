@@ -1,18 +1,14 @@
 //! The package's `Cluster`.
 
-use std::sync::Arc;
-
 use orrery_analysis::offset_rows::stored_offsets;
 use orrery_analysis::ownership::impact::RunImpact;
 use orrery_analysis::plan::PlanStart;
 use orrery_analysis::volume::{File, Gap, Volume};
 use orrery_model::base::time::Millis;
-use orrery_model::kaas::cluster::{BrokerView, GroupView};
-use orrery_model::protocol::handler::Deadline;
 use orrery_results::simulation::Impact;
 use orrery_scenario::Interpreter;
+use orrery_scenario::state::State;
 use orrery_session::{ScenarioAnswer, interpret_volume};
-use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
 use crate::convert::{to_js, to_json};
@@ -78,8 +74,8 @@ impl Cluster {
     }
 
     /// Takes the responses since the last call, as JSON.
-    pub fn answers(&mut self) -> String {
-        self.interpreter.take_responses()
+    pub fn answers(&mut self) -> Result<String, JsValue> {
+        to_json(&self.interpreter.take_responses())
     }
 
     /// The impact on the simulated consumers so far, as JSON.
@@ -109,27 +105,8 @@ impl Cluster {
         to_json(&stored_offsets(self.interpreter.simulation(), group))
     }
 
-    /// The current state: an object for kaas, JSON text for Kafka.
-    pub fn state(&self) -> Result<JsValue, JsValue> {
-        let Some(cluster) = self.interpreter.kaas() else {
-            return Ok(self.interpreter.state().into());
-        };
-        let (brokers, groups) = cluster.views();
-        to_js(&State {
-            at: cluster.now(),
-            brokers,
-            groups,
-            listed: cluster.listed_union(),
-            next: cluster.deadlines().collect(),
-        })
+    /// The current state, as JSON.
+    pub fn state(&self) -> Result<String, JsValue> {
+        to_json(&State::of(self.interpreter.simulation().system()))
     }
-}
-
-#[derive(Serialize)]
-struct State {
-    at: Millis,
-    brokers: Vec<BrokerView>,
-    groups: Vec<GroupView>,
-    listed: Vec<Arc<str>>,
-    next: Vec<Deadline>,
 }

@@ -7,7 +7,7 @@ use orrery_scenario as scenario;
 use orrery_scenario::ParseOptions;
 use wasm_bindgen::prelude::*;
 
-use crate::convert::to_js;
+use crate::convert::{to_js, to_json};
 use crate::error::in_argument;
 use crate::files::{JsFile, contents};
 use crate::localize::texts;
@@ -100,7 +100,7 @@ pub fn walkthrough_files(
     let run = RunResult::new(
         &report,
         file.as_deref(),
-        report.to_json(file.as_deref(), false),
+        to_json(&report.summary(file.as_deref()))?,
     );
     to_js(&(export.files, texts(&export.warnings), run))
 }

@@ -5,12 +5,13 @@ use std::sync::Arc;
 use orrery_analysis::arguments::{HealthName, read};
 use orrery_model::base::json;
 use orrery_model::kaas::assignment::{Assignment, BrokerRow};
-use orrery_model::kaas::controller::{self, Decision, Inputs};
-use orrery_scenario::for_javascript;
-use serde::{Deserialize, Serialize};
+use orrery_model::kaas::controller::{self, Inputs};
+use orrery_results::simulation::Recompute;
+use orrery_scenario::value::ForJavaScript;
+use serde::Deserialize;
 use wasm_bindgen::prelude::*;
 
-use crate::convert::to_js;
+use crate::convert::to_json;
 use crate::error::in_argument;
 use crate::rules::parse_rules;
 
@@ -20,16 +21,16 @@ pub fn recompute(
     previous: Option<String>,
     inputs: &str,
     rules: Option<String>,
-) -> Result<JsValue, JsValue> {
+) -> Result<String, JsValue> {
     let previous = previous.as_deref().map(Assignment::parse).transpose();
     let previous = previous.map_err(in_argument("previous"))?;
     let design = parse_rules(rules)?;
     let inputs = json::parse(inputs).map_err(in_argument("inputs"))?;
     let inputs = read(&inputs, |node| node.parse()).map_err(in_argument("inputs"))?;
     let next = controller::recompute(completed(inputs, previous.as_ref()), &design);
-    to_js(&Recomputed {
+    to_json(&Recompute {
         text: next.assignment.to_text(),
-        json: for_javascript(&next.assignment.to_json()).to_text(),
+        assignment: ForJavaScript(next.assignment.to_json()),
         decisions: next.decisions,
     })
 }
@@ -75,12 +76,4 @@ struct BrokerArgument {
     id: String,
     health: HealthName,
     last_seen: Option<String>,
-}
-
-#[derive(Serialize)]
-struct Recomputed {
-    text: String,
-    /// JSON text, because only JSON.parse keeps an unknown field named `__proto__`.
-    json: String,
-    decisions: Vec<Decision>,
 }

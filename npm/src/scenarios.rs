@@ -2,10 +2,8 @@
 
 use orrery_analysis::ownership::impact::RunImpact;
 use orrery_model::base::duration::Clock;
-use orrery_model::base::json;
-use orrery_results::simulation::Impact;
+use orrery_results::simulation::{self, Impact};
 use orrery_scenario as scenario;
-use orrery_scenario::value::object;
 use orrery_scenario::{Outcome, ParseOptions, RunReport, Scenario};
 use orrery_session::ScenarioAnswer;
 use serde::Serialize;
@@ -53,30 +51,22 @@ pub fn play_scenario(
         no_failover,
         impact,
     };
-    let added = match answer_language {
-        Some(language) => {
-            let run = ScenarioAnswer::of_run(&scenario, seed, &report, last);
-            if let Some(last) = traced {
-                report.events.extend(run.later_events(&scenario, last));
-            }
-            to_json(&Answered {
-                answer: answer(run.answer, &language),
-                impact,
-            })
+    let answer = answer_language.map(|language| {
+        let run = ScenarioAnswer::of_run(&scenario, seed, &report, last);
+        if let Some(last) = traced {
+            report.events.extend(run.later_events(&scenario, last));
         }
-        None => to_json(&impact),
-    };
-    let added = json::parse(&added?).map_err(in_argument("scenario"))?;
-    let fields = report.fields(file.as_deref(), with_trace);
-    let added = added.as_object().unwrap_or_default().iter();
-    let added = added.map(|field| (&*field.key, field.value.clone()));
+        answer(run.answer, &language)
+    });
+    let json = to_json(&simulation::RunReport {
+        summary: report.summary(file.as_deref()),
+        trace: with_trace.then(|| report.events.iter().map(ToString::to_string).collect()),
+        answer,
+        impact,
+    })?;
     to_js(&RunResult {
         trace: with_lines.then(|| report.trace()),
-        ..RunResult::new(
-            &report,
-            file.as_deref(),
-            object(fields.into_iter().chain(added)).to_text(),
-        )
+        ..RunResult::new(&report, file.as_deref(), json)
     })
 }
 
@@ -155,13 +145,6 @@ pub fn check_scenario(text: &str) -> Result<(), JsValue> {
     scenario::parse(text)
         .map(drop)
         .map_err(in_argument("scenario"))
-}
-
-#[derive(Serialize)]
-struct Answered {
-    answer: orrery::Answer,
-    #[serde(flatten)]
-    impact: Impact,
 }
 
 #[derive(Serialize)]

@@ -51,7 +51,6 @@ pub struct Claim {
     /// The reason for the verdict.
     pub why: Translated,
     /// The supporting evidence, then the opposing evidence.
-    #[ts(type = "Evidence[]")]
     pub evidence: Vec<Evidence>,
 }
 

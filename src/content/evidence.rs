@@ -9,9 +9,10 @@ use orrery_scenario::{self as scenario, Outcome};
 use orrery_verify::explore::{Bounds, Explorer};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
+use ts_rs::TS;
 
-/// One item of evidence. Serializes as `Evidence` of the npm package.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+/// One item of evidence.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 pub struct Evidence {
     /// Whether it supports or opposes the claim.
     #[serde(default)]
@@ -22,8 +23,9 @@ pub struct Evidence {
 }
 
 /// A computation with its expected result.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(untagged, try_from = "CheckFields")]
+#[ts(rename = "EvidenceCheck")]
 pub enum Check {
     /// All expectations of a scenario are met.
     Scenario {
@@ -37,12 +39,13 @@ pub enum Check {
 }
 
 /// A search of all event orders in a cluster with three brokers and two groups.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct InvariantCheck {
     /// The id of the invariant.
     pub invariant: String,
     /// The rule variants that differ from the default, as in a scenario's `rules`.
-    #[serde(skip_serializing_if = "Map::is_empty")]
+    #[serde(default, skip_serializing_if = "Map::is_empty")]
+    #[ts(type = "DesignRules")]
     pub rules: Map<String, Value>,
     /// The search depth and the expected result.
     #[serde(flatten)]
@@ -50,7 +53,7 @@ pub struct InvariantCheck {
 }
 
 /// The result of a search up to a depth.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
 #[serde(rename_all = "lowercase")]
 pub enum SearchOutcome {
     /// No sequence of up to this many events violates the invariant.
@@ -60,7 +63,7 @@ pub enum SearchOutcome {
 }
 
 /// A comparison of hash placement before and after a change of brokers.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct MovementCheck {
     /// The number of groups, named `group-0`, `group-1` and so on.
     pub groups: u32,
@@ -73,7 +76,8 @@ pub struct MovementCheck {
 }
 
 /// The brokers of a cluster.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[ts(rename = "EvidenceBrokers")]
 pub struct BrokerSet {
     /// The ids of all brokers, including dead ones.
     pub brokers: Vec<String>,

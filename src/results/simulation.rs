@@ -6,6 +6,9 @@ use orrery_analysis::deployment;
 use orrery_analysis::ownership::impact::RunImpact;
 use orrery_content::RunbookEntry;
 use orrery_model::base::messages::Locale;
+use orrery_model::kaas::controller::Decision;
+use orrery_scenario::summary::RunSummary;
+use orrery_scenario::value::ForJavaScript;
 use orrery_verify::explore::Report;
 use serde::Serialize;
 use ts_rs::TS;
@@ -45,6 +48,35 @@ impl DeploymentComparison {
             runs,
         }
     }
+}
+
+/// A scenario's run.
+#[derive(Debug, Serialize, TS)]
+pub struct RunReport {
+    #[serde(flatten)]
+    pub summary: RunSummary,
+    /// One event a line. The command adds it with `--trace`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(as = "Vec<String>")]
+    pub trace: Option<Vec<String>>,
+    /// The library simulates it when it is first read.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(as = "Answer")]
+    pub answer: Option<Answer>,
+    #[serde(flatten)]
+    pub impact: Impact,
+}
+
+/// What the controller writes next.
+#[derive(Debug, Serialize, TS)]
+pub struct Recompute {
+    /// Its entries are sorted by group id, although kaas leaves their order open.
+    #[ts(type = "Assignment")]
+    pub assignment: ForJavaScript,
+    /// The same as text, which is exact for numbers of any size.
+    pub text: String,
+    /// One for each group that has or had an entry or is reported, sorted by group id.
+    pub decisions: Vec<Decision>,
 }
 
 /// The impact on simulated consumers, from the start of the run. Records are counted only in a group all of whose consumers

@@ -214,6 +214,18 @@ pub fn for_javascript(value: &Json) -> Json {
     })
 }
 
+/// Makes serde_json write a value as [`for_javascript`] returns it.
+#[derive(Clone, Debug)]
+pub struct ForJavaScript(pub Json);
+
+impl serde::Serialize for ForJavaScript {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let raw = serde_json::value::RawValue::from_string(for_javascript(&self.0).to_text());
+        raw.map_err(serde::ser::Error::custom)?
+            .serialize(serializer)
+    }
+}
+
 /// Converts to serde_json's type, which has no positions.
 pub fn to_serde(json: Json) -> Value {
     // `1e4` and `9000.0` are integers in a scenario.

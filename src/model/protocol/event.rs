@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Serialize, Serializer};
+use ts_rs::TS;
 
 use crate::base::messages::Arg;
 use crate::base::time::Millis;
@@ -16,7 +17,7 @@ use crate::protocol::group::GroupState;
 use crate::protocol::rules::RuleId;
 
 /// One state change. `Display` formats it as a trace line.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, BorshSerialize, BorshDeserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, BorshSerialize, BorshDeserialize, TS)]
 #[serde(rename_all = "camelCase")]
 pub struct Event {
     /// Virtual time in ms.
@@ -25,6 +26,7 @@ pub struct Event {
     pub broker: Option<Arc<str>>,
     /// The simulated client on which the event occurred, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
     pub client: Option<Arc<str>>,
     /// The affected group, if any.
     pub group: Option<Arc<str>>,
@@ -34,10 +36,28 @@ pub struct Event {
     /// The command, request or timer that triggered the event.
     pub because: Cause,
     /// The rule that applied.
+    #[ts(type = "RuleId")]
     pub rule: RuleId,
 }
 
-/// The kind of an [`Event`], with its details.
+/// An event as scripts get it.
+#[derive(Debug, Serialize, TS)]
+pub struct ClusterEvent {
+    #[serde(flatten)]
+    event: Event,
+    /// Its line in a trace.
+    text: String,
+}
+
+impl From<Event> for ClusterEvent {
+    fn from(event: Event) -> Self {
+        let text = event.to_string();
+        Self { event, text }
+    }
+}
+
+/// The kind of an [`Event`], with its details. Each comment starts with where the kind occurs: in kaas, in Apache Kafka,
+/// in both, or in a simulated consumer of either.
 #[derive(
     Clone,
     Debug,
@@ -46,60 +66,65 @@ pub struct Event {
     Serialize,
     strum::VariantNames,
     strum::IntoStaticStr,
+    strum::EnumDiscriminants,
     BorshSerialize,
     BorshDeserialize,
+    TS,
 )]
+#[strum_discriminants(name(EventName), derive(strum::EnumMessage, strum::VariantArray))]
 #[serde(
     tag = "what",
     rename_all = "camelCase",
     rename_all_fields = "camelCase"
 )]
 pub enum EventKind {
-    /// A broker process started with empty memory.
+    /// Both: A broker started with empty memory.
     BrokerStarted,
-    /// A broker process stopped and lost its in-memory state.
+    /// Both: A broker was killed or shut down, and lost its memory. No further event reports the groups that it held.
     BrokerStopped,
-    /// The broker announced its shutdown. It still serves requests.
+    /// Both: A broker announced its shutdown or was demoted. It still serves requests.
     BrokerDrains,
-    /// The broker's heartbeat stream to the controller closed.
+    /// kaas: A broker's heartbeat stream to the controller closed.
     BrokerDisconnected,
-    /// The broker's heartbeat stream to the controller opened.
+    /// kaas: A broker's heartbeat stream to the controller opened.
     BrokerConnected,
-    /// The broker was cut off from the controller and cluster metadata. Clients can still reach it.
+    /// Both: The step `isolate` cut a broker off from the controller. Clients still reach it.
     BrokerIsolated,
-    /// The broker's isolation ended.
+    /// Both: The step `rejoin` ended a broker's isolation.
     BrokerRejoined,
-    /// The broker registered an address that FindCoordinator can return.
+    /// Both: A broker was added to the cluster.
     BrokerRegistered,
-    /// The broker's address was removed.
+    /// Both: A broker was removed from the cluster.
     BrokerDeregistered,
-    /// The broker began to omit groups from its status reports.
+    /// kaas: After the step `quiet`, a broker's reports omit these groups, or all if the list is empty.
     ReportsQuiet {
         /// The omitted groups, or empty for all.
         groups: Vec<Arc<str>>,
     },
-    /// The broker's status reports are complete again.
+    /// kaas: After the step `report`, a broker's reports are complete again.
     ReportsTruthful,
-    /// The broker acquired the controller lease.
+    /// kaas: A broker acquired the Lease and became the controller.
     ControllerElected {
         /// The controller epoch, which counts lease transitions.
         #[serde(serialize_with = "crate::base::json::safe")]
+        #[ts(type = "number | string")]
         epoch: i64,
     },
-    /// The controller computed a new assignment.
+    /// kaas: The controller computed a new assignment.
     Recomputed {
         /// The assignment version.
         #[serde(serialize_with = "crate::base::json::safe")]
+        #[ts(type = "number | string")]
         version: i64,
     },
-    /// The controller pinned the group to a broker with a new entry in `assignment.json`.
+    /// kaas: The controller pinned a group that had no pin. The step `pin` gives only `fileWritten`.
     EntryMinted {
         /// The selected broker, or empty if no broker is alive.
         to: Arc<str>,
         /// Epoch of the entry.
         epoch: u32,
     },
-    /// The controller pinned a reported group to another broker because its broker is not alive.
+    /// kaas: The controller moved a pin away from a broker that is not alive.
     EntryRepicked {
         /// Broker of the old entry.
         from: Arc<str>,
@@ -108,114 +133,122 @@ pub enum EventKind {
         /// Epoch of the entry.
         epoch: u32,
     },
-    /// The controller removed the group's entry from `assignment.json`.
+    /// kaas: The controller removed a group's pin.
     EntryRetired {
         /// Broker of the old entry.
         from: Arc<str>,
     },
-    /// A file under `__cluster` was written.
+    /// kaas: A file under `__cluster` was written.
     FileWritten {
         /// Path below `__cluster`.
         path: Arc<str>,
     },
-    /// A write failed. The file keeps its previous content.
+    /// kaas: A write failed, and the file keeps its content.
     FileWriteFailed {
         /// Path below `__cluster`.
         path: Arc<str>,
     },
-    /// A file under `__cluster` was removed.
+    /// kaas: A file under `__cluster` was removed.
     FileRemoved {
         /// Path below `__cluster`.
         path: Arc<str>,
     },
-    /// A write fault was injected.
+    /// kaas: The step `writeFails` made writes fail.
     WritesFail {
         /// Path or `dir/*`.
         path: Arc<str>,
     },
-    /// A write fault was cleared.
+    /// kaas: The step `writeWorks` let writes succeed again.
     WritesWork {
         /// Path or `dir/*`.
         path: Arc<str>,
     },
-    /// The broker loaded a new assignment.
+    /// kaas: A broker loaded a new assignment.json. Its sweep follows.
     AssignmentApplied {
         /// Controller epoch of the file.
         #[serde(serialize_with = "crate::base::json::safe")]
+        #[ts(type = "number | string")]
         epoch: i64,
         /// Version of the file.
         #[serde(serialize_with = "crate::base::json::safe")]
+        #[ts(type = "number | string")]
         version: i64,
     },
-    /// The broker rejected `assignment.json` and kept its current assignment.
+    /// kaas: A broker rejected assignment.json, and keeps the one that it has.
     AssignmentRefused {
         /// Why the file was rejected.
         reason: RejectionReason,
     },
-    /// The broker left bootstrap mode, in which it accepts every group, and now follows the
-    /// assignment.
+    /// kaas: After the step `hotSwap`, a bootstrapping broker follows the assignment instead of accepting every group.
     SourceSwapped,
-    /// The coordinator created the group in memory, without members.
+    /// Both: A coordinator created a group in memory, without members.
     GroupCreated,
-    /// The broker dropped a group that it no longer coordinates. kaas logs this.
+    /// kaas: The sweep dropped a group from `broker`, which no longer coordinates it. Kafka's equivalent is `groupUnloaded`.
     GroupLost {
         /// The new coordinator, if any.
         to: Option<Arc<str>>,
         /// Assignment version.
         #[serde(serialize_with = "crate::base::json::safe")]
+        #[ts(type = "number | string")]
         version: i64,
     },
-    /// The broker dropped a group without logging it, as under the rule variant `sweep: owned`.
+    /// kaas: Only with the faulty `rules: { sweep: "owned" }`, whose sweep drops a group without logging it. The real sweep gives `groupLost`.
     GroupRelinquished {
         /// Assignment version.
         #[serde(serialize_with = "crate::base::json::safe")]
+        #[ts(type = "number | string")]
         version: i64,
     },
-    /// The broker became the coordinator of a pinned group. kaas does not log gains by hash.
+    /// kaas: A broker became the coordinator of a pinned group. A group that is placed by hash moves without this event.
     GroupGained {
         /// The previous coordinator, if any.
         from: Option<Arc<str>>,
         /// Assignment version.
         #[serde(serialize_with = "crate::base::json::safe")]
+        #[ts(type = "number | string")]
         version: i64,
     },
-    /// A broker rejected a `touch` command for a group that it does not coordinate.
+    /// kaas: Only for the step `touch`: the broker does not coordinate the group. A rejected JoinGroup gives `answered`.
     JoinRefused,
-    /// A topic was created, expanded or deleted.
+    /// Both: A topic was created, expanded or, with 0 partitions, deleted.
     TopicChanged {
         /// Topic name.
         topic: Arc<str>,
         /// The partition count, or 0 if the topic was deleted.
         partitions: u32,
     },
-    /// The broker sent a response.
+    /// Both: A broker sent a response.
     Answered {
         /// Name or number of the request.
         request: Arc<str>,
         /// The API, or `None` for a closed connection.
         #[serde(serialize_with = "serialize_api")]
+        #[ts(type = "string")]
         api: Option<ApiKey>,
         /// The first error in the response.
+        #[ts(type = "string")]
         error: ErrorCode,
         /// The values on which the rule decided.
+        #[ts(type = "MessageArgs")]
         inputs: Inputs,
     },
-    /// The coordinator deferred its response until other members join or sync.
+    /// Both: A coordinator deferred its response to a request.
     Parked {
         /// Name or number of the request.
         request: Arc<str>,
         /// The API.
+        #[ts(type = "string")]
         api: ApiKey,
     },
-    /// The coordinator dropped a deferred request. The client gets no response while the broker
-    /// runs.
+    /// kaas: The coordinator dropped a deferred request, which gets no response.
     RequestForgotten {
         /// Name or number of the request.
         request: Arc<str>,
         /// The API.
+        #[ts(type = "string")]
         api: ApiKey,
     },
-    /// The group changed state.
+    /// Both: A group changed its state, such as from `Stable` to `PreparingRebalance`.
     StateChanged {
         /// The old state.
         from: GroupState,
@@ -224,50 +257,49 @@ pub enum EventKind {
         /// The generation after the transition.
         generation: i32,
     },
-    /// The coordinator issued an id to a pending member, which must rejoin with it.
+    /// Kafka: The coordinator issued an id with which a new member must join again.
     MemberIdGiven {
         /// The member id.
         member: Arc<str>,
     },
-    /// A member was added to the group.
+    /// Both: A member was added to a group.
     MemberAdded {
         /// The member id.
         member: Arc<str>,
     },
-    /// A static member rejoined under a new member id.
+    /// Kafka: A static member rejoined under a new member id.
     MemberReplaced {
         /// The previous member id.
         old: Arc<str>,
         /// The new member id.
         member: Arc<str>,
     },
-    /// A member or pending member was removed.
+    /// Both: A member left or timed out.
     MemberRemoved {
         /// The member id.
         member: Arc<str>,
     },
-    /// A group leader was elected.
+    /// Both: A member became the leader of a classic group.
     LeaderChosen {
         /// The leader's member id.
         member: Arc<str>,
     },
-    /// A protocol was selected for the new generation.
+    /// Both: An assignor was selected for the new generation of a classic group.
     ProtocolChosen {
         /// The protocol name.
         protocol: Arc<str>,
     },
-    /// The deadline of the join phase was set. Except in the initial delay, the phase ends earlier
-    /// once all members have joined.
+    /// Both: The deadline of a join phase was set, in virtual ms. The phase has not ended yet.
     JoinPhaseEnds {
         /// Virtual time in ms.
         by: Millis,
     },
-    /// The members, subscriptions or topics of a consumer group changed.
+    /// Kafka: Only under the consumer protocol: the members, subscriptions or topics of a group changed.
     GroupEpochBumped {
         /// The new group epoch.
         epoch: i32,
     },
-    /// The coordinator computed a target assignment.
+    /// Kafka: Only under the consumer protocol: the coordinator computed a target assignment.
     TargetAssigned {
         /// The assignment epoch.
         epoch: i32,
@@ -275,7 +307,7 @@ pub enum EventKind {
         #[borsh(deserialize_with = "crate::base::restore::text")]
         assignor: &'static str,
     },
-    /// A member moved towards its target assignment.
+    /// Kafka: Only under the consumer protocol: a member moved towards its target assignment.
     MemberReconciled {
         /// The member id.
         member: Arc<str>,
@@ -288,52 +320,53 @@ pub enum EventKind {
         /// The partitions that it must revoke.
         revoking: Vec<PartitionOffset>,
     },
-    /// A static member left. Its partitions stay reserved until its session expires.
+    /// Kafka: Only under the consumer protocol: a static member left, and its partitions stay reserved.
     StaticMemberLeft {
         /// The member id.
         member: Arc<str>,
     },
-    /// A subscribed regex was resolved for the first time, or to other topics than before.
+    /// Kafka: Only under the consumer protocol: a subscribed regex matches other topics than before.
     RegexResolved {
         /// The pattern.
         regex: Arc<str>,
         /// The matching topics.
         topics: Vec<Arc<str>>,
     },
-    /// The group changed its type.
+    /// Kafka: A group changed between the classic and the consumer protocol.
     GroupConverted {
         /// The new type.
         to: GroupType,
     },
-    /// Offsets were committed, loaded or added to a transaction.
+    /// Both: Offsets were committed, loaded or added to a transaction.
     OffsetsStored {
         /// Partitions and their offsets.
         offsets: Vec<PartitionOffset>,
         /// The producer id, if the offsets are pending in a transaction.
         #[serde(serialize_with = "crate::base::json::digits")]
+        #[ts(type = "string | null")]
         producer: Option<i64>,
     },
-    /// Committed offsets were removed.
+    /// Both: Committed offsets were removed.
     OffsetsRemoved {
         /// The partitions.
         offsets: Vec<PartitionOffset>,
     },
-    /// A transaction that includes the group's offsets ended.
+    /// Both: A transaction with a group's offsets committed or aborted.
     TransactionEnded {
         /// The producer id.
         #[serde(serialize_with = "crate::base::json::digits")]
+        #[ts(type = "string | null")]
         producer: Option<i64>,
         /// `true` if the transaction committed, `false` if it aborted.
         commit: bool,
     },
-    /// The rebalance timer fired with no JoinGroup pending. The rebalance continues without a
-    /// deadline.
+    /// kaas: The rebalance timer fired with no JoinGroup pending, so the rebalance continues without a deadline.
     RoundWithoutTimer,
-    /// The group's offsets file failed to parse and was treated as missing.
+    /// kaas: A group's offsets file could not be parsed, and is treated as missing.
     OffsetsIgnored,
-    /// The group id does not map to a writable path, so its offsets exist only in memory.
+    /// kaas: A group id is no valid file name, so its offsets exist only in memory.
     OffsetsUnstorable,
-    /// The state of a transactional id was written to its slot file.
+    /// kaas: The state of a transactional id was written to its slot file.
     TransactionChanged {
         /// The transactional id.
         transaction: Arc<str>,
@@ -346,82 +379,86 @@ pub enum EventKind {
         /// The producer's epoch.
         epoch: i16,
     },
-    /// The group was deleted or expired.
+    /// Both: A group was deleted or has expired. For a group that moves, see `groupLost` and `groupUnloaded`.
     GroupRemoved,
-    /// The broker unloaded the group after losing leadership of its offsets partition.
+    /// Kafka: A broker dropped a group because it no longer leads the group's offsets partition.
     GroupUnloaded,
-    /// The broker loaded the group from its offsets partition.
+    /// Kafka: A new coordinator loaded a group from its offsets partition.
     GroupLoaded {
         /// The group state.
         state: GroupState,
         /// The group's generation.
         generation: i32,
     },
-    /// Partitions of `__consumer_offsets` changed leader.
+    /// Kafka: Partitions of `__consumer_offsets` have another leader, or none.
     OffsetsLeaderChanged {
         /// The partitions.
         partitions: Vec<u32>,
         /// The new leader, if any.
         to: Option<Arc<str>>,
     },
-    /// The client started polling.
+    /// Consumer: It started polling.
     ClientStarted,
-    /// The client closed, crashed or hit a fatal error.
+    /// Consumer: It closed, crashed or had a fatal error.
     ClientEnded,
-    /// The client stopped because another process took its instance id or transactional id.
+    /// Consumer: It stopped because another process took its instance id or transactional id.
     ClientFenced,
-    /// The client's process or poll loop was paused.
+    /// Consumer: The step `pause` froze its process or its poll loop. A pause in a rebalance starts with `partitionsGivenUp`.
     ClientPaused,
-    /// The client resumed.
+    /// Consumer: The step `resume` ended its pause.
     ClientResumed,
-    /// The client changed its subscription.
+    /// Consumer: The step `subscribe` changed its subscription.
     ClientSubscribed,
-    /// The client's topic metadata changed.
+    /// Consumer: Its metadata of the topics changed.
     TopicsSeen,
-    /// The client discovered its coordinator.
+    /// Consumer: FindCoordinator named a broker, which may still be down.
     CoordinatorFound {
         /// The coordinator.
         by: Arc<str>,
     },
-    /// The client marked its coordinator unknown.
+    /// Consumer: It marked its coordinator as unknown.
     CoordinatorLost {
         /// The previous coordinator.
         by: Arc<str>,
     },
-    /// The client received `REBALANCE_IN_PROGRESS` and must rejoin.
+    /// Consumer: It received REBALANCE_IN_PROGRESS and must rejoin.
     ClientCalled {
         /// The responding broker.
         by: Arc<str>,
         /// The API.
+        #[ts(type = "string")]
         api: ApiKey,
     },
-    /// The client received an error response. Consecutive identical errors produce one event.
+    /// Consumer: It received another error response, or lost its connection.
     ClientRefused {
         /// The responding broker.
         by: Arc<str>,
         /// The API.
+        #[ts(type = "string")]
         api: ApiKey,
         /// The error name, or `DISCONNECTED` for a closed connection.
         #[borsh(deserialize_with = "crate::base::restore::text")]
         error: &'static str,
     },
-    /// The client received a successful JoinGroup response.
+    /// Consumer: Only under the classic protocol: its JoinGroup succeeded.
     ClientJoined {
         /// The generation.
         generation: i32,
         /// Whether the client is the group leader.
         leads: bool,
     },
-    /// A client that uses the consumer protocol changed its member state.
+    /// Consumer: Only under the consumer protocol: its member state changed.
     ClientStateChanged {
         /// The old state.
+        #[ts(type = "string")]
         from: MemberState,
         /// The new state.
+        #[ts(type = "string")]
         to: MemberState,
         /// The member epoch.
         epoch: i32,
     },
-    /// The client did not start because a setting is invalid.
+    /// Consumer: It did not start because a setting is invalid.
     ClientMisconfigured {
         /// Kafka's name of the setting.
         #[borsh(deserialize_with = "crate::base::restore::text")]
@@ -431,26 +468,26 @@ pub enum EventKind {
         /// The session timeout, which the value must be below.
         session_timeout_ms: u32,
     },
-    /// The client rejected an assignment with a topic that it does not subscribe to.
+    /// Consumer: It rejected an assignment with a topic that it does not subscribe to.
     ClientAssignmentRejected {
         /// The whole assignment.
         partitions: Vec<PartitionOffset>,
     },
-    /// The client has no valid committed offset, and its `auto.offset.reset` is `none`.
+    /// Consumer: It has no valid committed offset, and its `autoOffsetReset` is `"none"`.
     ClientOffsetMissing {
         /// The partitions without one.
         partitions: Vec<PartitionOffset>,
     },
-    /// The client stopped processing, and waits for its last commit before it ends.
+    /// Consumer: It stopped processing, and waits for its last commit before it ends.
     ClientClosing,
-    /// The client left its group.
+    /// Consumer: It left its group.
     ClientLeft,
-    /// The client received its assignment.
+    /// Consumer: It received its assignment, and now owns these partitions.
     ClientAssigned {
         /// All partitions that the client now owns.
         partitions: Vec<PartitionOffset>,
     },
-    /// The client revoked or lost partitions.
+    /// Consumer: It revoked or lost these partitions.
     PartitionsGivenUp {
         /// The partitions.
         partitions: Vec<PartitionOffset>,
@@ -458,7 +495,8 @@ pub enum EventKind {
 }
 
 /// A topic partition with an optional offset.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, BorshSerialize, BorshDeserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, BorshSerialize, BorshDeserialize, TS)]
+#[ts(rename = "EventOffset")]
 pub struct PartitionOffset {
     /// Topic name.
     pub topic: Arc<str>,
@@ -466,6 +504,7 @@ pub struct PartitionOffset {
     pub partition: i32,
     /// The offset, for events that carry one.
     #[serde(serialize_with = "crate::base::json::digits")]
+    #[ts(type = "string | null")]
     pub offset: Option<i64>,
 }
 
@@ -483,7 +522,7 @@ impl Serialize for Inputs {
 }
 
 /// Why a kaas broker rejected `assignment.json`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, BorshSerialize, BorshDeserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, BorshSerialize, BorshDeserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum RejectionReason {
     /// There is no file.
@@ -498,7 +537,15 @@ pub enum RejectionReason {
 
 /// What triggered an event.
 #[derive(
-    Clone, Debug, PartialEq, Eq, Serialize, strum::VariantNames, BorshSerialize, BorshDeserialize,
+    Clone,
+    Debug,
+    PartialEq,
+    Eq,
+    Serialize,
+    strum::VariantNames,
+    BorshSerialize,
+    BorshDeserialize,
+    TS,
 )]
 #[serde(
     tag = "cause",
@@ -512,6 +559,7 @@ pub enum Cause {
     Recompute {
         /// The assignment version.
         #[serde(serialize_with = "crate::base::json::safe")]
+        #[ts(type = "number | string")]
         version: i64,
     },
     /// The controller noticed a change in the set of alive brokers.
@@ -526,6 +574,7 @@ pub enum Cause {
     Applied {
         /// The assignment version.
         #[serde(serialize_with = "crate::base::json::safe")]
+        #[ts(type = "number | string")]
         version: i64,
     },
     /// A client joined.
@@ -538,6 +587,7 @@ pub enum Cause {
     /// A timer fired.
     Timer {
         /// The kind of timer.
+        #[ts(type = "string")]
         timer: Timer,
     },
 }

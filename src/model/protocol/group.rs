@@ -25,6 +25,7 @@ use crate::protocol::event::PartitionOffset;
     strum::IntoStaticStr,
     BorshSerialize,
     BorshDeserialize,
+    ts_rs::TS,
 )]
 pub enum GroupState {
     /// KIP-848: the target assignment is out of date.

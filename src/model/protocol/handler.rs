@@ -66,8 +66,9 @@ pub struct ResponseEnvelope {
 }
 
 /// A pending timer of a broker. `Kind` is a [`Timer`] or, by default, its name.
-#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
+#[ts(concrete(Kind = String))]
 pub struct Deadline<Kind = &'static str> {
     /// The virtual time in ms at which the timer fires.
     pub at: Millis,
@@ -83,7 +84,8 @@ pub struct Deadline<Kind = &'static str> {
 
 impl Deadline<Timer> {
     /// Replaces the kind of timer with its name.
-    pub(crate) fn named(self) -> Deadline {
+    #[must_use]
+    pub fn named(self) -> Deadline {
         Deadline {
             at: self.at,
             broker: self.broker,

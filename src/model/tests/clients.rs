@@ -25,7 +25,10 @@ fn clients_behave_like_java_consumers() {
                 let trace = Sha256::digest(report.trace().trim_end());
                 let hash: String = trace.iter().map(|byte| format!("{byte:02x}")).collect();
                 traces += &format!("{hash}  {}\n", stem(&file));
-                reports += &format!("{}\n", report.to_json(None, false));
+                reports += &format!(
+                    "{}\n",
+                    serde_json::to_string(&report.summary(None)).unwrap()
+                );
                 let events = report.events.iter().filter(|event| event.client.is_some());
                 noticed += &format!("== {}\n", stem(&file));
                 noticed.extend(events.map(|event| format!("{event}\n")));

@@ -6,16 +6,18 @@ use std::collections::BTreeMap;
 use orrery_analysis::answer::{Metric, System};
 use orrery_analysis::registry::findings_in;
 use orrery_model::assignor::{self, Assignor, Exception, Why};
+use orrery_model::protocol::event::{ClusterEvent, EventName};
 use orrery_model::protocol::rules::RuleId;
 use orrery_model::{client, kaas, kafka};
 use orrery_results::{analyze, diagnose, diff, drill, explain, plan, review, simulation};
+use orrery_scenario::{ClusterAnswer, state};
 use orrery_testing::golden;
 use regex::{Captures, Regex};
-use strum::VariantNames;
+use strum::{EnumMessage, VariantArray, VariantNames};
 use ts_rs::{Config, TS, TypeVisitor};
 
 const HEAD: &str = r#"// The types of the results. src/results/tests/types.rs generates this file from their Rust structs.
-import type { Evidence } from "./types.js";
+import type { Assignment, DesignRules } from "./types.js";
 
 /** The named values of a sentence. */
 export type MessageArgs = Record<string, string | number>;
@@ -54,6 +56,22 @@ fn union<S: AsRef<str>>(name: &str, words: impl IntoIterator<Item = S>) -> Strin
     words.sort();
     words.dedup();
     format!("export type {name} ={};", words.concat())
+}
+
+/// ts-rs leaves out the comments of variants.
+fn kinds_of_events() -> String {
+    let kinds = EventName::VARIANTS.iter().map(|kind| {
+        let (name, comment) = (format!("{kind:?}"), kind.get_documentation().unwrap());
+        format!(
+            "\n  /** {comment} */\n  | \"{}{}\"",
+            name[..1].to_lowercase(),
+            &name[1..]
+        )
+    });
+    format!(
+        "/** The kind of a `ClusterEvent`. Each comment starts with where it occurs. A filter for a kind of the other system matches nothing. */\nexport type What ={};",
+        String::from_iter(kinds)
+    )
 }
 
 /// `KeptShare` as `kept-share`.
@@ -111,12 +129,22 @@ fn the_types_of_the_package_are_those_of_the_results() {
         review::DesignReview,
         simulation::Route,
         simulation::DeploymentComparison,
+        simulation::RunReport,
         simulation::Impact,
+        simulation::Recompute,
+        ClusterEvent,
+        ClusterAnswer,
+        state::ClusterState,
+        kaas::cluster::GroupView,
+        kaas::cluster::GroupMembership,
+        state::KafkaClusterState,
+        state::KafkaGroupView,
+        state::LoadedGroup,
+        state::ConsumerGroup,
         simulation::Explored,
         simulation::FoundEntry,
         assignor::Report,
         assignor::Difference,
-        kaas::controller::Decision,
         orrery_scenario::SystemComparison,
         orrery_scenario::Flavor,
         orrery_content::Claim
@@ -131,6 +159,7 @@ fn the_types_of_the_package_are_those_of_the_results() {
         .filter(|name| **name != "Coordinator")
         .map(kebab);
     let unions = [
+        kinds_of_events(),
         union("Assignor", Assignor::ALL.map(Assignor::as_str)),
         union("AssignedWhy", Why::VARIANTS.iter().map(kebab)),
         union(

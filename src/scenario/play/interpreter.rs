@@ -1,31 +1,24 @@
 //! Applies scenario steps to a simulation one at a time. This is the package's `Cluster`.
 
-use std::borrow::Cow;
-
 use orrery_model::base::error::ModelError;
 use orrery_model::base::json::Json;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::cluster::Cluster;
-use orrery_model::kafka::cluster as kafka;
-use orrery_model::protocol::Cluster as _;
 use orrery_model::protocol::api::ErrorCode;
 use orrery_model::protocol::event::{Event, Inputs};
 use orrery_model::protocol::handler::ResponseEnvelope;
 use orrery_model::protocol::rules::Verdict;
-use orrery_model::sim::{Simulation, System};
+use orrery_model::sim::Simulation;
 use serde::Serialize;
-use serde_json::value::RawValue;
+use ts_rs::TS;
 
 use super::journal::Journal;
-use super::query::group_fields;
 use crate::error::{Path, ScenarioError};
 use crate::keys;
 use crate::read::without_steps;
 use crate::step::Action;
-use crate::value::{
-    array, brief, for_javascript, member, number, object, string, string_or_null, truth,
-};
+use crate::value::{ForJavaScript, brief, member};
 use crate::written::ClusterCommand;
 use crate::{StepParser, command_from_json, read_json, wire};
 
@@ -46,18 +39,30 @@ pub enum RunError {
     Model(ModelError),
 }
 
-/// A response with the rule that decided it.
-#[derive(Serialize)]
-struct ExplainedResponse<'a> {
-    request: Cow<'a, str>,
+/// A response, with the rule that decided it.
+#[derive(Debug, Serialize, TS)]
+pub struct ClusterAnswer {
+    /// The name of the request, or its number.
+    request: String,
+    /// The virtual time in ms at which the broker answered.
     at: Millis,
-    response: Option<Box<RawValue>>,
+    /// It has Kafka's field names for the request's version. Error codes are names.
+    #[ts(type = "Record<string, unknown>")]
+    response: ForJavaScript,
+    /// The first error code in the response, such as that of a refused commit. It is absent if there is none.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional, type = "string")]
     error: Option<ErrorCode>,
-    rule: &'a str,
-    source: &'a str,
-    verdict: Option<&'a str>,
-    inputs: &'a Inputs,
+    /// docs/RULES.md has its source.
+    #[ts(type = "RuleId")]
+    rule: &'static str,
+    /// The file, and for Kafka the method, in the source of the real system.
+    source: &'static str,
+    /// What to think of a behaviour that surprises. `None` for others.
+    verdict: Option<Verdict>,
+    /// The values on which the rule decided.
+    #[ts(type = "MessageArgs")]
+    inputs: Inputs,
 }
 
 impl Interpreter {
@@ -157,29 +162,26 @@ impl Interpreter {
         self.simulation.drain_events()
     }
 
-    /// Takes the responses since the last call, in order, as JSON:
-    /// `[{request, at, response, rule, source, verdict, inputs}]`.
-    pub fn take_responses(&mut self) -> String {
-        let responses = self.simulation.drain_responses();
-        let responses: Vec<_> = responses.iter().map(|each| self.explained(each)).collect();
-        // Every key is a string, so serializing cannot fail.
-        serde_json::to_string(&responses).unwrap_or_default()
+    /// Takes the responses since the last call, in order.
+    pub fn take_responses(&mut self) -> Vec<ClusterAnswer> {
+        let responses = self.simulation.drain_responses().into_iter();
+        responses.map(|each| self.explained(each)).collect()
     }
 
-    fn explained<'a>(&'a self, envelope: &'a ResponseEnvelope) -> ExplainedResponse<'a> {
+    fn explained(&self, envelope: ResponseEnvelope) -> ClusterAnswer {
         let sent = self.simulation.network().request(envelope.request);
         let name = sent.and_then(|sent| sent.name.as_deref());
         let version = sent.map_or(u64::MAX, |sent| sent.version.unsigned_abs().into());
         let response = wire::response(&envelope.response, version, false);
-        ExplainedResponse {
-            request: name.map_or_else(|| envelope.request.to_string().into(), Cow::from),
+        ClusterAnswer {
+            request: name.map_or_else(|| envelope.request.to_string(), str::to_owned),
             at: envelope.at,
-            response: RawValue::from_string(for_javascript(&response).to_text()).ok(),
+            response: ForJavaScript(response),
             error: Some(envelope.response.error()).filter(|error| *error != ErrorCode::None),
             rule: envelope.rule.id,
             source: envelope.rule.source,
-            verdict: envelope.rule.verdict.map(Verdict::as_str),
-            inputs: &envelope.inputs,
+            verdict: envelope.rule.verdict,
+            inputs: envelope.inputs,
         }
     }
 
@@ -200,48 +202,6 @@ impl Interpreter {
             .ok()
             .map(|cluster| &**cluster)
     }
-
-    /// The state of a Kafka cluster as JSON, `{at, brokers, groups, next}`; `null` for kaas.
-    #[must_use]
-    pub fn state(&self) -> String {
-        match self.simulation.system() {
-            System::Kafka(cluster) => kafka_state(cluster).to_text(),
-            System::Kaas(_) => "null".to_owned(),
-        }
-    }
-}
-
-fn kafka_state(cluster: &kafka::Cluster) -> Json {
-    let live: Vec<_> = cluster.live().collect();
-    let brokers = cluster.broker_ids().map(|id| {
-        let is_up = truth(live.contains(&id));
-        object([("id", string(&**id)), ("up", is_up)])
-    });
-    let groups = cluster.group_ids().into_iter().map(|id| {
-        let location = [
-            ("id", string(&*id)),
-            ("coordinator", string_or_null(cluster.coordinator(&id))),
-            ("partition", number(cluster.partition(&id))),
-        ];
-        let group = cluster.resident_group(&id);
-        let fields = group.map(|group| group_fields(&*group)).unwrap_or_default();
-        object(location.into_iter().chain(fields))
-    });
-    let next = cluster.timers().map(|due| {
-        object([
-            ("at", number(due.at)),
-            ("broker", string(&*due.broker)),
-            ("what", string(due.what.as_str())),
-            ("group", string_or_null(due.group.as_deref())),
-            ("member", string_or_null(due.member.as_deref())),
-        ])
-    });
-    object([
-        ("at", number(cluster.now())),
-        ("brokers", array(brokers)),
-        ("groups", array(groups)),
-        ("next", array(next)),
-    ])
 }
 
 fn invalid(path: &Path<'_>, value: &Json, message: Message) -> RunError {

@@ -6,7 +6,6 @@
 mod apply;
 mod changes;
 mod compare;
-mod consumer_group;
 mod event_log;
 pub(crate) mod failover;
 mod interpreter;
@@ -20,11 +19,13 @@ mod recorder;
 mod report;
 mod resolve;
 mod run;
+pub mod state;
+pub mod summary;
 mod translate;
 
 pub use compare::{ResponseCounts, SystemComparison, compare_systems, response_counts};
 pub use failover::NoFailover;
-pub use interpreter::{Interpreter, RunError};
+pub use interpreter::{ClusterAnswer, Interpreter, RunError};
 pub use playback::is_successful_heartbeat;
 pub use playback::{AssignmentChange, Divergence, Frame, Playback, SETTLE_MS, Stride};
 pub use record::record;

@@ -16,11 +16,11 @@ use orrery_model::kaas::coordinator::MoveDirection;
 use orrery_model::kaas::ownership::Tier;
 use orrery_model::kafka::cluster as kafka;
 use orrery_model::protocol::api::ErrorCode;
-use orrery_model::protocol::event::{Event, EventKind, PartitionOffset};
-use orrery_model::protocol::group::ResidentGroup;
+use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::sim::System;
+use serde_json::json;
 
-use super::consumer_group;
+use super::state::LoadedGroup;
 use crate::step::{CountQuery, StateQuery, TimelineQuery};
 use crate::value::{NULL, array, members, number, object, string, string_or_null, truth};
 
@@ -49,7 +49,9 @@ impl StateQuery {
             let broker = broker.as_deref().map(Arc::from);
             let broker = broker.or_else(|| cluster.coordinator_of(id));
             let group = broker.and_then(|broker| cluster.resident_group_on(id, &broker));
-            return Observed::One(group.map_or(NULL, |group| object(group_fields(&*group))));
+            return Observed::One(
+                group.map_or(NULL, |group| json!(LoadedGroup::of(&*group)).into()),
+            );
         }
         match system {
             System::Kaas(cluster) => self.on_kaas(cluster),
@@ -211,32 +213,6 @@ fn kafka_owner(cluster: &kafka::Cluster, id: &str, via: Option<&str>) -> Observe
     Observed::Split(object([("views", array(views)), claimants]))
 }
 
-/// The fields of the `expectGroup` value.
-pub(super) fn group_fields(group: &dyn ResidentGroup) -> Vec<(&'static str, Json)> {
-    let members = group.members().into_iter();
-    let pending = group.pending_offsets().into_iter();
-    let mut fields = vec![
-        ("state", string(group.state().as_str())),
-        ("generationId", number(group.generation())),
-        ("protocolType", string_or_null(group.protocol_type())),
-        ("protocolName", string_or_null(group.protocol_name())),
-        ("leader", string_or_null(group.leader())),
-        ("members", array(members.map(|member| string(&**member.id)))),
-        ("offsets", offsets(group.offsets())),
-        (
-            "pendingOffsets",
-            object(pending.map(|(producer, all)| (producer.to_string(), offsets(all)))),
-        ),
-    ];
-    fields.extend(
-        group
-            .consumer_group()
-            .iter()
-            .flat_map(consumer_group::fields),
-    );
-    fields
-}
-
 /// The `expectClient` value.
 fn client_json(client: &Consumer, now: Millis) -> Json {
     let of_each = |offsets: Vec<(Partition, i64)>| {
@@ -325,13 +301,6 @@ fn readers(clients: &Clients, group: &str) -> Json {
             ),
         ),
     ])
-}
-
-fn offsets(all: Vec<PartitionOffset>) -> Json {
-    object(all.into_iter().map(|at| {
-        let key = format!("{}/{}", at.topic, at.partition);
-        (key, number(at.offset.unwrap_or_default()))
-    }))
 }
 
 fn answer_fields(answer: &CoordinatorLookup) -> [(&'static str, Json); 2] {

@@ -1,4 +1,4 @@
-//! The result of running a scenario, as JSON and as text.
+//! The result of running a scenario, and its text.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -8,17 +8,13 @@ use orrery_model::base::json::Json;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::time::Millis;
 use orrery_model::client::Impact;
-use orrery_model::client::positions::name;
 use orrery_model::protocol::event::Event;
 
 use crate::keys;
 use crate::pattern::Difference;
-use crate::value::{OneLine, array, for_javascript, number, object, string, string_or_null, truth};
+use crate::value::OneLine;
 
 /// The outcome of a run.
-///
-/// As JSON its keys stand in this order: `name`, `ok`, `failures`,
-/// `stopped` (null or why the run ended early), `bills`, `trace`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RunReport {
     /// Name of the scenario.
@@ -98,42 +94,6 @@ impl RunReport {
         }
     }
 
-    /// The report as one JSON object on one line; `file` is added where the caller read one.
-    #[must_use]
-    pub fn to_json(&self, file: Option<&str>, with_trace: bool) -> String {
-        object(self.fields(file, with_trace)).to_text()
-    }
-
-    pub fn fields(&self, file: Option<&str>, with_trace: bool) -> Vec<(&'static str, Json)> {
-        let mut fields = vec![
-            ("name", string(&self.name)),
-            ("ok", truth(self.outcome() == Outcome::Passed)),
-            ("failures", array(self.failures.iter().map(Failure::json))),
-        ];
-        if let Some(file) = file {
-            fields.push(("file", string(file)));
-        }
-        let stopped = self.stopped.as_ref().map(Message::text);
-        fields.extend([
-            ("stopped", string_or_null(stopped.as_deref())),
-            (
-                "bills",
-                array(
-                    self.bills
-                        .iter()
-                        .map(|(group, bill)| impact_json(bill, group)),
-                ),
-            ),
-        ]);
-        if with_trace {
-            fields.push((
-                "trace",
-                array(self.events.iter().map(|event| string(event.to_string()))),
-            ));
-        }
-        fields
-    }
-
     /// The failures as text for a terminal. Empty if the run passed.
     #[must_use]
     pub fn to_text(&self, file: &str) -> String {
@@ -182,56 +142,6 @@ impl RunReport {
             line(&mut out, text.text_in(locale));
         }
         out
-    }
-}
-
-fn impact_json(impact: &Impact, group: &str) -> Json {
-    let partitions = impact.partitions.iter().map(|(partition, reading)| {
-        object([
-            ("partition", string(name(partition))),
-            ("unreadMs", number(reading.unread_ms)),
-            ("contestedMs", number(reading.contested_ms)),
-            ("moved", number(reading.moved)),
-            ("returned", number(reading.returned)),
-        ])
-    });
-    let refusals = impact.refusals.iter().map(|(refusal, times)| {
-        object([
-            ("broker", string(&*refusal.broker)),
-            ("request", string(refusal.request)),
-            ("error", string(refusal.error)),
-            ("times", number(*times)),
-        ])
-    });
-    object([
-        ("group", string(group)),
-        ("partitions", array(partitions)),
-        ("refusals", array(refusals)),
-    ])
-}
-
-impl Failure {
-    fn json(&self) -> Json {
-        object([
-            ("step", number(self.step)),
-            ("at", number(self.at)),
-            ("kind", string(self.kind)),
-            (
-                "differences",
-                array(self.differences.iter().map(Difference::json)),
-            ),
-            ("actual", for_javascript(&self.actual)),
-        ])
-    }
-}
-
-impl Difference {
-    fn json(&self) -> Json {
-        object([
-            ("path", string(&self.path)),
-            ("expected", for_javascript(&self.expected)),
-            ("got", for_javascript(&self.got)),
-        ])
     }
 }
 

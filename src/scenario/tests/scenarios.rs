@@ -65,14 +65,9 @@ fn failed_runs_report_step_and_differences() {
     for file in files("scenarios/failing") {
         let report = scenario::run(&parse(&file), None);
         told += &report.to_text(&format!("{}.json", stem(&file)));
-        told += &report.to_json(Some(&format!("{}.json", stem(&file))), false);
+        told += &serde_json::to_string(&report.summary(Some(&format!("{}.json", stem(&file)))))
+            .unwrap();
         told.push('\n');
-        let with_trace: serde_json::Value =
-            serde_json::from_str(&report.to_json(None, true)).unwrap();
-        assert_eq!(
-            with_trace["trace"].as_array().unwrap().len(),
-            report.events.len()
-        );
         reports.push(report);
     }
     told += &scenario::total(&reports);

@@ -119,7 +119,7 @@ impl Trace {
             let wait = if step.contains("JoinGroup") { 3000 } else { 0 };
             trace.live.advance_to(now + wait).unwrap();
         }
-        let answers = trace.live.take_responses();
+        let answers = serde_json::to_string(&trace.live.take_responses()).unwrap();
         let refusals = ["NOT_COORDINATOR", "disconnected"];
         if refusals.iter().any(|refusal| answers.contains(refusal)) {
             return None;

@@ -85,7 +85,7 @@ test("the unions that are written by hand have exactly the core's values", () =>
   const { assignors, ruleVariants, variants } = vocabulary;
   assertCompiles([
     isUnion(variants.event.map(camel), "api.What"),
-    isUnion(variants.cause.map(camel), "api.Cause"),
+    isUnion(variants.cause.map(camel), 'api.Cause["cause"]'),
     isUnion(assignors, "api.Assignor"),
     isUnion(Object.keys(ruleVariants), "keyof api.RuleVariants"),
     ...Object.entries(ruleVariants).map(([rule, names]) => isUnion(names, `api.RuleVariants["${rule}"]`)),

@@ -1,14 +1,14 @@
-// The comment of each event kind in types.d.ts, checked against the events that occur.
+// The comment of each event kind in results.d.ts, and its type, checked against the events that occur.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
 import { Cluster, OrreryError } from "kaas-orrery";
+import { assertCompiles } from "../../support/node/compiler.mjs";
 import { home, json, tests } from "../../support/node/project.mjs";
 import { camel, vocabulary } from "../../support/node/vocabulary.mjs";
 
-const COMMON_FIELDS = ["at", "broker", "client", "group", "what", "because", "rule", "text"];
 const FLAVORS = { kaas: ["kaas"], Kafka: ["kafka"], Both: ["kaas", "kafka"] };
 
 /** For the kinds that no file in tests/scenarios causes. */
@@ -23,7 +23,7 @@ const FURTHER_RUNS = [
 
 /** The comment of each member of a union. */
 function comments(type) {
-  const [union] = readFileSync(join(home, "dist/types.d.ts"), "utf8").match(`(?<=export type ${type} =\n)[^]*?";\n`);
+  const [union] = readFileSync(join(home, "dist/results.d.ts"), "utf8").match(`(?<=export type ${type} =\n)[^]*?";\n`);
   return new Map(Array.from(union.matchAll(/\/\*\* (.+\.) \*\/\n {2}\| "(\w+)"/g), ([, text, name]) => [name, text]));
 }
 
@@ -43,12 +43,11 @@ function eventsOf({ steps, snapshot: _snapshot, ...head }) {
   return events;
 }
 
-test("every kind and every cause of an event has a comment", () => {
+test("every kind of event has a comment", () => {
   assert.deepEqual([...comments("What").keys()].sort(), vocabulary.variants.event.map(camel).sort());
-  assert.deepEqual([...comments("Cause").keys()].sort(), vocabulary.variants.cause.map(camel).sort());
 });
 
-test("every kind occurs, in the systems and with the fields that its comment names", () => {
+test("every kind occurs, in the systems that its comment names and with the fields of its type", () => {
   const paths = readdirSync(join(tests, "scenarios"), { recursive: true }).filter((path) => path.endsWith(".json"));
   const seen = new Map();
   for (const run of [...paths.map((path) => json(`scenarios/${path}`)), ...FURTHER_RUNS]) {
@@ -66,7 +65,6 @@ test("every kind occurs, in the systems and with the fields that its comment nam
     assert.equal("client" in event, where === "Consumer", what);
     if (where !== "Consumer") assert.deepEqual([...flavors].sort(), FLAVORS[where], what);
     assert.equal(/Only with .*`rules/.test(comment), needsRules, what);
-    const fields = Object.keys(event).filter((field) => !COMMON_FIELDS.includes(field));
-    assert.deepEqual(comment.split("Fields: ")[1]?.match(/\w+/g) ?? [], fields, what);
   }
+  assertCompiles(Array.from(seen.values(), ({ event }) => `(${JSON.stringify(event)}) satisfies api.ClusterEvent;`));
 });

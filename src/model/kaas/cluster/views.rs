@@ -12,7 +12,7 @@ use crate::kaas::group::Group;
 use crate::kaas::ownership::{Tier, View};
 
 /// A summary of one broker.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
 pub struct BrokerView {
     /// Broker id.
@@ -29,6 +29,7 @@ pub struct BrokerView {
     pub controller: bool,
     /// The assignment version that the broker has loaded.
     #[serde(serialize_with = "crate::base::json::safe_or_null")]
+    #[ts(type = "number | string | null")]
     pub applied_version: Option<i64>,
     /// The number of groups pinned to the broker.
     pub entries: u32,
@@ -36,12 +37,12 @@ pub struct BrokerView {
     pub hash: u32,
     /// The number of groups in the broker's memory.
     pub resident: u32,
-    /// The number of stale copies: groups in memory that the assignment places elsewhere.
+    /// The number of stale groups: those in memory that the assignment places elsewhere.
     pub ghosts: u32,
 }
 
-/// A summary of one group.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+/// A summary of one group. It also has the fields of [`GroupMembership`] while its coordinator has it in memory.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
 pub struct GroupView {
     /// Group id.
@@ -60,11 +61,12 @@ pub struct GroupView {
     pub resident_on: Vec<Arc<str>>,
     /// The membership, if the coordinator holds the group in memory.
     #[serde(flatten)]
+    #[ts(skip)]
     pub life: Option<GroupMembership>,
 }
 
 /// A group's state and membership on its coordinator.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "camelCase")]
 pub struct GroupMembership {
     /// The group state.

@@ -80,9 +80,11 @@ pub type TopicPartitions = BTreeMap<TopicId, BTreeSet<i32>>;
     IntoStaticStr,
     BorshSerialize,
     BorshDeserialize,
+    ts_rs::TS,
 )]
 #[serde(into = "&'static str")]
 #[strum(serialize_all = "lowercase")]
+#[ts(rename_all = "lowercase")]
 pub enum GroupType {
     /// JoinGroup, SyncGroup and Heartbeat. The group leader assigns partitions.
     #[default]
@@ -218,9 +220,11 @@ pub struct DescribedConsumer {
     IntoStaticStr,
     BorshSerialize,
     BorshDeserialize,
+    ts_rs::TS,
 )]
 #[serde(into = "&'static str")]
 #[strum(serialize_all = "SCREAMING_SNAKE_CASE")]
+#[ts(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum ReconciliationState {
     /// The member holds the target assignment of its epoch.
     #[default]
