@@ -278,7 +278,7 @@ impl TimeScale {
         &self,
         frame: Frame,
         top: i32,
-        mut taken: Vec<Range<i32>>,
+        taken: Vec<Range<i32>>,
         label: impl Fn(Millis, Millis) -> String,
         figure: &mut Figure,
     ) {
@@ -297,28 +297,41 @@ impl TimeScale {
                 .next_back()
                 .filter(|_| least <= LONGEST_STEP_SECONDS)
         });
-        let step = step.unwrap_or(least.next_multiple_of(DAY_SECONDS)) * 1_000;
-        let starts = [self.time.start]
-            .into_iter()
-            .chain(self.breaks.iter().map(|gap| gap.end));
-        let ends = self
-            .breaks
-            .iter()
-            .map(|gap| gap.start)
-            .chain([self.time.end]);
-        for index in starts
-            .zip(ends)
-            .flat_map(|(start, end)| start.div_ceil(step)..=end / step)
+        let step = step.unwrap_or(least.next_multiple_of(DAY_SECONDS));
+        let draw = |seconds: u64| {
+            let (step, mut taken, mut ticks) = (seconds * 1_000, taken.clone(), Figure::default());
+            let starts = [self.time.start]
+                .into_iter()
+                .chain(self.breaks.iter().map(|gap| gap.end));
+            let ends = self
+                .breaks
+                .iter()
+                .map(|gap| gap.start)
+                .chain([self.time.end]);
+            for index in starts
+                .zip(ends)
+                .flat_map(|(start, end)| start.div_ceil(step)..=end / step)
+            {
+                let at = index * step;
+                draw_tick(
+                    frame,
+                    (self.x(at), top),
+                    Text::new(label(at, step)),
+                    &mut taken,
+                    &mut ticks,
+                );
+            }
+            (taken.len(), ticks.shapes)
+        };
+        // So could the labels of breaks, which take the room of ticks.
+        let (count, mut ticks) = draw(step);
+        if count < taken.len() + 2
+            && !self.breaks.is_empty()
+            && let Some(shorter) = steps().rfind(|shorter| *shorter < step)
         {
-            let at = index * step;
-            draw_tick(
-                frame,
-                (self.x(at), top),
-                Text::new(label(at, step)),
-                &mut taken,
-                figure,
-            );
+            (_, ticks) = draw(shorter);
         }
+        figure.shapes.extend(ticks);
     }
 
     /// Draws the line at a time, which passes behind `labels`.
