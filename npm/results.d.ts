@@ -672,9 +672,6 @@ trend: DesignTrend,
 causes: Array<string>,
 };
 
-/** A cost, of which less is better. The worst kind comes first. */
-export type DesignMeasure = "offsets-at-risk" | "offsets-at-risk-with-assign" | "skipped-records" | "unserved-groups" | "unconsumed-partitions" | "idle-brokers" | "busiest-afterwards" | "moves" | "stale-groups" | "busiest" | "longest-pause" | "longest-outage" | "repeated-per-move";
-
 /** A design beside kaas, on one cluster. */
 export type DesignReview = {
 answer: Answer,
@@ -699,7 +696,7 @@ remarks: Array<string>,
 
 /** One cost of an event. Lower is better. */
 export type DesignRow = {
-measure: DesignMeasure,
+measure: Metric,
 label: string,
 kaas: DesignValue,
 design: DesignValue,
@@ -1947,9 +1944,9 @@ fixed: FixedReplay | null,
 
 /** The impact on the group from the beginning of the fault. */
 export type ReplayMeasures = {
-/** How often a rebalance began or, under the consumer protocol, a target assignment was computed. */
+/** New generations or, under the consumer protocol, target assignments. */
 rebalances: number,
-/** How many partitions consumers revoked or lost. */
+/** How many partitions running consumers revoked or lost. */
 revokedPartitions: number,
 /** The time without an owner, summed over all partitions. */
 unconsumedMs: number,
@@ -2618,11 +2615,17 @@ export type FindingCode =
 export type Metric =
   | "arrived-records"
   | "assignment"
+  | "busiest"
+  | "busiest-afterwards"
   | "consumed-records"
+  | "dropped-groups"
   | "failed-consumers"
   | "failed-requests"
   | "groups-with-lost-offsets"
+  | "idle-brokers"
+  | "interrupted"
   | "lag"
+  | "listed-stale-groups"
   | "longest-outage"
   | "longest-pause"
   | "longest-recovery"
@@ -2632,19 +2635,24 @@ export type Metric =
   | "moved-groups"
   | "moved-partitions"
   | "moves"
+  | "offsets-at-risk"
+  | "offsets-at-risk-with-assign"
   | "other-consumers"
   | "rebalances"
   | "repeated"
+  | "repeated-per-move"
   | "reset-offsets"
   | "revoked-partitions"
   | "skipped"
+  | "stale-groups"
   | "stalled"
   | "two-owners"
   | "uncommitted-starts"
   | "unconsumed"
   | "unconsumed-partitions"
   | "unconsumed-range"
-  | "unserved-groups";
+  | "unserved-groups"
+  | "waiting-consumers";
 
 export type RuleId =
   | "acceptance"

@@ -11,6 +11,7 @@ pub mod deployment;
 pub mod detectors;
 pub mod difference;
 pub mod evidence;
+pub mod experiment;
 pub mod explain;
 mod file_names;
 

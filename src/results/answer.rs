@@ -232,7 +232,7 @@ fn costs(costs: &source::Costs, locale: Locale) -> Costs {
     };
     let row = |row: &source::Cost| Cost {
         metric: row.metric.into(),
-        unit: row.metric.unit(),
+        unit: row.metric.unit().into(),
         label: row.label.text_in(locale),
         values: row.values.iter().map(value).collect(),
     };

@@ -8,7 +8,7 @@ use orrery_model::base::doc::Block;
 use orrery_model::base::messages::{Locale, Localize, Message};
 use orrery_session::DesignChange;
 use orrery_session::review::{
-    Comparison, Event, EventRows, GuaranteeRow, Measure, Picture, Row, Side, Trend,
+    Comparison, Event, EventRows, GuaranteeRow, Metric, Picture, Row, Side, Trend,
 };
 use orrery_verify::explore::Verdict;
 use orrery_verify::offsets::situation::{Situation, Table};
@@ -122,7 +122,8 @@ pub struct DesignEvent {
 #[derive(Clone, Debug, Serialize, TS)]
 #[serde(rename_all = "camelCase")]
 pub struct DesignRow {
-    pub measure: Measure,
+    #[ts(type = "Metric")]
+    pub measure: Metric,
     pub label: String,
     pub kaas: DesignValue,
     pub design: DesignValue,

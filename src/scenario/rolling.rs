@@ -16,7 +16,7 @@ pub const EDIT: &str = "edit";
 /// The note on its other steps.
 pub const CONTINUED: &str = "edit, continued";
 
-#[derive(Serialize, Deserialize)]
+#[derive(Default, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct RollingRestart {
     downtime_ms: Option<Positive>,
@@ -24,22 +24,34 @@ pub struct RollingRestart {
 }
 
 impl RollingRestart {
-    /// The steps for the brokers that no earlier step has stopped, highest node id first as in a
-    /// StatefulSet. They are marked as one edit, so that a session tells them as one.
-    pub(crate) fn steps(self, mut at: Millis, brokers: &[String], earlier: &[Step]) -> Vec<Json> {
-        let mut running = Vec::from_iter(brokers.iter().filter(|id| is_running(id, earlier)));
-        running.sort_by_key(|id| natural_key(id));
-        let [down, pause] = [self.downtime_ms, self.pause_ms]
-            .map(|ms| ms.map_or(RESTART_STEP_MS, |ms| ms.0.into()));
+    /// Each broker with the times of its shutdown and its start, highest node id first as in a StatefulSet.
+    pub fn schedule<Id: AsRef<str>>(
+        &self,
+        mut at: Millis,
+        mut running: Vec<Id>,
+    ) -> Vec<(Id, [Millis; 2])> {
+        running.sort_by_key(|id| natural_key(id.as_ref()));
+        let [down, pause] = [&self.downtime_ms, &self.pause_ms]
+            .map(|ms| ms.as_ref().map_or(RESTART_STEP_MS, |ms| ms.0.into()));
+        let restart = |id| {
+            let times = [at, at + down];
+            at += down + pause;
+            (id, times)
+        };
+        running.into_iter().rev().map(restart).collect()
+    }
+
+    /// The steps for the brokers that no earlier step has stopped. They are marked as one edit, so that a session tells them as one.
+    pub(crate) fn steps(self, at: Millis, brokers: &[String], earlier: &[Step]) -> Vec<Json> {
+        let running = Vec::from_iter(brokers.iter().filter(|id| is_running(id, earlier)));
         let mut steps = Vec::new();
-        for id in running.into_iter().rev() {
-            for (step, ms) in [
-                (ClusterStep::Shutdown(id.as_str().into()), down),
-                (ClusterStep::restart(id), pause),
+        for (id, [stop, start]) in self.schedule(at, running) {
+            for (step, at) in [
+                (ClusterStep::Shutdown(id.as_str().into()), stop),
+                (ClusterStep::restart(id), start),
             ] {
                 let note = if steps.is_empty() { EDIT } else { CONTINUED };
                 steps.push(with(WrittenStep::from(step).at(at), "note", string(note)));
-                at += ms;
             }
         }
         steps

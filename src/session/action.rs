@@ -8,7 +8,7 @@ use orrery_model::base::cast::usize_of;
 use orrery_model::base::json::Json;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::cluster::ASSIGNMENT;
-use orrery_scenario::value::{text_of, without};
+use orrery_scenario::value::{number_of, text_of, without};
 use orrery_scenario::written::{
     ClientCommand, ClientStep, ClusterCommand, ClusterStep, Paused, Start, WrittenStep,
 };
@@ -113,6 +113,12 @@ impl Action {
     pub fn is_recorded(&self) -> bool {
         let name = self.steps.first().and_then(|step| text_of(step, "as"));
         name.and_then(recorded_number).is_some()
+    }
+
+    pub(super) fn starts_committing_consumers(&self) -> bool {
+        self.steps
+            .iter()
+            .any(|step| number_of(step, "autoCommitIntervalMs") > 0)
     }
 
     /// Whether it only populates the initial cluster.

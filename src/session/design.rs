@@ -134,6 +134,21 @@ impl TimedDesign {
         })
     }
 
+    /// The interval of the controller's liveness check.
+    pub(crate) const fn alive_check_ms(self) -> Millis {
+        let [_, alive_check, ..] = self.intervals;
+        alive_check
+    }
+
+    /// How much longer than in kaas a change of brokers can take to reach all brokers: a status report, a liveness check and a file poll.
+    pub(crate) fn slower_by_ms(self) -> Millis {
+        let reaction = |Self {
+                            intervals: [status, alive_check, file_poll, _],
+                            ..
+                        }| status + alive_check + file_poll;
+        reaction(self).saturating_sub(reaction(Self::default()))
+    }
+
     /// `config` with these intervals.
     pub(crate) fn applied_to(self, config: Config) -> Config {
         let timers = TIMERS.iter().zip(self.intervals);

@@ -24,6 +24,9 @@ pub(super) const FAILOVER_MS: Millis = 25_000;
 /// The same for the other changes of brokers and groups, which end with a rebalance.
 pub(super) const REBALANCE_MS: Millis = 10_000;
 
+/// The same after the start of consumers that commit. They have then all joined and committed, under any protocol and in either system.
+const REST_MS: Millis = 40_000;
+
 /// One undoable change.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Edit {
@@ -337,7 +340,7 @@ impl Session {
     }
 
     /// The virtual time of an edit made at the position. At the end of the session, the edit is
-    /// delayed to leave time for the failover or rebalance that the previous edit caused.
+    /// delayed until the cluster is at rest, also in the variants that a comparison may show later.
     pub(super) fn edit_time(&self) -> Millis {
         let follows = self.is_at_end() && !self.is_manual();
         let earliest = match self.actions().last().filter(|last| last.is_edit && follows) {
@@ -345,7 +348,11 @@ impl Session {
             Some(last) if last.kind.changes_brokers() => last.at + REBALANCE_MS,
             _ => 0,
         };
-        self.now().max(earliest)
+        let mut starts = self.actions().iter().rev().filter(|_| follows);
+        let start = starts.find(|action| action.starts_committing_consumers());
+        self.now()
+            .max(earliest)
+            .max(start.map_or(0, |start| start.at + REST_MS))
     }
 
     /// The least virtual time that an edit takes.

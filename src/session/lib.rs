@@ -61,6 +61,7 @@ mod story;
 mod tables;
 mod timeline;
 mod transport;
+mod trial;
 mod variation;
 pub mod view;
 mod walkthrough;
@@ -109,7 +110,7 @@ pub use placement::{
 };
 pub use prelude::{InitialState, Prelude};
 pub use record::Record;
-pub use rolling::{RestartCost, restarted_broker};
+pub use rolling::restarted_broker;
 pub use run::Run;
 pub use scene::broker_order;
 pub use scene::broker_prefix;

@@ -1,293 +1,84 @@
 //! Which variation of a group's consumers is interrupted least, over several phases of their timers.
 
-use std::collections::BTreeSet;
-use std::ops::RangeInclusive;
-
-use orrery_analysis::answer::{Amount, Answer, Costs, Metric, Tone, Worse, then};
-use orrery_analysis::deployment::{
-    Deployment, RebalanceProtocol, Turn, best_with_opposite_variation, find_turn,
-    opposite_variation,
+use orrery_analysis::answer::{Amount, Answer, Costs, Tone, Worse, then};
+use orrery_analysis::experiment::{
+    Assumption, Column, ConsumerExperiment, Metric, Standing, Table, Turn, opposite_variation,
 };
-use orrery_analysis::ownership::Ownership;
 use orrery_model::base::cast::u64_of;
-use orrery_model::base::duration::seconds;
-use orrery_model::base::json::Json;
 use orrery_model::base::messages::{Message, grouped};
 use orrery_model::base::names::shown;
-use orrery_model::base::time::Millis;
-use orrery_scenario::value::{number_of, text_of, with};
-use orrery_scenario::written::poll_variation_percent;
-use orrery_scenario::{Flavor, Variation};
-use serde_json::json;
+use orrery_scenario::{Flavor, RebalanceProtocol, Variation};
 
-use super::action::is_start;
-use super::job::Destination;
-use super::script::EditHistory;
-use super::variation::{varied, varied_starts};
-use super::{Action, Change, Job, Session, SessionError};
+use super::trial::{DELAYS_MS, Trial};
+use super::{Job, Session, SessionError};
 use crate::keys;
 
-/// How much later the actions start. The delays cover the heartbeat intervals of both protocols.
-const DELAYS_MS: [Millis; 5] = [0, 1_100, 2_200, 3_300, 4_400];
-
-/// Two heartbeat intervals of the consumer protocol.
-const RECOVERY_MS: Millis = 10_000;
-
-/// An assumption about the consumers under which the variations are run.
-#[derive(Clone, Copy)]
-enum Trial {
-    AsWritten,
-    /// The ms to take over a partition.
-    Takeover(u32),
-    /// The percentage by which batches vary. Those that take no time get the length that `deploy` assumes.
-    Batches(u32),
-}
-
-impl Trial {
-    fn applied(self, step: Json) -> Json {
-        let set = |step, key, value: u32| with(step, key, json!(value).into());
-        match self {
-            Self::Takeover(ms) if is_start(&step) => set(step, "assignMs", ms),
-            Self::Batches(percent) if is_start(&step) => {
-                let step = match number_of(&step, "pollMs") {
-                    0 => {
-                        let step = with(step, "pollsWhenIdle", json!(true).into());
-                        set(step, "pollMs", Deployment::default().poll_ms)
-                    }
-                    _ => step,
-                };
-                set(step, "pollVariationPercent", percent)
-            }
-            _ => step,
-        }
-    }
-}
-
 impl Session {
-    /// Runs the actions to their end under each variation, with one group's consumers. `finish` completes a job.
+    /// Runs the last action under each variation, with one group's consumers. `finish` completes a job.
     pub async fn ranking_answer<E>(
         &self,
         group: &str,
         variations: &[Variation],
-        finish: impl AsyncFnMut(Result<Job, SessionError>) -> Result<Self, E>,
-    ) -> Result<Answer, E> {
-        Ok(self.trials(group, variations, finish).await?.answer())
-    }
-
-    /// The session in which a group's consumers need `ms` to take over a partition.
-    pub fn with_takeover(&self, group: &str, ms: u32) -> Result<Job, SessionError> {
-        let vary = |step: &Json| match text_of(step, "group") {
-            Some(own) if own == group => Trial::Takeover(ms).applied(step.clone()),
-            _ => step.clone(),
-        };
-        let (mut history, end) = (
-            EditHistory::clone(&self.history),
-            self.end_after_takeovers(group, ms),
-        );
-        let mut changes = varied_starts(self.actions(), &vary);
-        changes.retain(|change| {
-            change
-                .actions()
-                .iter()
-                .any(|new| !self.actions().contains(new))
-        });
-        history.push(changes, end);
-        Job::new(history, self.systems(), Some(self), Destination::END)
-    }
-
-    /// The end of the session, extended by two rounds of partition takeovers of `ms` each. The
-    /// usual end does not wait for rebalance listeners.
-    fn end_after_takeovers(&self, group: &str, ms: u32) -> Millis {
-        let partitions = u64_of(Ownership::of(self.primary().playback(), group).rows.len());
-        self.end() + 2 * Millis::from(ms) * partitions
-    }
-
-    async fn trials<'a, E>(
-        &self,
-        group: &'a str,
-        variations: &'a [Variation],
         mut finish: impl AsyncFnMut(Result<Job, SessionError>) -> Result<Self, E>,
-    ) -> Result<Trials<'a>, E> {
-        let mut measure = async |change| {
-            let mut all = Vec::new();
+    ) -> Result<Answer, E> {
+        let mut simulate = async |assumption| {
+            let mut table = Table::default();
             for variation in variations {
-                let mut times = Vec::new();
+                let trial = Trial::new(self, group, *variation, assumption);
+                let (rest, mut runs) = (finish(trial.start()).await?, Vec::new());
                 for delay in DELAYS_MS {
-                    let run = finish(self.trial(group, *variation, delay, change)).await?;
-                    times.push(run.unconsumed_ms(group));
+                    let at = trial.time_after(&rest) + delay;
+                    runs.push(trial.trace(&finish(trial.action(&rest, at)).await?, at));
                 }
-                all.push(spread(times));
+                table.columns.push(Column {
+                    name: variation.title(),
+                    side: None,
+                    runs,
+                });
             }
-            Ok(all)
+            Ok(table)
         };
-        let takeover_ms = self.takeover_ms(group);
-        let unconsumed_ms = measure(Trial::AsWritten).await?;
-        let turn = find_turn(async |ms| {
-            let times = if takeover_ms == (ms..=ms) {
-                unconsumed_ms.clone()
-            } else {
-                measure(Trial::Takeover(ms)).await?
-            };
-            Ok(Vec::from_iter(
-                times
-                    .iter()
-                    .map(|spread| spread.map(|[_, median, _]| median)),
-            ))
-        })
-        .await?;
-        let mut rival = None;
-        let best = best(&unconsumed_ms);
-        if let Some(winner) = best {
-            let percent = self.starts(group).map(poll_variation_percent).max();
-            let percent = opposite_variation(percent.unwrap_or_default());
-            let times = measure(Trial::Batches(percent)).await?;
-            let upper = times
-                .iter()
-                .map(|spread| spread.map(|[_, median, most]| [median, most]));
-            rival = best_with_opposite_variation(upper.clone().nth(winner), upper.enumerate()).map(
-                |index| Rival {
-                    index,
-                    percent,
-                    times,
-                },
-            );
-        }
-        Ok(Trials {
+        let (least, most) = self.takeover_ms(group).into_inner();
+        let table = simulate(None).await?;
+        let other = async |assumption: Assumption| simulate(Some(assumption)).await;
+        let ranked = Ranked {
+            experiment: ConsumerExperiment::run(table, (least == most).then_some(least), other)
+                .await?,
             group,
-            flavor: self.primary().flavor(),
             variations,
-            unconsumed_ms,
-            best,
-            rival,
-            turn,
-            takeover_ms,
-        })
-    }
-
-    fn starts(&self, group: &str) -> impl Iterator<Item = &Json> + Clone {
-        let steps = self.actions().iter().flat_map(|action| &action.steps);
-        steps.filter(move |step| is_start(step) && text_of(step, "group") == Some(group))
-    }
-
-    /// The least and the greatest time that any of the group's consumers takes to take over a partition.
-    pub fn takeover_ms(&self, group: &str) -> RangeInclusive<u32> {
-        let times = self.starts(group).map(|step| number_of(step, "assignMs"));
-        times.clone().min().unwrap_or_default()..=times.max().unwrap_or_default()
-    }
-
-    /// The session without the consumers of other groups, and with a delay after the group's start.
-    fn trial(
-        &self,
-        group: &str,
-        variation: Variation,
-        delay: Millis,
-        trial: Trial,
-    ) -> Result<Job, SessionError> {
-        let is_in_group = |step: &Json| text_of(step, "group") == Some(group);
-        let starts = self
-            .actions()
-            .iter()
-            .flat_map(|action| &action.steps)
-            .filter(|step| is_start(step));
-        let (members, others): (Vec<_>, Vec<_>) = starts.partition(|step| is_in_group(step));
-        let [members, others] = [members, others].map(|steps| {
-            BTreeSet::from_iter(steps.into_iter().filter_map(|step| text_of(step, "id")))
-        });
-        let is_kept = |step: &&Json| {
-            step.get("client").is_none()
-                || text_of(step, "id").is_none_or(|id| members.contains(id) || !others.contains(id))
+            other_percent: opposite_variation(self.poll_variation_percent(group)),
         };
-        let vary = |step: &Json| trial.applied(varied(step, variation));
-        let first = self.actions().iter().position(|action| {
-            action
-                .steps
-                .iter()
-                .any(|step| is_start(step) && is_in_group(step))
-        });
-        let longest_ms = match trial {
-            Trial::Takeover(ms) => ms,
-            Trial::AsWritten | Trial::Batches(_) => *self.takeover_ms(group).end(),
-        };
-        let end = self.end_after_takeovers(group, longest_ms) + delay + RECOVERY_MS;
-        let mut history = EditHistory::clone(&self.history);
-        for (index, action) in self.actions().iter().enumerate().rev() {
-            let steps = Vec::from_iter(action.steps.iter().filter(is_kept).map(vary));
-            let at = action.at
-                + if Some(index) > first && action.at > 0 {
-                    delay
-                } else {
-                    0
-                };
-            let actions = vec![Action::new(at, &steps, action.is_edit)];
-            history
-                .changes
-                .push((Change::Replace { index, actions }, end));
+        let mut answer = ranked.answer();
+        if self.primary().flavor() == Flavor::Kaas
+            && matches!(variations, [Variation::Protocol(_), ..])
+        {
+            answer.notes.push(keys::RANKING_NO_KIP848.into());
         }
-        Ok(Job::new(
-            history,
-            self.primary().flavor().into(),
-            None,
-            Destination::END,
-        )?
-        .settling(true))
+        let assumed = match least == most {
+            true => grouped(least.into()),
+            false => format!("{}–{}", grouped(least.into()), grouped(most.into())),
+        };
+        answer
+            .limits
+            .push(Message::new(keys::RANKING_ASSUMPTION).with("ms", assumed));
+        Ok(answer)
     }
-
-    fn unconsumed_ms(&self, group: &str) -> Option<Millis> {
-        let run = self.primary();
-        (run.unconsumed_partitions(group) == 0)
-            .then(|| Ownership::of(run.playback(), group).unconsumed_ms())
-    }
-}
-
-fn spread(times: Vec<Option<Millis>>) -> Option<[Millis; 3]> {
-    let mut times: Vec<_> = times.into_iter().collect::<Option<_>>()?;
-    times.sort();
-    Some([
-        *times.first()?,
-        *times.get(times.len() / 2)?,
-        *times.last()?,
-    ])
-}
-
-/// The variation whose range, in whole seconds, lies wholly below the others.
-fn best(all: &[Option<[Millis; 3]>]) -> Option<usize> {
-    let ranges = || {
-        all.iter()
-            .enumerate()
-            .filter_map(|(index, times)| Some((index, (*times)?.map(seconds))))
-    };
-    let (best, [.., high]) = ranges().min_by_key(|(_, times)| *times)?;
-    ranges()
-        .all(|(index, [low, ..])| index == best || low > high)
-        .then_some(best)
-}
-
-/// The variation that is best with other batches than those of the session.
-struct Rival {
-    index: usize,
-    /// By how much those batches vary.
-    percent: u32,
-    /// The unconsumed times of all variations with them.
-    times: Vec<Option<[Millis; 3]>>,
 }
 
 /// What the runs of all variations have shown. An index refers to `variations`.
-pub(super) struct Trials<'a> {
+struct Ranked<'a> {
+    experiment: ConsumerExperiment,
     group: &'a str,
-    flavor: Flavor,
-    pub(super) variations: &'a [Variation],
-    pub(super) unconsumed_ms: Vec<Option<[Millis; 3]>>,
-    best: Option<usize>,
-    rival: Option<Rival>,
-    turn: Turn,
-    takeover_ms: RangeInclusive<u32>,
+    variations: &'a [Variation],
+    /// By how much batches vary under the other assumption about them.
+    other_percent: u32,
 }
 
-impl Trials<'_> {
+impl Ranked<'_> {
     /// The reason begins with the time to take over a partition at which the winner changes.
-    pub(super) fn answer(&self) -> Answer {
+    fn answer(&self) -> Answer {
         let (mut turn, mut notes) = (None, Vec::new());
-        match self.turn {
+        match self.experiment.turn {
             Turn::At {
                 assign_ms,
                 below,
@@ -304,109 +95,132 @@ impl Trials<'_> {
             Turn::Unknown => {}
         }
         // Without a winner, a sentence on who wins under other assumptions would read as the reason.
-        notes.extend(turn.take_if(|_| self.is_tie()));
+        notes.extend(turn.take_if(|_| self.is_level()));
         notes.push(Message::new(keys::RANKING_METHOD).with("runs", u64_of(DELAYS_MS.len())));
-        if self.flavor == Flavor::Kaas && matches!(self.variations, [Variation::Protocol(_), ..]) {
-            notes.push(keys::RANKING_NO_KIP848.into());
-        }
-        let assumed = match self.takeover_ms.clone().into_inner() {
-            (least, most) if least == most => grouped(least.into()),
-            (least, most) => format!("{}–{}", grouped(least.into()), grouped(most.into())),
-        };
         Answer {
             reason: turn.into_iter().chain(self.reason()).reduce(then),
-            worse: self.is_tie().then_some(Worse::Neither),
+            worse: self.is_level().then_some(Worse::Neither),
             costs: self.costs(),
-            limits: vec![Message::new(keys::RANKING_ASSUMPTION).with("ms", assumed)],
             notes,
             ..Answer::new(
                 Tone::Neutral,
-                self.winner().with("group", shown(self.group)),
+                self.conclusion().with("group", shown(self.group)),
             )
         }
     }
 
-    /// Whether the group recovers under all variations, at the same cost.
-    fn is_tie(&self) -> bool {
-        let first = self.unconsumed_ms.first().filter(|times| times.is_some());
-        self.unconsumed_ms.iter().all(|times| Some(times) == first)
+    /// The one variation that is clearly better than all others.
+    fn best(&self) -> Option<usize> {
+        let winners = &self.experiment.ranking.winners;
+        winners.first().copied().filter(|_| winners.len() == 1)
     }
 
-    fn winner(&self) -> Message {
-        let (result, name) = match (self.best, &self.rival) {
-            (Some(best), Some(rival)) => {
-                let (equal, varying) = match rival.percent {
-                    0 => (rival.index, best),
-                    _ => (best, rival.index),
-                };
-                let message = Message::new(keys::RANKING_DEPENDS).with("equal", self.name(equal));
-                return message.with("varying", self.name(varying));
-            }
-            (Some(best), None) => ("best", self.name(best)),
-            (None, _) if self.unconsumed_ms.iter().all(Option::is_none) => ("none", Vec::new()),
-            (None, _) if self.is_tie() => ("level", Vec::new()),
-            (None, _) => ("tie", Vec::new()),
+    /// The variation that beats the best one with other batches.
+    fn rival(&self) -> Option<usize> {
+        self.experiment.rival(&[self.best()?])
+    }
+
+    /// Whether the group recovers under all variations, at the same cost.
+    fn is_level(&self) -> bool {
+        let amounts = amounts(&self.experiment.table);
+        matches!(self.experiment.standing(), Some((_, Standing::Tie(_))))
+            && amounts
+                .iter()
+                .zip(amounts.iter().skip(1))
+                .all(|(one, next)| (one.number, one.up_to) == (next.number, next.up_to))
+    }
+
+    fn conclusion(&self) -> Message {
+        let order = self.experiment.ranking.order.as_slice();
+        let headline = |result: &str| {
+            Message::new(keys::RANKING_HEADLINE)
+                .with("result", result)
+                .with(
+                    "best",
+                    self.best().map(|best| self.name(best)).unwrap_or_default(),
+                )
         };
-        let message = Message::new(keys::RANKING_HEADLINE).with("result", result);
-        let message = message.with("best", name);
-        let mut ranked = Vec::from_iter(self.unconsumed_ms.iter().enumerate());
-        ranked.retain(|(_, times)| times.is_some());
-        ranked.sort_by_key(|(_, times)| **times);
-        match (self.best, ranked.as_slice()) {
-            (Some(_), [(_, least), (next, more), ..]) => Message::new(keys::RANKING_INSTEAD)
-                .with("winner", vec![message.with("group", shown(self.group))])
-                .with("least", vec![range(least).text])
-                .with("more", vec![range(more).text])
+        let amount = |index: usize| {
+            Vec::from_iter(
+                amounts(&self.experiment.table)
+                    .into_iter()
+                    .nth(index)
+                    .map(|amount| amount.text),
+            )
+        };
+        match (self.best(), self.rival(), order) {
+            (Some(best), Some(rival), _) => {
+                let (equal, varying) = if self.other_percent == 0 {
+                    (rival, best)
+                } else {
+                    (best, rival)
+                };
+                Message::new(keys::RANKING_DEPENDS)
+                    .with("equal", self.name(equal))
+                    .with("varying", self.name(varying))
+            }
+            (Some(best), None, [_, next, ..]) => Message::new(keys::RANKING_INSTEAD)
+                .with(
+                    "winner",
+                    vec![headline("best").with("group", shown(self.group))],
+                )
+                .with("least", amount(best))
+                .with("more", amount(*next))
                 .with("next", self.name(*next)),
-            _ => message,
+            (Some(_), ..) => headline("best"),
+            (None, _, []) => headline("none"),
+            (None, ..) if self.is_level() => headline("level"),
+            (None, ..) => headline("tie"),
         }
     }
 
     fn reason(&self) -> Option<Message> {
-        let best = self.best.and_then(|index| self.variations.get(index));
-        Some(Message::new(match best {
-            _ if self.rival.is_some() => keys::RANKING_WHY_BATCHES,
-            Some(Variation::Protocol(RebalanceProtocol::Eager)) => keys::RANKING_WHY_EAGER,
-            Some(Variation::Protocol(_)) => keys::RANKING_WHY_INCREMENTAL,
-            None if self.is_tie() => return None,
-            None if self.unconsumed_ms.iter().any(Option::is_some) => keys::RANKING_WHY_TIE,
-            _ => return None,
-        }))
+        Some(Message::new(
+            match self.best().and_then(|index| self.variations.get(index)) {
+                _ if self.rival().is_some() => keys::RANKING_WHY_BATCHES,
+                Some(Variation::Protocol(RebalanceProtocol::Eager)) => keys::RANKING_WHY_EAGER,
+                Some(Variation::Protocol(_)) => keys::RANKING_WHY_INCREMENTAL,
+                None if !self.is_level() && !self.experiment.ranking.order.is_empty() => {
+                    keys::RANKING_WHY_TIE
+                }
+                _ => return None,
+            },
+        ))
     }
 
     fn costs(&self) -> Costs {
-        let mut costs = Costs {
-            columns: Vec::from_iter(self.variations.iter().map(|variation| variation.title())),
-            ..Costs::default()
-        };
-        let is_stated = self.best.is_some()
-            && self.rival.is_none()
-            && matches!(*self.unconsumed_ms, [Some(_), Some(_)]);
-        costs.record(
-            !is_stated,
-            Metric::Unconsumed,
-            self.unconsumed_ms.iter().map(range),
-        );
-        if let Some(rival) = &self.rival {
-            let label = Message::new(keys::RANKING_OTHER_BATCHES).with("percent", rival.percent);
-            costs.add_as(Metric::Unconsumed, label, rival.times.iter().map(range));
+        let ConsumerExperiment {
+            table,
+            opposite,
+            ranking,
+            ..
+        } = &self.experiment;
+        let is_stated = self.best().is_some()
+            && self.rival().is_none()
+            && (ranking.order.len(), table.columns.len()) == (2, 2);
+        let mut costs = table.costs([]);
+        costs.record(!is_stated, Metric::Unconsumed, amounts(table));
+        if self.rival().is_some() {
+            let label =
+                Message::new(keys::RANKING_OTHER_BATCHES).with("percent", self.other_percent);
+            costs.add_as(Metric::Unconsumed, label, amounts(opposite));
         }
         costs
     }
 
     fn name(&self, index: usize) -> Vec<Message> {
-        let variation = self.variations.get(index);
-        Vec::from_iter(variation.map(|variation| variation.title()))
+        Vec::from_iter(
+            self.variations
+                .get(index)
+                .map(|variation| variation.title()),
+        )
     }
 }
 
-pub(super) fn range(times: &Option<[Millis; 3]>) -> Amount {
-    match times.map(|times| times.map(seconds)) {
-        None => Amount::worded(None, keys::RANKING_UNRECOVERED),
-        Some([low, _, high]) if low == high => Amount::count(low),
-        Some([low, _, high]) => {
-            let text = Message::new(keys::RANKING_RANGE).with("low", low);
-            Amount::range([low, high], text.with("high", high))
-        }
-    }
+fn amounts(table: &Table) -> Vec<Amount> {
+    let amount = |column: &Column| match column.measured(Metric::Unconsumed) {
+        Some(time) if !time.has_ended() => Amount::worded(None, keys::RANKING_UNRECOVERED),
+        _ => column.amount(Metric::Unconsumed),
+    };
+    table.columns.iter().map(amount).collect()
 }

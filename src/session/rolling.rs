@@ -1,62 +1,29 @@
-//! A rolling restart: one edit that shuts each broker down and starts it again, and what it costs.
+//! A rolling restart: one edit that shuts each broker down and starts it again.
 
 use std::ops::Range;
 use std::sync::Arc;
 
-use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
-use orrery_model::base::time::Millis;
-use orrery_model::client::ImpactTotals;
-use orrery_model::sim::Simulation;
-use orrery_scenario::Flavor;
-use orrery_scenario::rolling::RESTART_STEP_MS as STEP_MS;
+use orrery_scenario::rolling::{RESTART_STEP_MS, RollingRestart};
 use orrery_scenario::written::{ClusterStep, WrittenStep};
 
 use super::{Action, ActionKind, Edit, Session, SessionError};
 use crate::keys;
 
-/// What a rolling restart has cost in one system.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct RestartCost {
-    /// The number of restarted brokers.
-    pub brokers: usize,
-    /// Whether its actions are still 10 s apart. They can be moved.
-    pub has_default_pace: bool,
-    /// The number of moves. A group that leaves and returns counts twice.
-    pub moves: usize,
-    /// The broker that had the most groups, and their number.
-    pub peak: Option<(Arc<str>, usize)>,
-    /// The longest time for which a group had no running coordinator.
-    pub outage_ms: Millis,
-    /// The time without a consumer, summed over all partitions. `None` without consumers.
-    pub unconsumed_ms: Option<Millis>,
-}
-
-impl RestartCost {
-    /// The pace of the restart, unless the user has changed it.
-    pub(super) fn pace(&self) -> Option<Message> {
-        self.has_default_pace
-            .then(|| keys::OUTCOME_RESTART_ASSUMPTION.into())
-    }
-}
-
 impl Session {
-    /// The actions that restart the running brokers, highest node id first as in a StatefulSet.
+    /// The actions that restart the running brokers.
     pub(super) fn restart_actions(&self) -> Result<Vec<Arc<Action>>, SessionError> {
         if self.is_manual() {
             return Err(Message::new(keys::SESSION_RESTART_MANUAL).into());
         }
-        let running = self
-            .brokers()
-            .into_iter()
-            .rev()
-            .filter(|id| self.is_running(id));
+        let running = self.brokers().into_iter().filter(|id| self.is_running(id));
         let mut actions = Vec::new();
-        for id in running {
-            let at = self.edit_time() + u64_of(actions.len()) * STEP_MS;
-            let start = WrittenStep::from(ClusterStep::restart(&id)).into_json();
-            actions.push(Action::new(at, &self.expand(&Edit::Stop(id))?, true));
-            actions.push(Action::new(at + STEP_MS, &[start], true));
+        for (id, [stop, start]) in
+            RollingRestart::default().schedule(self.edit_time(), running.collect())
+        {
+            let step = WrittenStep::from(ClusterStep::restart(&id)).into_json();
+            actions.push(Action::new(stop, &self.expand(&Edit::Stop(id))?, true));
+            actions.push(Action::new(start, &[step], true));
         }
         let end = actions.last().map_or(0, |last| last.at);
         let later = self
@@ -88,42 +55,17 @@ impl Session {
         (self.position == self.settled_after(actions.end)).then_some(actions)
     }
 
-    /// The cost of the rolling restart that has just ended at the position.
+    /// States the pace of the rolling restart that has just ended at the position, unless the user has changed it.
     #[must_use]
-    pub fn restart_cost(&self, flavor: Flavor) -> Option<RestartCost> {
-        let (run, actions) = (self.run(flavor)?, self.ended_restart()?);
-        let placement = run.placement();
-        let states = placement.states_of(actions.clone());
-        let brokers = placement.brokers.iter().enumerate().rev();
-        let peaks = brokers.map(|(lane, id)| (id.clone(), placement.peak(lane, states.clone())));
-        let first = self.actions().get(actions.start)?;
-        let start = run
-            .playback
-            .frames_before(first.at, run.projection.steps_of(actions.start).start);
-        let unconsumed =
-            |state: &Simulation| ImpactTotals::of(state.impact().values()).unconsumed_ms;
-        let is_start = |action: &&Arc<Action>| matches!(action.kind, ActionKind::Start(_));
-        let restart = self.actions().get(actions)?;
-        let is_step = |action: &&Arc<Action>| {
-            matches!(action.kind, ActionKind::Stop(_) | ActionKind::Start(_))
-        };
-        let times = Vec::from_iter(restart.iter().filter(is_step).map(|action| action.at));
-        Some(RestartCost {
-            brokers: restart.iter().filter(is_start).count(),
-            has_default_pace: times
-                .iter()
-                .zip(times.iter().skip(1))
-                .all(|(one, next)| next - one == STEP_MS),
-            moves: placement.moves(states.clone()),
-            peak: peaks
-                .filter(|(_, count)| *count > 0)
-                .max_by_key(|(_, count)| *count),
-            outage_ms: placement.longest_outage(states),
-            unconsumed_ms: (!run.all_consumers().is_empty()).then(|| {
-                unconsumed(run.simulation())
-                    .saturating_sub(unconsumed(&run.playback.state_at(start)))
-            }),
-        })
+    pub fn restart_pace(&self) -> Option<Message> {
+        let actions = self.actions().get(self.ended_restart()?)?.iter();
+        let steps = actions
+            .filter(|action| matches!(action.kind, ActionKind::Stop(_) | ActionKind::Start(_)));
+        let is_default = steps
+            .clone()
+            .zip(steps.skip(1))
+            .all(|(one, next)| next.at - one.at == RESTART_STEP_MS);
+        is_default.then(|| keys::OUTCOME_RESTART_ASSUMPTION.into())
     }
 }
 

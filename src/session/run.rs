@@ -303,7 +303,7 @@ impl Run {
         }
         let groups = self.histories().iter().filter(|(id, _)| counts(id));
         let groups = groups.map(|(id, history)| (id.clone(), history));
-        Disruption::of_histories(&self.simulation, start, groups)
+        Disruption::of_histories(self.simulation.clients().ownership_log(), start, groups)
     }
 
     /// A group's state, if its coordinator has it in memory.

@@ -17,7 +17,7 @@ use super::{ActionKind, ConsumerStatus, status};
 
 /// The interval between checks. A settled session ends on a multiple of it.
 const CHECK_MS: Millis = 1_000;
-/// Covers a status report, a liveness check and a file poll, or the initial rebalance delay.
+/// Covers a status report, a liveness check and a file poll of kaas, or the initial rebalance delay.
 const QUIET_MS: Millis = 5_000;
 /// A network fault may show only when a request or a session times out.
 const FAULT_QUIET_MS: Millis = 60_000;
@@ -28,6 +28,8 @@ const SETTLE_MAX_MS: Millis = 400_000;
 #[derive(Debug)]
 pub(super) struct Settling {
     action: ActionKind,
+    /// How long nothing must change, in addition to the timeouts of the consumers.
+    quiet_ms: Millis,
     last_change: Millis,
     limit: Millis,
     events_seen: usize,
@@ -38,11 +40,17 @@ pub(super) struct Settling {
 
 impl Settling {
     pub(super) fn new(script: &Script) -> Self {
+        let action = script
+            .actions
+            .last()
+            .map_or(ActionKind::Wait, |action| action.kind.clone());
+        let quiet_ms = match action {
+            ActionKind::NetworkFault | ActionKind::Heal => FAULT_QUIET_MS,
+            _ => QUIET_MS,
+        };
         Self {
-            action: script
-                .actions
-                .last()
-                .map_or(ActionKind::Wait, |action| action.kind.clone()),
+            action,
+            quiet_ms: quiet_ms + script.design.slower_by_ms(),
             last_change: script.last_action_at(),
             limit: script.last_action_at() + SETTLE_MAX_MS,
             events_seen: 0,
@@ -85,11 +93,7 @@ impl Settling {
         let timeouts = groups
             .iter()
             .map(|(group, consumers)| timeout(playback, &self.action, group, consumers));
-        let quiet = match self.action {
-            ActionKind::NetworkFault | ActionKind::Heal => FAULT_QUIET_MS,
-            _ => QUIET_MS,
-        };
-        now >= self.last_change + quiet + timeouts.max().unwrap_or_default()
+        now >= self.last_change + self.quiet_ms + timeouts.max().unwrap_or_default()
     }
 
     /// The first whole second after the last change.

@@ -161,11 +161,10 @@ impl Session {
             Message::new(keys::STORY_ROLLING_RESTART).with("count", u64_of(actions.len() / 2));
         let line = self.closed(title, actions.clone(), 0);
         if self.ended_restart().as_ref() == Some(&actions) {
-            let cost = self.restart_cost(self.primary().flavor());
             let last = self.phases_of(actions.end.saturating_sub(1));
             let is_late = last.iter().any(Phase::is_preferred_election);
             let election = is_late.then(|| keys::STORY_PREFERRED_ELECTION.into());
-            let pace = cost.and_then(|cost| cost.pace());
+            let pace = self.restart_pace();
             return vec![StoryLine {
                 target: line.start,
                 opens: true,

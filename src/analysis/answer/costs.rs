@@ -132,10 +132,14 @@ impl Amount {
         Self::worded(Some(count), value::count(count))
     }
 
-    /// A length of time with its unit.
+    /// A length of time with its unit, in milliseconds if it is less than a second.
     #[must_use]
     pub fn time(ms: u64) -> Self {
-        Self::worded(Some(ms), duration::approximate(ms))
+        let text = match ms {
+            1..1_000 => duration::rounded_up(ms),
+            _ => duration::approximate(ms),
+        };
+        Self::worded(Some(ms), text)
     }
 
     /// A range that is written as `text`.

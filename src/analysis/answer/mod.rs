@@ -11,7 +11,6 @@ mod fields;
 mod guarded;
 mod harm;
 mod layout;
-mod metric;
 mod remedy;
 mod shell;
 mod side;
@@ -34,7 +33,6 @@ pub use self::harm::Harm;
 
 pub use self::blocks::step_blocks;
 pub use self::layout::{Layout, count};
-pub use self::metric::Metric;
 pub use self::remedy::{
     Action, CauseRemedy, OffsetsRepair, Operation, Procedure, Remedy, Throttle, shared, steps_of,
 };
@@ -45,6 +43,7 @@ pub use self::shell::{Shell, Target, Variable, path_word, word};
 pub use self::side::{Side, Worse};
 pub use self::step::{Section, Step, StepParts, each_variable, sections, variables};
 pub use self::urgency::Urgency;
+pub use crate::experiment::Metric;
 
 /// The answer to a run, a comparison, an analysis, a difference, a plan, a deployment or a diagnosis.
 #[derive(Clone, Debug, PartialEq, Eq)]

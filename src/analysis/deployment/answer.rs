@@ -9,91 +9,68 @@ use orrery_model::base::time::Millis;
 use orrery_scenario::Flavor;
 
 use super::script::AUTO_COMMIT_MS;
-use super::{DeploymentComparison, Outcome, RebalanceProtocol, batches, verdict};
-use crate::answer::{Amount, Answer, Costs, Metric, Side, Tone, Worse, then, value};
+use super::{DeploymentComparison, GROUP, Outcome, RebalanceProtocol, verdict};
+use crate::answer::{Amount, Answer, Costs, Metric, Tone, Worse, then, value};
+use crate::experiment::{Standing, Trace, opposite_variation};
 use crate::keys;
-use crate::ownership::{Consumption, interruption};
-
-/// How the protocol with the best median compares with the others.
-enum Standing<'o> {
-    /// The group does not recover under `failed`.
-    Failure { failed: &'o Outcome },
-    /// The best protocol wins with the assumed variation in batch duration, but `rival` wins with the opposite assumption.
-    Depends { rival: &'o Outcome },
-    /// Every run of the best protocol has less unconsumed time than every run of `worst`.
-    Clear { worst: &'o Outcome },
-    /// The best protocol is not clearly better than even `worst`.
-    Tie { worst: &'o Outcome },
-}
-
-impl<'o> Standing<'o> {
-    /// `ranked` has the outcomes that recover, the best first.
-    fn of(best: &'o Outcome, ranked: &[&'o Outcome], failure: Option<&'o Outcome>) -> Self {
-        let worst = ranked.last().copied().unwrap_or(best);
-        if let Some(failed) = failure {
-            Self::Failure { failed }
-        } else if !is_clearly_better(best, worst) {
-            Self::Tie { worst }
-        } else if let Some(rival) = batches::rival(&winners(best, ranked), ranked) {
-            Self::Depends { rival }
-        } else {
-            Self::Clear { worst }
-        }
-    }
-}
+use crate::ownership::disruption::Disruption;
 
 impl DeploymentComparison {
     /// The outcomes that the conclusion names as the best. It is empty if no outcome is clearly better than another.
     #[must_use]
     pub fn best_outcomes(&self) -> Vec<&Outcome> {
-        let ranked = self.ranked();
-        let Some(best) = ranked.first().copied() else {
-            return Vec::new();
-        };
-        match Standing::of(
-            best,
-            &ranked,
-            self.outcomes.iter().find(|outcome| outcome.has_failed()),
-        ) {
-            Standing::Failure { .. } => vec![best],
-            Standing::Depends { .. } | Standing::Clear { .. } => winners(best, &ranked),
-            Standing::Tie { .. } => Vec::new(),
+        match self.experiment.standing() {
+            Some((best, Standing::Failure(_))) => Vec::from_iter(self.outcomes.get(best)),
+            Some((_, Standing::Depends(_) | Standing::Clear(_))) => self.winners(),
+            Some((_, Standing::Tie(_))) | None => Vec::new(),
         }
     }
 
-    /// The outcomes that recover, the best first.
-    fn ranked(&self) -> Vec<&Outcome> {
-        let mut ranked = Vec::from_iter(self.outcomes.iter().filter(|outcome| outcome.recovered));
-        ranked.sort_by_key(|outcome| outcome.unconsumed_ms);
-        ranked
+    /// The outcomes that are not clearly worse than the best, which comes first.
+    fn winners(&self) -> Vec<&Outcome> {
+        let winners = self.experiment.ranking.winners.iter();
+        winners
+            .filter_map(|index| self.outcomes.get(*index))
+            .collect()
+    }
+
+    /// The conclusion with its reason, the worse side, and the index of the outcome that has failed. `None` if none recovers.
+    fn judged(&self) -> Option<(Answer, Worse, Option<usize>)> {
+        let (index, standing) = self.experiment.standing()?;
+        let (best, outcome) = (self.outcomes.get(index)?, |index: usize| {
+            self.outcomes.get(index)
+        });
+        let worse =
+            |index: usize| Some(Worse::Side(self.experiment.table.columns.get(index)?.side?));
+        Some(match standing {
+            Standing::Failure(failed) => {
+                let rival = self.experiment.rival(&[index]).and_then(outcome);
+                (
+                    self.failure(best, outcome(failed)?, rival),
+                    worse(failed)?,
+                    Some(failed),
+                )
+            }
+            Standing::Depends(rival) => (self.depends(best, outcome(rival)?), Worse::Unknown, None),
+            Standing::Clear(worst) => (self.contrast(best, outcome(worst)?), worse(worst)?, None),
+            Standing::Tie(worst) => (self.tie(best, outcome(worst)?), Worse::Neither, None),
+        })
     }
 
     /// What the comparison means for the consumers.
     #[must_use]
     pub fn answer(&self) -> Answer {
-        let ranked = self.ranked();
-        let mut unrecovered =
-            Vec::from_iter(self.outcomes.iter().filter(|outcome| !outcome.recovered));
-        let failure = unrecovered.iter().position(|outcome| outcome.has_failed());
-        let failure = failure.map(|index| unrecovered.remove(index));
-        let (mut answer, worse) = match ranked.first() {
-            None => (
+        let none = || {
+            (
                 Answer::new(Tone::Error, keys::DEPLOYMENT_ANSWER_NONE),
                 Worse::Unknown,
-            ),
-            Some(best) => match Standing::of(best, &ranked, failure) {
-                Standing::Failure { failed } => (
-                    self.failure(best, failed, &ranked),
-                    Worse::Side(failed.side()),
-                ),
-                Standing::Depends { rival } => (self.depends(best, rival, &ranked), Worse::Unknown),
-                Standing::Clear { worst } => (
-                    self.contrast(best, worst, &ranked),
-                    Worse::Side(worst.side()),
-                ),
-                Standing::Tie { worst } => (self.tie(best, worst), Worse::Neither),
-            },
+                None,
+            )
         };
+        let (mut answer, worse, failure) = self.judged().unwrap_or_else(none);
+        let mut unrecovered = self.outcomes.iter().enumerate().collect::<Vec<_>>();
+        unrecovered.retain(|(index, outcome)| !outcome.recovered && Some(*index) != failure);
+        let failure = failure.and_then(|index| self.outcomes.get(index));
         answer.worse = Some(worse);
         let warning = |outcome| verdict::warning(&self.deployment, outcome);
         let reasons = match failure.and_then(warning) {
@@ -101,12 +78,15 @@ impl DeploymentComparison {
             None => [self.turning_point(), answer.reason],
         };
         answer.reason = reasons.into_iter().flatten().reduce(then);
-        answer
-            .limits
-            .extend(unrecovered.into_iter().filter_map(warning));
-        let is_cooperative =
-            |run: &&Outcome| run.protocol == RebalanceProtocol::Cooperative && run.rebalances > 0;
-        if self.options().manual_commits && ranked.iter().any(is_cooperative) {
+        answer.limits.extend(
+            unrecovered
+                .into_iter()
+                .filter_map(|(_, outcome)| warning(outcome)),
+        );
+        let is_cooperative = |run: &Outcome| {
+            run.recovered && run.protocol == RebalanceProtocol::Cooperative && run.rebalances > 0
+        };
+        if self.options().manual_commits && self.outcomes.iter().any(is_cooperative) {
             answer.limits.push(keys::DEPLOYMENT_FAILED_COMMITS.into());
         }
         answer.costs = self.costs();
@@ -120,12 +100,11 @@ impl DeploymentComparison {
         answer
     }
 
-    fn failure(&self, best: &Outcome, failed: &Outcome, ranked: &[&Outcome]) -> Answer {
+    fn failure(&self, best: &Outcome, failed: &Outcome, rival: Option<&Outcome>) -> Answer {
         let conclusion = Message::new(keys::DEPLOYMENT_ANSWER_FAILS)
             .with("worst", vec![failed.name()])
             .with("best", vec![best.name()])
             .with("least", vec![self.mean_pause(best).text]);
-        let rival = batches::rival(&[best], ranked);
         let limit = rival.map(|rival| with_rival(keys::DEPLOYMENT_OTHERWISE.into(), rival));
         Answer {
             limits: Vec::from_iter(limit),
@@ -133,11 +112,12 @@ impl DeploymentComparison {
         }
     }
 
-    fn contrast(&self, best: &Outcome, worst: &Outcome, ranked: &[&Outcome]) -> Answer {
+    fn contrast(&self, best: &Outcome, worst: &Outcome) -> Answer {
         // The default takes no time to take over a partition, which few applications match.
         let key = if self.turn.is_some() && self.deployment.assign_ms == 0 {
             keys::DEPLOYMENT_ANSWER_STATELESS
-        } else if winners(best, ranked)
+        } else if self
+            .winners()
             .iter()
             .any(|other| other.protocol != best.protocol)
         {
@@ -146,14 +126,14 @@ impl DeploymentComparison {
             keys::DEPLOYMENT_ANSWER
         };
         let conclusion = self
-            .naming_winners(key, best, ranked)
+            .naming_winners(key, best)
             .with("worst", vec![worst.name()])
             .with("most", vec![self.mean_pause(worst).text]);
         neutral(conclusion, self.why_worst(worst))
     }
 
-    fn depends(&self, best: &Outcome, rival: &Outcome, ranked: &[&Outcome]) -> Answer {
-        let conclusion = self.naming_winners(keys::DEPLOYMENT_ANSWER_DEPENDS, best, ranked);
+    fn depends(&self, best: &Outcome, rival: &Outcome) -> Answer {
+        let conclusion = self.naming_winners(keys::DEPLOYMENT_ANSWER_DEPENDS, best);
         let with_equal_batches = match self.options().poll_variation_percent {
             0 => best,
             _ => rival,
@@ -166,8 +146,8 @@ impl DeploymentComparison {
     }
 
     /// Names the winners, and the range of their pauses.
-    fn naming_winners(&self, key: Key, best: &Outcome, ranked: &[&Outcome]) -> Message {
-        let ranked = winners(best, ranked);
+    fn naming_winners(&self, key: Key, best: &Outcome) -> Message {
+        let ranked = self.winners();
         let least = self.mean_pause(best).text;
         let range = match ranked.last() {
             Some(last) if !self.pause_equally(best, last) => Message::new(keys::DEPLOYMENT_BETWEEN)
@@ -240,11 +220,7 @@ impl DeploymentComparison {
     }
 
     fn costs(&self) -> Costs {
-        let mut costs = Costs {
-            columns: self.outcomes.iter().map(Outcome::title).collect(),
-            sides: self.outcomes.iter().map(Outcome::side).collect(),
-            ..Costs::default()
-        };
+        let mut costs = self.experiment.table.costs([]);
         let mut row = |metric, amount: &dyn Fn(&Outcome) -> Amount| {
             let cell = |outcome: &Outcome| {
                 if outcome.recovered {
@@ -261,9 +237,19 @@ impl DeploymentComparison {
         };
         row(Metric::MeanPause, &|run| self.mean_pause(run));
         row(Metric::LongestPause, &|run| {
-            let is_unconsumed = |consumption| consumption == Consumption::Unconsumed;
-            let longest = interruption::longest_ms(&run.ownership(), is_unconsumed);
-            longest.map_or_else(Amount::unknown, pause)
+            let history = [(GROUP.into(), run.ownership())].into_iter();
+            let trace = Trace {
+                disruption: Disruption::of_histories(
+                    &run.history.log,
+                    self.deployment.settling_ms(),
+                    history,
+                ),
+                ..Trace::default()
+            };
+            let longest = Metric::LongestPause
+                .of(&trace)
+                .filter(|own| !own.amount().is_lower_bound);
+            longest.map_or_else(Amount::unknown, |own| pause(own.value))
         });
         if self.has_records() {
             row(Metric::Repeated, &|run| {
@@ -306,13 +292,6 @@ impl DeploymentComparison {
 }
 
 impl Outcome {
-    fn side(&self) -> Side {
-        Side::Protocol {
-            name: self.protocol.as_str(),
-            is_static: self.static_members,
-        }
-    }
-
     fn name(&self) -> Message {
         name(self.protocol, self.static_members)
     }
@@ -340,29 +319,23 @@ fn names(runs: &[&Outcome]) -> Option<Message> {
     })
 }
 
-/// Names the best run with the opposite variation of the variation of batches.
+/// Names the best run with other batches, and the variation of both.
 fn with_rival(message: Message, rival: &Outcome) -> Message {
-    batches::with_conditions(message, rival).with("other", vec![rival.name()])
+    let condition = |percent: u32| match percent {
+        0 => keys::DEPLOYMENT_IF_EQUAL.into(),
+        _ => Message::new(keys::DEPLOYMENT_IF_VARYING).with("percent", percent),
+    };
+    let percent = rival.history.options.poll_variation_percent;
+    message
+        .with("assumed", vec![condition(percent)])
+        .with("otherwise", vec![condition(opposite_variation(percent))])
+        .with("other", vec![rival.name()])
 }
 
 fn name(protocol: RebalanceProtocol, is_static: bool) -> Message {
     Message::new(keys::DEPLOYMENT_RUN)
         .with("protocol", protocol.as_str())
         .with("membership", verdict::membership(is_static))
-}
-
-/// The outcomes whose range overlaps that of the best.
-fn winners<'o>(best: &Outcome, ranked: &[&'o Outcome]) -> Vec<&'o Outcome> {
-    let all = ranked.iter().copied();
-    all.filter(|other| !is_clearly_better(best, other))
-        .collect()
-}
-
-/// Whether the whole range of `one` lies below that of `other`. Without a rebalance, the protocol
-/// plays no part.
-const fn is_clearly_better(one: &Outcome, other: &Outcome) -> bool {
-    let ([_, high], [low, _]) = (one.unconsumed_range(), other.unconsumed_range());
-    high < low && one.rebalances + other.rebalances > 0
 }
 
 /// Seconds in every column, with a decimal where whole ones would hide a difference.

@@ -2,50 +2,45 @@
 
 use std::collections::BTreeSet;
 
-use orrery_model::base::cast::{u64_of, usize_of};
-use orrery_model::client::{Consumer, State};
-use orrery_model::protocol::Timer;
-use orrery_model::protocol::api::ErrorCode;
-use orrery_model::protocol::event::{Cause, Event, EventKind};
+use orrery_model::base::cast::usize_of;
+use orrery_model::client::State;
 use orrery_model::sim::{Progress, Simulation};
 
 use super::script::Records;
 use super::{Options, Outcome, RebalanceProtocol, Restart, RunRecord};
+use crate::answer::Side;
+use crate::experiment::{Column, Metric, Trace};
 use crate::ownership::impact::RunImpact;
 
-/// What the events of a part of the scenario add up to.
-#[derive(Default)]
-struct EventCounts {
-    generations: BTreeSet<i32>,
-    revoked: u64,
-    exceeded_poll_interval: bool,
-}
-
-/// Runs these phases. Returns the median run, or one that did not recover, with the range of all.
+/// Runs these phases. Returns them all, and the outcome of the median run or of one that did not recover.
 pub(super) async fn simulate<P: Progress>(
     options: &Options,
     protocol: RebalanceProtocol,
     phases: &[u64],
     progress: &P,
     on_phase: impl Fn(),
-) -> Result<Outcome, P::Error> {
-    let mut runs = Vec::new();
+) -> Result<(Column, Outcome), P::Error> {
+    let is_static = options.deployment.static_members;
+    let mut column = Column {
+        name: super::title(protocol, is_static),
+        side: Some(Side::Protocol {
+            name: protocol.as_str(),
+            is_static,
+        }),
+        runs: Vec::new(),
+    };
+    let mut outcomes = Vec::new();
     for phase in phases {
         on_phase();
-        runs.push(run(options, protocol, *phase, progress).await?);
+        let (trace, outcome) = run(options, protocol, *phase, progress).await?;
+        column.runs.push(trace);
+        outcomes.push(outcome);
     }
-    let mut times: Vec<_> = runs.iter().map(|run| run.unconsumed_ms).collect();
-    times.sort();
-    let median = times.get(times.len() / 2);
-    let failed = runs.iter().position(|run| !run.recovered);
-    let typical = runs
-        .iter()
-        .position(|run| Some(&run.unconsumed_ms) == median);
-    Ok(Outcome {
-        min_unconsumed_ms: times.first().copied().unwrap_or_default(),
-        max_unconsumed_ms: times.last().copied().unwrap_or_default(),
-        ..runs.swap_remove(failed.or(typical).unwrap_or_default())
-    })
+    let mut outcome = outcomes.swap_remove(column.typical(Metric::Unconsumed).unwrap_or_default());
+    if let Some(all) = column.measured(Metric::Unconsumed) {
+        [outcome.min_unconsumed_ms, outcome.max_unconsumed_ms] = all.range;
+    }
+    Ok((column, outcome))
 }
 
 /// Runs an outcome's phase again with end offsets, and counts the records that are processed twice.
@@ -73,13 +68,13 @@ async fn run<P: Progress>(
     protocol: RebalanceProtocol,
     phase: u64,
     progress: &P,
-) -> Result<Outcome, P::Error> {
+) -> Result<(Trace, Outcome), P::Error> {
     let deployment = options.deployment;
     let mut scenario = deployment.scenario(protocol, phase, options, Records::Uncounted)?;
     let (text, restarts) = (scenario.to_text(), deployment.restarts(phase));
     // The last step allows for the slowest listeners. Nothing is added once the group is quiet.
     let end = scenario.steps.pop().map_or(0, |last| last.at);
-    let [mut before, mut simulation] = scenario
+    let [before, mut simulation] = scenario
         .play_across(deployment.settling_ms(), progress)
         .await?;
     let mut is_quiet = false;
@@ -89,79 +84,52 @@ async fn run<P: Progress>(
             .run_to(end.min(simulation.now() + deployment.quiet_ms()), progress)
             .await?;
         is_quiet = simulation.clients().revision() == revision
-            && has_recovered(&started(&simulation, &restarts), deployment.partitions);
+            && has_recovered(&simulation, &restarts, deployment.partitions);
     }
-    let impact = simulation.impact_since(&before);
-    let [earlier, counts] = [&mut before, &mut simulation].map(EventCounts::drain);
-    let (clients, consumers) = (simulation.clients(), started(&simulation, &restarts));
-    let failed = consumers
-        .iter()
-        .find(|consumer| matches!(consumer.state(), State::Dead | State::Fenced));
-    Ok(Outcome {
+    let (events, started) = (
+        simulation.drain_events(),
+        BTreeSet::from_iter(restarts.iter().map(|restart| &*restart.new)),
+    );
+    let trace = Trace {
+        is_unsettled: !has_recovered(&simulation, &restarts, deployment.partitions),
+        ..Trace::between(&before, &simulation, &events, |id| started.contains(id))
+    };
+    let marks = trace.marks.clone().unwrap_or_default();
+    let outcome = Outcome {
         protocol,
         static_members: deployment.static_members,
-        recovered: has_recovered(&consumers, deployment.partitions),
-        error: failed
-            .and_then(|consumer| consumer.last_error())
-            .map(ErrorCode::as_str),
-        unconsumed_ms: impact.unconsumed_ms,
-        min_unconsumed_ms: impact.unconsumed_ms,
-        max_unconsumed_ms: impact.unconsumed_ms,
-        worst_partition_ms: impact.longest_unconsumed_ms,
-        rebalances: u64_of(counts.generations.difference(&earlier.generations).count()),
-        revoked: counts.revoked,
-        moved: impact.moved,
+        recovered: !trace.is_unsettled,
+        error: trace.stopped.first().map(|(_, error)| error.as_str()),
+        unconsumed_ms: marks.impact.unconsumed_ms,
+        min_unconsumed_ms: marks.impact.unconsumed_ms,
+        max_unconsumed_ms: marks.impact.unconsumed_ms,
+        worst_partition_ms: marks.impact.longest_unconsumed_ms,
+        rebalances: marks.rebalances,
+        revoked: marks.revoked,
+        moved: marks.impact.moved,
         scenario: text,
         repeated_records: None,
-        opposite_variation_ms: None,
         history: RunRecord {
-            log: clients.ownership_log().clone(),
+            log: simulation.clients().ownership_log().clone(),
             end,
             phase,
             options: *options,
             restarts,
-            exceeded_poll_interval: earlier.exceeded_poll_interval || counts.exceeded_poll_interval,
+            exceeded_poll_interval: marks.exceeded_poll_interval,
         },
-    })
+    };
+    Ok((trace, outcome))
 }
 
-fn started<'s>(simulation: &'s Simulation, restarts: &[Restart]) -> Vec<&'s Consumer> {
-    let ids = restarts.iter().map(|restart| &restart.new);
-    ids.filter_map(|id| simulation.clients().get(id)).collect()
-}
-
-fn has_recovered(consumers: &[&Consumer], partitions: u32) -> bool {
-    let owned = || consumers.iter().flat_map(|consumer| consumer.consumed());
-    consumers
-        .iter()
-        .all(|consumer| consumer.state() == State::Stable)
+/// Whether the new consumers are stable, with one owner for each partition.
+fn has_recovered(simulation: &Simulation, restarts: &[Restart], partitions: u32) -> bool {
+    let consumers = || {
+        restarts
+            .iter()
+            .filter_map(|restart| simulation.clients().get(&restart.new))
+    };
+    let owned = || consumers().flat_map(|consumer| consumer.consumed());
+    consumers().all(|consumer| consumer.state() == State::Stable)
         && owned().count() == usize_of(partitions)
         && owned().collect::<BTreeSet<_>>().len() == usize_of(partitions)
-}
-
-impl EventCounts {
-    fn drain(simulation: &mut Simulation) -> Self {
-        let mut counts = Self::default();
-        for event in simulation.drain_events() {
-            counts.add(&event);
-        }
-        counts
-    }
-
-    fn add(&mut self, event: &Event) {
-        let timer = Timer::MaxPollInterval;
-        self.exceeded_poll_interval |= event.because == Cause::Timer { timer };
-        match &event.what {
-            EventKind::ClientJoined { generation, .. }
-            | EventKind::TargetAssigned {
-                epoch: generation, ..
-            } => {
-                self.generations.insert(*generation);
-            }
-            EventKind::PartitionsGivenUp { partitions } if event.because != Cause::Command => {
-                self.revoked += u64_of(partitions.len());
-            }
-            _ => {}
-        }
-    }
 }

@@ -10,12 +10,10 @@
 //! ```
 
 mod answer;
-mod batches;
 mod measure;
 mod options;
 mod parse;
 mod script;
-mod turn;
 mod verdict;
 
 use std::cell::Cell;
@@ -31,13 +29,13 @@ use orrery_scenario::Flavor;
 pub use orrery_scenario::RebalanceProtocol;
 use serde::Serialize;
 
-pub use self::batches::{POLL_VARIATION_PERCENT, best_with_opposite_variation, opposite_variation};
 pub use self::options::Options;
 pub use self::parse::parse_deployment;
 pub use self::parse::parse_options;
 pub use self::script::GROUP;
-pub use self::turn::{Turn, find_turn};
 use crate::answer::{Answer, sentence, then};
+pub use crate::experiment::POLL_VARIATION_PERCENT;
+use crate::experiment::{Assumption, ConsumerExperiment, Table, Turn, opposite_variation};
 use crate::keys;
 use crate::ownership::{Ownership, Workload};
 
@@ -130,6 +128,9 @@ pub struct DeploymentComparison {
     /// The deployment that was simulated.
     #[serde(skip)]
     pub deployment: Deployment,
+    /// Its columns are the outcomes.
+    #[serde(skip)]
+    experiment: ConsumerExperiment,
 }
 
 localize_fields!(DeploymentComparison: headline, warnings, assumptions);
@@ -179,9 +180,6 @@ pub struct Outcome {
     /// The text of the scenario that was run.
     pub scenario: String,
     repeated_records: Option<u64>,
-    /// The median and the greatest `unconsumed_ms` at the [other end](opposite_variation) of the variation of batches, if that was simulated and recovers.
-    #[serde(skip)]
-    opposite_variation_ms: Option<[Millis; 2]>,
     #[serde(skip)]
     history: RunRecord,
 }
@@ -239,11 +237,14 @@ impl Outcome {
     /// The protocol, and the membership if it is static.
     #[must_use]
     pub fn title(&self) -> Message {
-        if self.static_members {
-            Message::new(keys::FIGURE_STATIC_RUN).with("protocol", vec![self.protocol.title()])
-        } else {
-            self.protocol.title()
-        }
+        title(self.protocol, self.static_members)
+    }
+}
+
+fn title(protocol: RebalanceProtocol, is_static: bool) -> Message {
+    match is_static {
+        true => Message::new(keys::FIGURE_STATIC_RUN).with("protocol", vec![protocol.title()]),
+        false => protocol.title(),
     }
 }
 
@@ -317,46 +318,37 @@ pub async fn compare_options<P: Progress>(
                     .push(measure::simulate(&variant, protocol, phases, progress, on_phase).await?);
             }
         }
-        Ok::<_, P::Error>(outcomes)
+        let (columns, outcomes): (Vec<_>, Vec<_>) = outcomes.into_iter().unzip();
+        Ok::<_, P::Error>((Table { columns }, outcomes))
     };
-    let mut outcomes = simulate(*deployment, percent, &all_phases(deployment)).await?;
+    let (table, mut outcomes) = simulate(*deployment, percent, &all_phases(deployment)).await?;
     for outcome in &mut outcomes {
         outcome.repeated_records = measure::repeats(outcome, progress).await?;
     }
     let phases = deployment.opposite_variation_phases();
-    if batches::all_tie(&outcomes) {
+    if !ConsumerExperiment::has_winner(&table) {
         // The announced total includes the skipped runs, so they are reported as done.
         for _ in 0..runs_of(deployment, &phases) {
             report_run(expected);
         }
-    } else if !phases.is_empty() {
-        let others = simulate(*deployment, opposite_variation(percent), &phases).await?;
-        for (outcome, other) in outcomes.iter_mut().zip(others) {
-            outcome.opposite_variation_ms = other
-                .recovered
-                .then_some([other.unconsumed_ms, other.max_unconsumed_ms]);
-        }
     }
-    let medians = |outcomes: &[Outcome]| {
-        Vec::from_iter(
-            outcomes
-                .iter()
-                .map(|outcome| outcome.recovered.then_some(outcome.unconsumed_ms)),
-        )
-    };
-    let turn = find_turn(async |assign_ms| {
-        let probe = Deployment {
-            assign_ms,
-            ..*deployment
+    let takeover_ms = Some(deployment.assign_ms).filter(|_| !deployment.compare_static);
+    let experiment = ConsumerExperiment::run(table, takeover_ms, async |assumption| {
+        let (probe, percent, phases) = match assumption {
+            Assumption::OtherBatches => (*deployment, opposite_variation(percent), phases.clone()),
+            Assumption::Takeover(_) if deployment.compare_static => return Ok(Table::default()),
+            Assumption::Takeover(assign_ms) => {
+                let probe = Deployment {
+                    assign_ms,
+                    ..*deployment
+                };
+                (probe, percent, all_phases(&probe))
+            }
         };
-        if probe.compare_static || probe.check().is_err() {
-            return Ok::<_, P::Error>(Vec::new());
+        if phases.is_empty() || probe.check().is_err() {
+            return Ok(Table::default());
         }
-        if probe == *deployment {
-            return Ok(medians(&outcomes));
-        }
-        let probed = simulate(probe, percent, &all_phases(&probe)).await?;
-        Ok(medians(&probed))
+        Ok::<_, P::Error>(simulate(probe, percent, &phases).await?.0)
     })
     .await?;
     let protocol = |index: usize| RebalanceProtocol::ALL.get(index).copied();
@@ -368,7 +360,7 @@ pub async fn compare_options<P: Progress>(
             .filter_map(|outcome| verdict::warning(deployment, outcome))
             .collect(),
         assumptions: verdict::assumptions(options),
-        turn: match turn {
+        turn: match experiment.turn {
             Turn::At {
                 assign_ms,
                 below,
@@ -383,6 +375,7 @@ pub async fn compare_options<P: Progress>(
             Turn::NotUpTo(_) | Turn::Unknown => None,
         },
         outcomes,
+        experiment,
     };
     let Answer {
         conclusion,

@@ -91,6 +91,16 @@ impl Deployment {
         }
     }
 
+    /// The phases that run again with other batches: a third of all, from the middle and the extremes of the poll intervals.
+    /// There are none if the consumers poll continuously.
+    pub(super) fn opposite_variation_phases(&self) -> Vec<u64> {
+        let (all, has_batches) = (self.phases(), self.poll_ms > 0);
+        let phases = [0, all - 2, all - 1].into_iter().zip(0..all / 3);
+        phases
+            .filter_map(|(phase, _)| has_batches.then_some(phase))
+            .collect()
+    }
+
     #[must_use]
     pub fn is_long(&self) -> bool {
         self.heartbeats() > SHORT_HEARTBEATS_MAX

@@ -3,18 +3,12 @@
 use orrery_model::base::duration::seconds;
 use orrery_model::base::messages::Message;
 use orrery_model::client::longest_batch;
-use orrery_model::protocol::api::ErrorCode;
 
 use super::script::SPREAD_MS;
 use super::{Deployment, Options, Outcome, RebalanceProtocol};
 use crate::keys;
 
 impl Outcome {
-    /// Whether the group does not recover, although the brokers offer the protocol.
-    pub(super) fn has_failed(&self) -> bool {
-        !self.recovered && self.error != Some(ErrorCode::UnsupportedVersion.as_str())
-    }
-
     /// Returns `unconsumed_ms` in whole partition-seconds.
     #[must_use]
     pub const fn unconsumed_seconds(&self) -> u64 {

@@ -6,6 +6,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use orrery_model::base::time::Millis;
+use orrery_model::client::ownership_log::OwnershipLog;
 use orrery_model::sim::Simulation;
 
 use super::{Consumption, Interval, Ownership, RecordCounts, Row};
@@ -69,17 +70,18 @@ impl Disruption {
         start: Millis,
         counts: impl Fn(&str) -> bool,
     ) -> Option<Self> {
-        Self::of_histories(simulation, start, Ownership::of_groups(simulation, counts))
+        let log = simulation.clients().ownership_log();
+        Self::of_histories(log, start, Ownership::of_groups(simulation, counts))
     }
 
-    /// Like [`Self::since`], for groups whose histories in this simulation are known already.
+    /// Like [`Self::since`], for groups whose histories in this log are known already.
     #[must_use]
     pub fn of_histories(
-        simulation: &Simulation,
+        log: &OwnershipLog,
         start: Millis,
         groups: impl Iterator<Item = (Arc<str>, impl Borrow<Ownership>)>,
     ) -> Option<Self> {
-        let (log, mut groups) = (simulation.clients().ownership_log(), groups.peekable());
+        let mut groups = groups.peekable();
         let mut total = groups.peek().map(|_| Self::default())?;
         total.is_truncated = log.truncated_at().is_some_and(|at| at > start);
         for (group, history) in groups {

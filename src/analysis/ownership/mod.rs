@@ -5,7 +5,6 @@ mod build;
 mod commits;
 pub mod disruption;
 pub mod impact;
-pub mod interruption;
 mod lag;
 mod observed;
 mod records;
@@ -166,10 +165,20 @@ impl Ownership {
     /// The history of a group over a whole playback.
     #[must_use]
     pub fn of(playback: &Playback, group: &str) -> Self {
-        let log = playback.last_state().clients().ownership_log();
-        Self::of_log(log, group, playback.end())
-            .with_events(playback.events(), group)
-            .with_commits(playback.events(), playback.last_state(), group)
+        Self::of_run(
+            playback.last_state(),
+            playback.events(),
+            group,
+            playback.end(),
+        )
+    }
+
+    /// The same for a run that has these events, and the state `last` at `end`.
+    #[must_use]
+    pub fn of_run(last: &Simulation, events: &[Event], group: &str, end: Millis) -> Self {
+        Self::of_log(last.clients().ownership_log(), group, end)
+            .with_events(events, group)
+            .with_commits(events, last, group)
     }
 
     /// The history of each group that `counts` accepts, without timers and commits.

@@ -6,14 +6,14 @@ mod kaas;
 mod lab;
 mod observations;
 
-use orrery_analysis::ownership::{Ownership, Workload};
+use orrery_analysis::answer::Metric;
 use orrery_diagnose::incident::{
-    Cause, Detail, Facts, Fix, FixTrial, FixedReplay, Incident, Measures, Protocol, Run, advice,
+    Cause, Detail, Facts, Fix, FixTrial, FixedReplay, Incident, Protocol, Run, advice,
 };
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::hash::xxh64;
 use orrery_model::base::messages::{Key, Locale, Message};
-use orrery_scenario::{self as scenario, Flavor, ParseOptions, Playback};
+use orrery_scenario::Flavor;
 
 pub use kaas::{DrillAction, DrillOutcome, KaasCause, KaasDrill};
 pub use lab::{DrillStatus, LabDrill};
@@ -148,35 +148,24 @@ impl Drill {
         &self.run.scenario
     }
 
-    /// The impact without a fix.
-    #[must_use]
-    pub const fn measures(&self) -> &Measures {
-        &self.run.measures
-    }
-
     /// Simulates the incident again with one of [`Self::fixes`].
     ///
     /// # Errors
     /// The reason why the changed incident cannot be simulated.
     pub fn try_fix(&self, fix: Fix) -> Result<FixedReplay, Message> {
-        Ok(self.trial(fix)?.into_replay(self.measures()))
+        Ok(self.trial(fix)?.into_replay())
     }
 
     /// Says that a fix brings no skipped record back, because it is tried on a second run. `None` if none were skipped.
     #[must_use]
     pub fn unrecovered(&self) -> Option<Message> {
-        let scenario =
-            scenario::checked(&self.scenario().clone().into(), ParseOptions::default()).ok()?;
-        let playback = Playback::new(scenario, self.run.simulation.now()).ok()?;
-        let skipped = Ownership::of(&playback, self.group())
-            .lag(Workload::default())
-            .skipped;
+        let skipped = Metric::Skipped.of(&self.run.trace)?.value;
         (skipped > 0).then(|| Message::new(keys::DRILL_UNRECOVERED).with("count", skipped))
     }
 
     /// The facts from which [`Self::try_fix`] is derived.
     pub fn trial(&self, fix: Fix) -> Result<FixTrial, Message> {
-        self.incident.try_fix(fix, self.measures())
+        self.incident.try_fix(fix, &self.run.trace)
     }
 }
 

@@ -1,11 +1,15 @@
 //! A replay with its measures, as drills and results report it.
 
+use std::collections::BTreeMap;
+
+use orrery_analysis::experiment::Trace;
+use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::localize_fields;
 use serde::Serialize;
 use serde_json::Value;
 
-use crate::incident::{Cause, Facts, FixEffect, FixTrial, Measures, Reproduction, introduction};
+use crate::incident::{Cause, Facts, FixEffect, FixTrial, Reproduction, introduction};
 use crate::keys;
 
 /// Simulates an incident with this cause, and again with the proposed fix.
@@ -34,6 +38,42 @@ pub struct Replay {
     pub measures: Measures,
     /// The run with the fix. `None` if there is no fix or no symptom.
     pub fixed: Option<FixedReplay>,
+}
+
+/// The impact on the group from the beginning of the fault.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[serde(rename_all = "camelCase")]
+#[ts(rename = "ReplayMeasures")]
+pub struct Measures {
+    /// New generations or, under the consumer protocol, target assignments.
+    pub rebalances: u64,
+    /// How many partitions running consumers revoked or lost.
+    pub revoked_partitions: u64,
+    /// The time without an owner, summed over all partitions.
+    pub unconsumed_ms: u64,
+    /// The time with several owners, summed over all partitions.
+    pub duplicated_ms: u64,
+    /// The consumers that are not stable members at the end.
+    pub failed_consumers: u64,
+    /// The committed offsets that were deleted.
+    pub lost_offsets: u64,
+    /// The number of failed requests by error, without the routine `MEMBER_ID_REQUIRED`.
+    pub errors: BTreeMap<&'static str, u64>,
+}
+
+impl From<Trace> for Measures {
+    fn from(trace: Trace) -> Self {
+        let marks = trace.marks.unwrap_or_default();
+        Self {
+            rebalances: marks.rebalances,
+            revoked_partitions: marks.revoked,
+            unconsumed_ms: marks.impact.unconsumed_ms,
+            duplicated_ms: marks.impact.duplicate_ms,
+            failed_consumers: u64_of(marks.unstable),
+            lost_offsets: marks.lost_offsets,
+            errors: marks.impact.failures(),
+        }
+    }
 }
 
 /// The same incident after one change.
@@ -88,31 +128,32 @@ impl Reproduction {
         Replay {
             reproduced: self.is_faithful(),
             verdict: self.verdict(keys::REPLAY_REPRODUCED),
-            fixed: self.fixed.map(|trial| trial.into_replay(&self.measures)),
+            fixed: self.fixed.map(|trial| trial.into_replay()),
             scenario: self.scenario,
             assumptions: self.assumptions,
-            measures: self.measures,
+            measures: self.trace.into(),
         }
     }
 }
 
 impl FixTrial {
-    /// `original` is the impact without the fix.
     #[must_use]
-    pub fn into_replay(self, original: &Measures) -> FixedReplay {
+    pub fn into_replay(self) -> FixedReplay {
         let mut difference = Message::new(match self.effect {
             FixEffect::Resolved if self.is_assumed => keys::REPLAY_RESOLVED_IF,
             FixEffect::Resolved => keys::REPLAY_RESOLVED,
             FixEffect::Mitigated => keys::REPLAY_MITIGATED,
             FixEffect::Unresolved => keys::REPLAY_UNRESOLVED,
         });
-        for (measure, before, after) in original.compare(&self.measures) {
-            if before != after {
+        for row in self.costs().rows {
+            if let [before, after] = row.values.as_slice()
+                && (before.number, before.is_lower_bound) != (after.number, after.is_lower_bound)
+            {
                 difference = Message::new(keys::REPLAY_DIFFERENCE)
                     .with("previous", vec![difference])
-                    .with("measure", vec![measure])
-                    .with("before", before)
-                    .with("after", after);
+                    .with("measure", vec![row.label])
+                    .with("before", vec![before.text.clone()])
+                    .with("after", vec![after.text.clone()]);
             }
         }
         FixedReplay {
@@ -121,7 +162,7 @@ impl FixTrial {
             change: self.change,
             scenario: self.scenario,
             assumed: self.is_assumed,
-            measures: self.measures,
+            measures: self.trace.into(),
             difference,
         }
     }

@@ -31,17 +31,15 @@ pub use orrery_input::log::ClientLibrary;
 pub(crate) use self::advice::{Advice, about};
 pub(crate) use self::catalogue::{Case, Ending, STATEMENTS};
 pub(crate) use self::instruction::{Purpose, Tool};
-pub use self::measured::{FixedReplay, Replay, replay};
+pub use self::measured::{FixedReplay, Measures, Replay, replay};
 pub use advice::remedies_of_entry;
 pub use advice::{ScopedAdvice, advice, remedies};
 
 pub use cause::Cause;
-pub use comparison::costs;
 pub use facts::{Detail, Facts, Protocol};
 pub use fix::Fix;
 pub use parameters::Incident;
 pub(crate) use replay::{FixEffect, introduction};
 pub use replay::{FixTrial, Reproduction};
-pub use run::Measures;
 pub use run::{Run, timer};
 pub use script::FAULT_AT;

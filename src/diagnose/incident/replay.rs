@@ -1,10 +1,12 @@
 //! Replays an incident without and with a fix, and compares the result with the facts.
 
+use orrery_analysis::experiment::{Metric, Table, Trace};
 use orrery_model::base::messages::{Key, Message};
 use serde_json::Value;
 
+use super::comparison::{self, FIXED, METRICS, ORIGINAL};
 use super::run::{Run, Symptom};
-use super::{Cause, Facts, Fix, Incident, Measures};
+use super::{Cause, Facts, Fix, Incident};
 use crate::keys;
 
 /// The attempt to reproduce a diagnosed incident in the simulation.
@@ -12,7 +14,8 @@ pub struct Reproduction {
     pub scenario: Value,
     /// `None` if there is no fix or no symptom.
     pub fixed: Option<FixTrial>,
-    pub(crate) measures: Measures,
+    pub(crate) trace: Trace,
+    pub(super) lag_source: Message,
     /// The simulated fault, and the values that the facts did not supply.
     pub(crate) assumptions: Vec<Message>,
     symptom: Symptom,
@@ -28,7 +31,7 @@ impl Reproduction {
             Some(fix) if run.shows_symptom() => Some(FixTrial {
                 change: incident.recommend(fix),
                 is_assumed: incident.rests_on_assumption(fix),
-                ..incident.try_fix(fix, &run.measures)?
+                ..incident.try_fix(fix, &run.trace)?
             }),
             _ => None,
         };
@@ -42,7 +45,8 @@ impl Reproduction {
         Ok(Self {
             scenario: run.scenario,
             fixed,
-            measures: run.measures,
+            trace: run.trace,
+            lag_source: run.lag_source,
             assumptions,
             symptom: run.symptom,
             mismatch,
@@ -87,11 +91,11 @@ fn mismatch(run: &Run, facts: &Facts) -> Option<Mismatch> {
         return Some(Mismatch::InferredCause);
     }
     let mut missing = facts.errors.clone();
-    missing.retain(|error| !run.measures.errors.contains_key(error.as_str()));
+    missing.retain(|error| !run.has_error(error));
     if !missing.is_empty() {
         return Some(Mismatch::MissingErrors(missing));
     }
-    match (facts.rebalanced?, run.measures.rebalances > 0) {
+    match (facts.rebalanced?, run.has_rebalanced()) {
         (true, false) => Some(Mismatch::MissingRebalance),
         (false, true) => Some(Mismatch::ExtraRebalance),
         _ => None,
@@ -102,7 +106,9 @@ fn mismatch(run: &Run, facts: &Facts) -> Option<Mismatch> {
 #[derive(Clone)]
 pub struct FixTrial {
     pub scenario: Value,
-    pub measures: Measures,
+    pub(super) trace: Trace,
+    /// The runs without and with the fix.
+    pub(super) table: Table,
     /// The fix as an instruction.
     pub(crate) change: Message,
     /// The simulated value as `name=value`, if the fix changes a setting.
@@ -148,16 +154,23 @@ pub(crate) fn introduction(change: &Message) -> Message {
 
 impl Incident {
     /// Simulates the incident with a fix. `original` is its impact without one.
-    pub fn try_fix(&self, fix: Fix, original: &Measures) -> Result<FixTrial, Message> {
+    pub fn try_fix(&self, fix: Fix, original: &Trace) -> Result<FixTrial, Message> {
         let mut fixed = self.clone();
         fixed.fix = Some(fix);
         let run = fixed.run()?;
-        let changes = original.compare(&run.measures);
+        let table = comparison::table(original, &run.trace);
+        let has_failed = Metric::FailedConsumers
+            .of(&run.trace)
+            .is_none_or(|count| count.value > 0);
         // A failover or a change of topics cannot be prevented, only made cheaper.
         let can_mitigate = matches!(fix, Fix::ControlledShutdown | Fix::CooperativeAssignor);
-        let effect = if !run.shows_symptom() && run.measures.failed_consumers == 0 {
+        let effect = if !run.shows_symptom() && !has_failed {
             FixEffect::Resolved
-        } else if can_mitigate && changes.iter().any(|(_, before, after)| after < before) {
+        } else if can_mitigate
+            && METRICS
+                .iter()
+                .any(|metric| table.is_clearly_better(*metric, FIXED, ORIGINAL))
+        {
             FixEffect::Mitigated
         } else {
             FixEffect::Unresolved
@@ -165,7 +178,8 @@ impl Incident {
         let new_value = self.new_value(fix);
         Ok(FixTrial {
             scenario: run.scenario,
-            measures: run.measures,
+            trace: run.trace,
+            table,
             change: self.describe(fix),
             property: new_value.map(|(setting, value)| self.property(setting, value)),
             effect,

@@ -1,10 +1,12 @@
 //! Simulates an incident, and reads its symptom and impact from the result.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use orrery_model::base::cast::u64_of;
+use orrery_analysis::experiment::Trace;
+use orrery_analysis::ownership::disruption::Disruption;
+use orrery_analysis::ownership::{Ownership, RecordCounts, Workload};
 use orrery_model::base::duration;
-use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 use orrery_model::client::State;
 use orrery_model::protocol::Timer;
@@ -12,7 +14,6 @@ use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::protocol::group::GroupState;
 use orrery_model::sim::{Simulation, Uninterrupted, complete};
 use orrery_scenario::{self as scenario, ParseOptions};
-use serde::Serialize;
 use serde_json::Value;
 
 use super::parameters::Setting;
@@ -29,29 +30,11 @@ pub struct Run {
     pub events: Vec<Event>,
     /// What the fault was.
     pub description: Message,
-    pub measures: Measures,
+    /// Where the numbers of records come from.
+    pub(super) lag_source: Message,
+    /// The impact on the group from the beginning of the fault.
+    pub trace: Trace,
     pub(super) symptom: Symptom,
-}
-
-/// The impact on the group from the beginning of the fault.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
-#[serde(rename_all = "camelCase")]
-#[ts(rename = "ReplayMeasures")]
-pub struct Measures {
-    /// How often a rebalance began or, under the consumer protocol, a target assignment was computed.
-    pub rebalances: u64,
-    /// How many partitions consumers revoked or lost.
-    pub revoked_partitions: u64,
-    /// The time without an owner, summed over all partitions.
-    pub unconsumed_ms: u64,
-    /// The time with several owners, summed over all partitions.
-    pub duplicated_ms: u64,
-    /// The consumers that are not stable members at the end.
-    pub failed_consumers: u64,
-    /// The committed offsets that were deleted.
-    pub lost_offsets: u64,
-    /// The number of failed requests by error, without the routine `MEMBER_ID_REQUIRED`.
-    pub errors: BTreeMap<&'static str, u64>,
 }
 
 /// What shows that an incident has occurred.
@@ -103,12 +86,14 @@ impl Incident {
                         .collect(),
                 )
             })?;
-        let [before, mut simulation] = complete(scenario.play_across(FAULT_AT, &Uninterrupted))
+        let [mut before, mut simulation] = complete(scenario.play_across(FAULT_AT, &Uninterrupted))
             .map_err(|error| invalid(vec![error.message()]))?;
         let events = simulation.drain_events();
+        let (trace, lag_source) = self.trace(&mut before, &simulation, &events);
         let mut run = Run {
             scenario: file,
-            measures: Measures::between(&before, &simulation, &events),
+            trace,
+            lag_source,
             simulation,
             events,
             description: Message::new(fault.description)
@@ -131,6 +116,38 @@ impl Incident {
         Ok(run)
     }
 
+    /// The records are those of the run's chart, which assumes a workload if the consumers have none. The message says so.
+    fn trace(
+        &self,
+        before: &mut Simulation,
+        after: &Simulation,
+        events: &[Event],
+    ) -> (Trace, Message) {
+        let all = [before.drain_events(), events.to_vec()].concat();
+        let history = Ownership::of_run(after, &all, self.group(), after.now());
+        let (lag, log) = (
+            history.lag(Workload::default()),
+            after.clients().ownership_log(),
+        );
+        let source = history.lag_source(Workload::default());
+        let disruption =
+            Disruption::of_histories(log, FAULT_AT, [(self.group().into(), history)].into_iter());
+        let trace = Trace {
+            disruption: disruption.map(|own| Disruption {
+                records: Some(RecordCounts {
+                    repeated: lag.repeated,
+                    skipped: lag.skipped,
+                    ..RecordCounts::default()
+                }),
+                has_uncounted_records: false,
+                ..own
+            }),
+            // Every script restarts the consumers that it stops.
+            ..Trace::between(before, after, events, |_| true)
+        };
+        (trace, source)
+    }
+
     /// Refuses a run in which consumers are active for too long.
     fn check_size(&self, active: Millis) -> Result<(), Message> {
         let each = active / self.value(Setting::Heartbeat).max(1) + active / AUTO_COMMIT_MS;
@@ -142,6 +159,26 @@ impl Incident {
 }
 
 impl Run {
+    pub(super) fn has_error(&self, error: &str) -> bool {
+        self.trace
+            .marks
+            .as_ref()
+            .is_some_and(|marks| marks.impact.failures().contains_key(error))
+    }
+
+    /// Whether a rebalance has begun, even if it has not ended.
+    pub(super) fn has_rebalanced(&self) -> bool {
+        self.events.iter().any(|event| {
+            matches!(
+                event.what,
+                EventKind::StateChanged {
+                    to: GroupState::PreparingRebalance,
+                    ..
+                } | EventKind::TargetAssigned { .. }
+            )
+        })
+    }
+
     pub(crate) fn shows_symptom(&self) -> bool {
         let mut events = self.events.iter();
         let clients = self.simulation.clients();
@@ -165,9 +202,11 @@ impl Run {
             Symptom::CannotJoin(id) => clients
                 .get(id)
                 .is_none_or(|client| client.state() != State::Stable),
-            Symptom::Error(error) => self.measures.errors.contains_key(error),
-            Symptom::Rebalance => self.measures.rebalances > 0,
-            Symptom::OffsetsRemoved => self.measures.lost_offsets > 0,
+            Symptom::Error(error) => self.has_error(error),
+            Symptom::Rebalance => self.has_rebalanced(),
+            Symptom::OffsetsRemoved => {
+                events.any(|event| matches!(event.what, EventKind::OffsetsRemoved { .. }))
+            }
             Symptom::SharedMemberId => {
                 let mut seen = BTreeSet::new();
                 let mut ids = clients.iter().map(|(_, client)| client.member_id());
@@ -190,66 +229,6 @@ impl Symptom {
             Self::OffsetsRemoved => Message::new(keys::SYMPTOM_OFFSETS_REMOVED),
             Self::SharedMemberId => Message::new(keys::SYMPTOM_SHARED_MEMBER_ID),
         }
-    }
-}
-
-impl Measures {
-    fn between(before: &Simulation, after: &Simulation, events: &[Event]) -> Self {
-        let impact = after.impact_since(before);
-        let mut measures = Self {
-            unconsumed_ms: impact.unconsumed_ms,
-            duplicated_ms: impact.duplicate_ms,
-            errors: impact.failures(),
-            ..Self::default()
-        };
-        for event in events {
-            match &event.what {
-                EventKind::StateChanged {
-                    to: GroupState::PreparingRebalance,
-                    ..
-                }
-                | EventKind::TargetAssigned { .. } => measures.rebalances += 1,
-                EventKind::PartitionsGivenUp { partitions } => {
-                    measures.revoked_partitions += u64_of(partitions.len())
-                }
-                EventKind::OffsetsRemoved { offsets } => {
-                    measures.lost_offsets += u64_of(offsets.len())
-                }
-                _ => {}
-            }
-        }
-        // Every script restarts the consumers that it stops.
-        let states = after.clients().iter().map(|(_, client)| client.state());
-        measures.failed_consumers = u64_of(states.filter(|state| *state != State::Stable).count());
-        measures
-    }
-
-    /// The label and both values of each measure that is not zero in both runs.
-    #[must_use]
-    pub fn compare(&self, other: &Self) -> Vec<(Message, u64, u64)> {
-        let pairs = self.labelled().into_iter().zip(other.labelled());
-        pairs
-            .map(|((key, before), (_, after))| (Message::new(key), before, after))
-            .filter(|(_, before, after)| before + after > 0)
-            .collect()
-    }
-
-    fn labelled(&self) -> [(Key, u64); 7] {
-        [
-            (keys::MEASURE_FAILED, self.failed_consumers),
-            (keys::MEASURE_OFFSETS, self.lost_offsets),
-            (keys::MEASURE_REBALANCES, self.rebalances),
-            (keys::MEASURE_REVOKED, self.revoked_partitions),
-            (
-                keys::MEASURE_UNCONSUMED,
-                duration::seconds_left(self.unconsumed_ms),
-            ),
-            (
-                keys::MEASURE_DUPLICATED,
-                duration::seconds_left(self.duplicated_ms),
-            ),
-            (keys::MEASURE_ERRORS, self.errors.values().sum()),
-        ]
     }
 }
 

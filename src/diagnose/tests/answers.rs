@@ -340,11 +340,11 @@ fn a_fix_names_its_value_and_does_not_hide_that_stalled_time_rises() {
         "With `spring.kafka.consumer.properties.max.poll.interval.ms=600000`, \
         the replay's symptom is gone, but partitions pause longer"
     );
-    assert_eq!(fixed.answer(&replay.scenario).conclusion, answer.conclusion);
+    assert_eq!(fixed.answer().conclusion, answer.conclusion);
     assert!(answer.limits[0].text().contains("do not copy it"));
     // The consumer has 2 partitions and does not poll for 400 s. Without the fix it leaves after about 300 s.
     let mut rows = answer.costs.rows.iter();
-    let stalled = rows.find(|row| row.label.key.id == "measure-stalled");
+    let stalled = rows.find(|row| row.metric == orrery_analysis::answer::Metric::Stalled);
     assert_eq!(
         texts(&Vec::from_iter(stalled.unwrap().texts().cloned())),
         ["603", "800"]

@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
+use orrery_analysis::answer::Metric;
 use orrery_analysis::deployment::{DeploymentComparison, Outcome};
 use orrery_analysis::ownership::Ownership;
 use orrery_model::base::messages::Message;
 
-use super::summary::{Measure, MeasureKind, stalled};
+use super::summary::{Measure, stalled};
 use super::{Chart, Track, rows};
 use crate::draw::{Area, Colour, LABEL_RADIUS, PADDING, Shape, Text};
 use crate::{Figure, Frame, keys};
@@ -90,7 +91,11 @@ fn measures(outcome: &Outcome, ownership: &Ownership, mean_pause: Message) -> Ve
         return Vec::new();
     }
     let [low, high] = outcome.unconsumed_range();
-    let mut unconsumed = Measure::new(MeasureKind::Unconsumed, outcome.unconsumed_seconds());
+    let mut unconsumed = Measure::new(
+        Metric::Unconsumed,
+        keys::FIGURE_UNCONSUMED,
+        outcome.unconsumed_seconds(),
+    );
     if low < high {
         let range = Message::new(keys::FIGURE_RANGE)
             .with("low", low)
@@ -99,10 +104,14 @@ fn measures(outcome: &Outcome, ownership: &Ownership, mean_pause: Message) -> Ve
     }
     let each = Message::new(keys::FIGURE_PER_PARTITION).with("time", vec![mean_pause]);
     unconsumed.label = each.with("total", vec![unconsumed.label]);
-    let revoked = Measure::new(MeasureKind::Revoked, outcome.revoked);
+    let revoked = Measure::new(
+        Metric::RevokedPartitions,
+        keys::FIGURE_REVOKED,
+        outcome.revoked,
+    );
     let mut measures = vec![unconsumed, revoked];
     if let Some(count @ 1..) = outcome.repeated_records() {
-        measures.push(Measure::new(MeasureKind::Repeated, count));
+        measures.push(Measure::new(Metric::Repeated, keys::FIGURE_REPEATED, count));
     }
     measures.extend(stalled(ownership));
     measures

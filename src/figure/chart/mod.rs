@@ -1,5 +1,6 @@
 //! The ownership chart: who consumed each partition when, and the lag. Several runs share its scales.
 
+use orrery_analysis::answer::Metric;
 mod actions;
 mod brackets;
 mod deployment;
@@ -18,7 +19,7 @@ use orrery_model::base::time::Millis;
 
 pub use self::deployment::draw as draw_deployment;
 use self::rows::Rows;
-use self::summary::{Heading, Measure, MeasureKind};
+use self::summary::{Heading, Measure};
 use super::draw::{Area, LABEL_GAP, LINE_HEIGHT, NARROW_WIDTH, PADDING, Shape, Text, px};
 use super::{Figure, Frame, Subject};
 use crate::keys;
@@ -430,10 +431,10 @@ fn warnings_and_notes(
     } else if let Some(track) = tracks.first() {
         notes.push(note(track.ownership.lag_source(workload)));
     }
-    if explains && shows(MeasureKind::Skipped) {
+    if explains && shows(Metric::Skipped) {
         notes.push(note(keys::FIGURE_WHY_SKIPPED.into()));
     }
-    if tracks.len() > 1 && shows(MeasureKind::Repeated) {
+    if tracks.len() > 1 && shows(Metric::Repeated) {
         notes.push(note(keys::FIGURE_WHY_REPEATED.into()));
     }
     (warnings, notes)

@@ -3,10 +3,11 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use orrery_analysis::answer::Metric;
 use orrery_analysis::ownership::{Backlog, Consumption, Lag, Ownership};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration;
-use orrery_model::base::messages::Message;
+use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::time::Millis;
 
 use super::{HEADING_HEIGHT, Track};
@@ -28,65 +29,64 @@ const LINK_HEIGHT: i32 = 26;
 /// One total in a run's heading.
 #[derive(Clone, Debug)]
 pub(super) struct Measure {
-    kind: MeasureKind,
+    metric: Metric,
     value: u64,
     pub(super) label: Message,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum MeasureKind {
-    Unconsumed,
-    Stalled,
-    Revoked,
-    Repeated,
-    FetchedAgain,
-    Skipped,
-    Recovered,
-    Recovering,
-}
-
 impl Measure {
-    pub(super) fn new(kind: MeasureKind, value: u64) -> Self {
-        let key = match kind {
-            MeasureKind::Unconsumed => keys::FIGURE_UNCONSUMED,
-            MeasureKind::Stalled => keys::FIGURE_STALLED,
-            MeasureKind::Revoked => keys::FIGURE_REVOKED,
-            MeasureKind::Repeated => keys::FIGURE_REPEATED,
-            MeasureKind::FetchedAgain => keys::FIGURE_FETCHED_AGAIN,
-            MeasureKind::Skipped => keys::FIGURE_SKIPPED,
-            MeasureKind::Recovered => keys::FIGURE_RECOVERED,
-            MeasureKind::Recovering => keys::FIGURE_RECOVERING,
-        };
+    pub(super) fn new(metric: Metric, key: Key, value: u64) -> Self {
+        let label = Message::new(key).with("count", value);
         Self {
-            kind,
+            metric,
             value,
-            label: Message::new(key).with("count", value),
+            label,
         }
     }
 }
 
 pub(super) fn measures(ownership: &Ownership, lag: &Lag) -> Vec<Measure> {
     let unconsumed = duration::seconds(ownership.unconsumed_ms());
-    let mut measures = vec![Measure::new(MeasureKind::Unconsumed, unconsumed)];
+    let mut measures = vec![Measure::new(
+        Metric::Unconsumed,
+        keys::FIGURE_UNCONSUMED,
+        unconsumed,
+    )];
     let Some(observed) = &ownership.observed else {
-        measures.push(Measure::new(MeasureKind::Repeated, lag.repeated));
+        measures.push(Measure::new(
+            Metric::Repeated,
+            keys::FIGURE_REPEATED,
+            lag.repeated,
+        ));
         measures.extend(stalled(ownership));
         if lag.skipped > 0 {
-            measures.push(Measure::new(MeasureKind::Skipped, lag.skipped));
+            measures.push(Measure::new(
+                Metric::Skipped,
+                keys::FIGURE_SKIPPED,
+                lag.skipped,
+            ));
         }
         return measures;
     };
     measures.extend(stalled(ownership));
     if let Some(count) = observed.fetched_again {
-        measures.push(Measure::new(MeasureKind::FetchedAgain, count));
+        measures.push(Measure::new(
+            Metric::Repeated,
+            keys::FIGURE_FETCHED_AGAIN,
+            count,
+        ));
     }
     if let Some(count) = observed.skipped {
-        measures.push(Measure::new(MeasureKind::Skipped, count));
+        measures.push(Measure::new(Metric::Skipped, keys::FIGURE_SKIPPED, count));
     }
     if let Some(recovery) = observed.recovery_ms.last() {
         measures.push(match recovery {
-            Some(ms) => Measure::new(MeasureKind::Recovered, duration::seconds_left(*ms)),
-            None => Measure::new(MeasureKind::Recovering, 0),
+            Some(ms) => Measure::new(
+                Metric::LongestRecovery,
+                keys::FIGURE_RECOVERED,
+                duration::seconds_left(*ms),
+            ),
+            None => Measure::new(Metric::LongestRecovery, keys::FIGURE_RECOVERING, 0),
         });
     }
     measures
@@ -96,9 +96,8 @@ impl Track {
     /// Leaves out the repeated and skipped records, which depend on an assumed reset policy.
     #[must_use]
     pub fn without_record_counts(mut self) -> Self {
-        self.measures.retain(|measure| {
-            !matches!(measure.kind, MeasureKind::Repeated | MeasureKind::Skipped)
-        });
+        self.measures
+            .retain(|measure| !matches!(measure.metric, Metric::Repeated | Metric::Skipped));
         self
     }
 
@@ -106,7 +105,7 @@ impl Track {
     #[must_use]
     pub fn for_drill(mut self, explains: bool) -> Self {
         self.measures
-            .retain(|measure| measure.kind != MeasureKind::Repeated || measure.value > 0);
+            .retain(|measure| measure.metric != Metric::Repeated || measure.value > 0);
         // A timer below a hundredth of a partition's mean unconsumed time is not the cause.
         let rows = u64_of(self.ownership.rows.len());
         let least = self.ownership.unconsumed_ms() / rows.max(1) / 100;
@@ -157,15 +156,15 @@ impl Track {
 pub(super) fn stalled(ownership: &Ownership) -> Option<Measure> {
     let seconds =
         duration::seconds(ownership.total_ms(|what| matches!(what, Consumption::Stalled(_))));
-    (seconds > 0).then(|| Measure::new(MeasureKind::Stalled, seconds))
+    (seconds > 0).then(|| Measure::new(Metric::Stalled, keys::FIGURE_STALLED, seconds))
 }
 
-/// Whether a run shows a total of this kind that is not 0.
-pub(super) fn has(track: &Track, kind: MeasureKind) -> bool {
+/// Whether a run shows a total of this metric that is not 0.
+pub(super) fn has(track: &Track, metric: Metric) -> bool {
     track
         .measures
         .iter()
-        .any(|measure| measure.kind == kind && measure.value > 0)
+        .any(|measure| measure.metric == metric && measure.value > 0)
 }
 
 /// The warning and the measures.

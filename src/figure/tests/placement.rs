@@ -1,12 +1,12 @@
 //! The placement chart of rolling restarts, previews, plans and large clusters.
 
+use orrery_analysis::answer::Metric;
 use orrery_analysis::plan::{self, PlanOptions, PlanStart};
 use orrery_figure::placement::{self, Track};
 
 use orrery_figure::{Figure, Frame};
 use orrery_model::base::duration;
 use orrery_model::base::messages::Locale;
-use orrery_scenario::Flavor;
 
 use crate::charts::{attribute, chart_of, drawn};
 use crate::drawing::Drawing;
@@ -55,8 +55,18 @@ fn a_rolling_restart_is_one_edit_with_the_moves_and_peaks_of_its_plan() {
         batch: 1.try_into().unwrap(),
     };
     let (plan, figure) = planned(&before, restart);
-    let cost = session.restart_cost(Flavor::Kaas).unwrap();
-    assert_eq!((cost.brokers, cost.moves), (7, plan.moves as usize));
+    let costs = |session: &Session| session.headline(None).unwrap().answer.costs;
+    let cost = |session: &Session, metric| {
+        let costs = costs(session);
+        let row = costs
+            .rows
+            .iter()
+            .chain(&costs.hidden_rows)
+            .find(|row| row.metric == metric);
+        row.unwrap().values[0].number.unwrap()
+    };
+    assert_eq!(session.ended_restart().unwrap().len(), 2 * 7);
+    assert_eq!(cost(&session, Metric::Moves), u64::from(plan.moves));
     let chart = drawn(&session, FRAME);
     assert_eq!(peaks(&chart), peaks(&figure));
     assert_eq!(count(&chart, "down"), 7);
@@ -65,18 +75,25 @@ fn a_rolling_restart_is_one_edit_with_the_moves_and_peaks_of_its_plan() {
     let saved = open(&session.to_scenario("Restart").unwrap());
     let restored = Session::restore(session.to_record(), session.files().clone()).unwrap();
     for copy in [saved, restored.finish().unwrap()] {
-        assert_eq!(copy.restart_cost(Flavor::Kaas).as_ref(), Some(&cost));
+        assert_eq!(copy.ended_restart(), session.ended_restart());
+        for metric in [Metric::Moves, Metric::LongestOutage, Metric::Unconsumed] {
+            assert_eq!(cost(&copy, metric), cost(&session, metric));
+        }
     }
-    let kafka = shown(&session, Systems::Kafka)
-        .restart_cost(Flavor::Kafka)
-        .unwrap();
-    assert_eq!((kafka.brokers, kafka.outage_ms), (7, 0));
+    let kafka = after(&shown(&session, Systems::Kafka), []);
+    assert_eq!(
+        (
+            kafka.ended_restart().unwrap().len(),
+            cost(&kafka, Metric::LongestOutage)
+        ),
+        (2 * 7, 0)
+    );
 
     let in_kafka = drawn(&shown(&session, Systems::Kafka), FRAME);
     assert!(
         in_kafka
             .description
-            .contains(&format!("In total: {} moves.", kafka.moves))
+            .contains(&format!("In total: {} moves.", cost(&kafka, Metric::Moves)))
     );
     assert_says(
         &in_kafka,
@@ -98,8 +115,8 @@ fn a_rolling_restart_is_one_edit_with_the_moves_and_peaks_of_its_plan() {
     assert_says(&chart, &["kaas-0"]);
     let total = format!(
         "In total: {} moves, and a group cannot commit for up to {} s.",
-        cost.moves,
-        duration::tenths(cost.outage_ms)
+        cost(&session, Metric::Moves),
+        duration::tenths(cost(&session, Metric::LongestOutage))
     );
     assert!(chart.description.contains(&total), "{}", chart.description);
 }
@@ -110,7 +127,7 @@ fn a_rolling_restart_with_a_moved_step_does_not_claim_the_default_pace() {
     let index = session.actions().len() - 3;
     let at = session.actions()[index].at - 4_000;
     let moved = after(&session, [Edit::MoveAction { index, at }]);
-    let has_pace = |session: &Session| session.restart_cost(Flavor::Kaas).unwrap().has_default_pace;
+    let has_pace = |session: &Session| session.restart_pace().is_some();
     assert_eq!([&session, &moved].map(has_pace), [true, false]);
 }
 
@@ -203,8 +220,8 @@ fn the_axis_spans_the_run_and_the_playhead_passes_behind_labels() {
     let mut session = after(&example(), [kill("kaas-1")]);
     let chart = Drawing::of(&drawn(&session, FRAME));
     let ticks = Vec::from_iter(chart.of_class("tick").map(|tick| &*tick.text));
-    assert_eq!([ticks[0], ticks[ticks.len() - 1]], ["0:00", "0:16"]);
-    let pieces = [8_100, 11_500].map(|at| {
+    assert_eq!([ticks[0], ticks[ticks.len() - 1]], ["0:00", "0:46"]);
+    let pieces = [38_100, 41_500].map(|at| {
         session.seek_time(at);
         let chart = Drawing::of(&drawn(&session, FRAME));
         let line = chart.of_class("playhead").next().unwrap();

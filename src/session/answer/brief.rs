@@ -3,14 +3,14 @@
 
 use std::cmp::Ordering;
 
-use orrery_analysis::answer::{Amount, Answer, Costs, Metric, Tone, value};
-use orrery_model::base::messages::Message;
+use orrery_analysis::answer::{Amount, Answer, Costs, Metric, Tone};
+use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;
 
 use super::harm::Harm;
 use super::limit::{Limit, NAMES_MAX, qualify, under};
 use super::run_summary::RunSummary;
-use super::words::{clauses, count, time};
+use super::words::{clauses, count};
 use crate::keys;
 
 const COSTS_MAX: usize = 2;
@@ -50,83 +50,61 @@ pub struct MainCost {
     pub tone: Tone,
 }
 
-/// What a main cost can measure, the worst first.
-#[derive(Clone, Copy)]
-enum Measure {
-    Skipped,
-    Outage,
-    Pause,
-    Repeated,
-}
+/// What a main cost can measure, the worst first, with its words and its tone.
+const MAIN_COSTS: [(Metric, Key, Tone); 4] = [
+    (Metric::Skipped, keys::BRIEF_SKIPPED, Tone::Error),
+    (Metric::LongestOutage, keys::BRIEF_OUTAGE, Tone::Warning),
+    (Metric::LongestPause, keys::BRIEF_PAUSE, Tone::Error),
+    (Metric::Repeated, keys::BRIEF_REPEATED, Tone::Neutral),
+];
 
-impl Measure {
-    const ALL: [Self; 4] = [Self::Skipped, Self::Outage, Self::Pause, Self::Repeated];
-
-    /// Records or milliseconds.
-    fn of(self, run_summary: &RunSummary) -> u64 {
-        match self {
-            Self::Skipped => run_summary.harms.amount(Harm::Skipped),
-            Self::Outage => run_summary.outage_ms,
-            Self::Pause => run_summary.harms.longest_pause_ms(),
-            Self::Repeated => run_summary.harms.amount(Harm::Repeated),
-        }
-    }
-
-    /// Whether this cost is final and adds information to a conclusion that reports the harm
+impl RunSummary {
+    /// Whether this cost adds information to a conclusion that reports the harm
     /// `stated`.
-    fn is_worth_showing(self, run_summary: &RunSummary, stated: Option<Harm>) -> bool {
-        let harms = &run_summary.harms;
-        self.of(run_summary) > 0
-            && harms.switched_off.is_none()
-            && match self {
-                Self::Skipped => stated != Some(Harm::Skipped),
-                Self::Outage => {
-                    !run_summary.had_no_broker
-                        && harms.amount(Harm::NoCoordinator) == 0
-                        && run_summary.outage_ms > harms.longest_pause_ms()
-                }
-                Self::Pause => {
-                    !run_summary.had_no_broker
-                        && stated != Some(Harm::Paused)
-                        && harms.amount(Harm::StillPaused) == 0
-                }
-                Self::Repeated => stated != Some(Harm::Repeated),
+    fn is_worth_showing(&self, metric: Metric, stated: Option<Harm>) -> bool {
+        match metric {
+            _ if self.harms.switched_off.is_some() => false,
+            Metric::LongestOutage => {
+                !self.had_no_broker && self.outage_ms > self.harms.longest_pause_ms()
             }
-    }
-
-    fn written(self, run_summary: &RunSummary) -> Message {
-        match self {
-            Self::Skipped if run_summary.harms.hides_skipped() => keys::OUTCOME_CAN_SKIP.into(),
-            Self::Skipped | Self::Repeated => value::count(self.of(run_summary)),
-            Self::Outage | Self::Pause => time(self.of(run_summary)),
+            Metric::LongestPause => !self.had_no_broker && stated != Some(Harm::Paused),
+            _ => stated.map(Harm::metric) != Some(metric),
         }
     }
 
-    fn cost(self, all: &RunSummary, followed: Option<(&str, &RunSummary)>) -> MainCost {
-        let (key, tone) = match self {
-            Self::Skipped => (keys::BRIEF_SKIPPED, Tone::Error),
-            Self::Outage => (keys::BRIEF_OUTAGE, Tone::Warning),
-            Self::Pause => (keys::BRIEF_PAUSE, Tone::Error),
-            Self::Repeated => (keys::BRIEF_REPEATED, Tone::Neutral),
-        };
-
-        let own = followed
-            .filter(|(_, own)| self.of(own) != self.of(all))
-            .map(|(group, own)| {
-                Message::new(keys::BRIEF_OWN)
-                    .with("amount", vec![self.written(own)])
-                    .with("group", shown(group))
+    /// The worst costs that have ended. `followed` is as for [`Self::brief`].
+    fn main_costs(&self, stated: Option<Harm>, followed: Option<(&str, &Self)>) -> Vec<MainCost> {
+        let (all, followed) = (
+            self.trace(),
+            followed.map(|(group, own)| (group, own.trace())),
+        );
+        let cost = |(metric, key, tone): (Metric, Key, Tone)| {
+            let measured = metric
+                .of(&all)
+                .filter(|own| own.value > 0 && own.has_ended())?;
+            let own = followed.as_ref().and_then(|(group, trace)| {
+                let own = metric.of(trace).filter(|own| own.value != measured.value)?;
+                Some(
+                    Message::new(keys::BRIEF_OWN)
+                        .with("amount", vec![own.amount().text])
+                        .with("group", shown(group)),
+                )
             });
-        let text = match self {
-            Self::Pause => all.harms.describe_pauses(key),
-            _ => None,
+            let text = self
+                .harms
+                .describe_pauses(key)
+                .filter(|_| metric == Metric::LongestPause);
+            Some(MainCost {
+                amount: measured.amount().text,
+                text: text.unwrap_or_else(|| key.into()),
+                own,
+                tone,
+            })
         };
-        MainCost {
-            amount: self.written(all),
-            text: text.unwrap_or_else(|| key.into()),
-            own,
-            tone,
-        }
+        let shown = MAIN_COSTS
+            .into_iter()
+            .filter(|(metric, ..)| self.has_costs() && self.is_worth_showing(*metric, stated));
+        shown.filter_map(cost).take(COSTS_MAX).collect()
     }
 }
 
@@ -168,14 +146,7 @@ impl RunSummary {
             // A temporary harm is shown among the costs, so the conclusion omits it.
             effects[1] = None;
         }
-        let measures = Measure::ALL
-            .into_iter()
-            .filter(|measure| self.has_costs() && measure.is_worth_showing(self, stated));
-        let costs = Vec::from_iter(
-            measures
-                .take(COSTS_MAX)
-                .map(|measure| measure.cost(self, followed)),
-        );
+        let costs = self.main_costs(stated, followed);
         let mut limits = self.limits();
         limits.retain(|limit| !limit.is_offsets_risk());
         let mut qualified = Answer::new(Tone::Neutral, self.subject.clone());

@@ -158,7 +158,7 @@ impl Session {
     pub fn longest_pause(&self, group: Option<&str>) -> Option<Range<Millis>> {
         let harms = self.slide_summary(false, group)?.harms;
         let is_worst = harms.worst() == Some(Harm::Paused);
-        Some(harms.disruption?.longest.filter(|_| is_worst)?.time)
+        Some(harms.trace.disruption?.longest.filter(|_| is_worst)?.time)
     }
 
     /// The groups that the slide of the last action names as able to lose offsets.
@@ -257,7 +257,7 @@ impl RunSummary {
     /// Leaves out the harms to other groups.
     pub(super) fn within(mut self, group: Option<&str>, session: &Session) -> Self {
         if let Some(group) = group {
-            let (run, harms, start) = (&self.run, &mut self.harms, self.start);
+            let (run, harms, start) = (&self.run, &mut self.harms.trace, self.start);
             let placement = run.placement().until(run.position(), session.now());
             self.outage_ms = placement
                 .longest_outage_of(group, start)

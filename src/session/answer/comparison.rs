@@ -1,6 +1,7 @@
 //! In which system consumers fare worse, and why.
 
 use orrery_analysis::answer::{Answer, Costs, Metric, Side, Tone, Worse, sentence, then, value};
+use orrery_analysis::experiment::{Column, Table, rest};
 use orrery_model::base::duration::{self, seconds};
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
@@ -8,15 +9,12 @@ use orrery_scenario::Flavor;
 
 use super::brief::{Brief, main_differences};
 use super::explanation::{Explanation, Wait};
-use super::harm::Harm;
+use super::harm::{COUNTS, Harm, Row};
 use super::limit::{Limit, qualify};
 use super::run_summary::RunSummary;
 use super::scope::Scope;
 use super::words::{clauses, sentences, time, title};
 use crate::{Difference, Milestone, Session, keys};
-
-/// Two amounts count as equal if they differ by at most the larger one divided by this number.
-const NOISE_DIVISOR: u64 = 10;
 
 /// The worst effect in which the systems differ.
 struct WorstDifference<'a> {
@@ -37,7 +35,19 @@ impl Session {
         let obstacle = both.into_iter().find_map(obstacle);
         let is_comparable = obstacle.is_none() && kaas.is_measured && kafka.is_measured;
         let has_costs = is_comparable && (kaas.has_costs() || kafka.has_costs());
-        let difference = WorstDifference::of(both).filter(|_| is_comparable);
+        let table = Table::from_iter(both.map(|own| {
+            let flavor = own.run.flavor();
+            Column::of(
+                value::name(flavor.name()),
+                Side::System(flavor),
+                own.trace(),
+            )
+        }));
+        let restless = both
+            .into_iter()
+            .find(|own| !rest::has_committed(own.run.before()));
+        let difference =
+            WorstDifference::of(&table, both, restless.is_none()).filter(|_| is_comparable);
         let (harm, effect, explanation) = match &difference {
             Some(difference) => (
                 difference.harm,
@@ -90,13 +100,16 @@ impl Session {
         let mut limits = Vec::from_iter(kaas.unstorable_offsets());
         if has_costs {
             answer.costs = costs(
+                &table,
                 both,
                 difference.as_ref().and_then(WorstDifference::stated_metric),
             );
             answer.costs.scope = Some(kaas.coverage());
             let [one, other] = both.map(|run_summary| run_summary.harms.amount(Harm::Repeated));
-            if difference.is_none() && one != other {
-                limits.push(Limit::RepeatsVary);
+            match restless.filter(|_| both.into_iter().any(has_lost_position)) {
+                Some(own) => limits.push(Limit::NotCommitted(own.run.flavor())),
+                None if difference.is_none() && one != other => limits.push(Limit::RepeatsVary),
+                None => {}
             }
             limits.extend(left_out(both));
         }
@@ -143,39 +156,32 @@ fn obstacle(run_summary: &RunSummary) -> Option<(Message, Message)> {
     Some((effect(keys::OUTCOME_NO_FAILOVER_IN), reason))
 }
 
+/// Whether consumers have skipped or repeated records.
+fn has_lost_position(run_summary: &RunSummary) -> bool {
+    run_summary.harms.amount(Harm::Skipped) + run_summary.harms.amount(Harm::Repeated) > 0
+}
+
 /// Shows the rows that matter in either system, except the one that the conclusion has `stated`.
-fn costs(both: [&RunSummary; 2], stated: Option<Metric>) -> Costs {
-    let columns = both.map(|run_summary| value::name(run_summary.run.flavor().name()));
-    let mut costs = Costs {
-        columns: columns.into(),
-        sides: both
-            .map(|run_summary| Side::System(run_summary.run.flavor()))
-            .into(),
-        ..Costs::default()
+fn costs(table: &Table, both @ [kaas, _]: [&RunSummary; 2], stated: Option<Metric>) -> Costs {
+    let had_no_broker = both.iter().any(|run_summary| run_summary.had_no_broker);
+    let is_shown = |metric| {
+        let mut rows = table
+            .columns
+            .iter()
+            .flat_map(|column| &column.runs)
+            .map(|trace| Row::of(metric, trace));
+        match metric {
+            _ if Some(metric) == stated => false,
+            Metric::Unconsumed | Metric::LongestPause if had_no_broker => false,
+            Metric::Skipped if rows.clone().all(|row| row.amount.is_zero()) => false,
+            _ => rows.any(|row| row.matters),
+        }
     };
-    let [kaas, kafka] = both.map(|run_summary| {
-        Vec::from_iter(
-            run_summary
-                .rows()
-                .into_iter()
-                .chain(run_summary.harms.counts()),
-        )
-    });
-    for one in kaas {
-        let Some(other) = kafka.iter().find(|other| other.metric == one.metric) else {
-            continue;
-        };
-        let skips_nothing =
-            one.metric == Metric::Skipped && one.amount.is_zero() && other.amount.is_zero();
-        let is_moot = both.iter().any(|run_summary| run_summary.had_no_broker)
-            && matches!(one.metric, Metric::Unconsumed | Metric::LongestPause);
-        let is_shown = !is_moot
-            && (one.matters || other.matters)
-            && Some(one.metric) != stated
-            && !skips_nothing;
-        costs.record(is_shown, one.metric, [one.amount, other.amount.clone()]);
-    }
-    costs
+    table.costs(
+        kaas.metrics()
+            .chain(COUNTS)
+            .map(|metric| (metric, is_shown(metric))),
+    )
 }
 
 /// What a comparison of brokers does not measure.
@@ -209,30 +215,34 @@ fn summary(run_summary: &RunSummary, reason: Option<&Explanation>) -> Option<Mes
 }
 
 impl<'a> WorstDifference<'a> {
-    fn of([kaas, kafka]: [&'a RunSummary; 2]) -> Option<Self> {
-        for harm in Harm::ALL.into_iter().map(Some).chain([None]) {
-            let mut ranked =
-                [kaas, kafka].map(|run_summary| (amount(run_summary, harm), run_summary));
-            ranked.sort_by_key(|(amount, _)| *amount);
-            let [(least, better), (most, worse)] = ranked;
-            let is_clear = match harm {
-                Some(harm) if harm.is_lasting() => most > least,
-                // While all brokers are down, even an assigned partition is not consumed, so pauses
-                // are not comparable.
-                Some(Harm::Paused) if kaas.had_no_broker || kafka.had_no_broker => false,
-                // Where both repeat records, the time since the last commit decides how many.
-                Some(Harm::Repeated) => most > 0 && least == 0,
-                _ => most - least > most / NOISE_DIVISOR,
-            };
-            if is_clear {
-                return Some(Self {
+    /// Records are compared only if the action found both systems at rest.
+    fn of(table: &Table, [kaas, kafka]: [&'a RunSummary; 2], is_at_rest: bool) -> Option<Self> {
+        let is_comparable = |harm: &Harm| match harm {
+            Harm::Skipped | Harm::Repeated => is_at_rest,
+            // While all brokers are down, even an assigned partition is not consumed.
+            Harm::Paused => !kaas.had_no_broker && !kafka.had_no_broker,
+            _ => true,
+        };
+        Harm::ALL
+            .into_iter()
+            .filter(is_comparable)
+            .map(Some)
+            .chain([None])
+            .find_map(|harm| {
+                let metric = harm.map_or(Metric::LongestOutage, Harm::metric);
+                let (better, worse) = match [[0, 1], [1, 0]]
+                    .map(|[one, other]| table.is_clearly_better(metric, one, other))
+                {
+                    [true, _] => (kaas, kafka),
+                    [_, true] => (kafka, kaas),
+                    _ => return None,
+                };
+                Some(Self {
                     worse,
                     better,
                     harm,
-                });
-            }
-        }
-        None
+                })
+            })
     }
 
     /// The longest pause, if only the worse system has any.
@@ -250,7 +260,8 @@ impl<'a> WorstDifference<'a> {
                 .with("time", vec![time(longest)]);
         }
         let [most, least] = [self.worse, self.better].map(|run_summary| match self.harm {
-            Some(_) => value::count(amount(run_summary, self.harm)),
+            Some(Harm::Paused) => value::count(seconds(run_summary.harms.amount(Harm::Paused))),
+            Some(harm) => value::count(run_summary.harms.amount(harm)),
             None => time(run_summary.outage_ms),
         });
         let harm = match self.harm {
@@ -307,15 +318,6 @@ impl<'a> WorstDifference<'a> {
             }
             other => other,
         })
-    }
-}
-
-/// The amount of a harm, or else the longest time without a coordinator. Times are in whole seconds.
-fn amount(run_summary: &RunSummary, harm: Option<Harm>) -> u64 {
-    match harm {
-        Some(Harm::Paused) => seconds(run_summary.harms.amount(Harm::Paused)),
-        Some(harm) => run_summary.harms.amount(harm),
-        None => seconds(run_summary.outage_ms),
     }
 }
 

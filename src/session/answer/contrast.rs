@@ -1,18 +1,17 @@
 //! How a run differs from another one in the same system.
 
 use orrery_analysis::answer::{Amount, Answer, Metric, Tone, Worse};
+use orrery_analysis::experiment::{Column, Measured, Table, Unit};
 use orrery_model::base::messages::Message;
-use orrery_model::client::State;
 use orrery_model::protocol::design::DesignRule;
 use orrery_scenario::variant_name;
 
-use super::harm::Harm;
+use super::harm::{COUNTS, Harm};
 use super::limit::{Limit, qualify};
 use super::push_new;
 use super::run_summary::RunSummary;
 use super::scope::{Extent, Scope};
 use super::words::{count, round_alike, title};
-use crate::view::inspect::{dropped_until, listed};
 use crate::{Session, keys};
 
 const ROWS_MAX: usize = 3;
@@ -42,49 +41,23 @@ impl Contrast {
 }
 
 /// What a design rule prevents.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Symptom {
-    Moves,
-    StaleCopies,
-    Dropped,
-    Listed,
-    NotJoined,
-    OffsetsAtRisk,
-}
-
-impl Symptom {
-    const fn of_rule(rule: DesignRule) -> &'static [Self] {
-        use DesignRule::*;
-        match rule {
-            Sweep => &[Self::StaleCopies],
-            OwnershipCheck => &[Self::Dropped, Self::NotJoined],
-            ReadFilter => &[Self::Listed],
-            Bootstrap => &[Self::NotJoined],
-            OffsetsLoad | CommitCheck => &[Self::OffsetsAtRisk],
-            Divisor | ListedBrokers | FirstEntry | RetireEntry | FailoverPin | Fallback
-            | Placement => &[Self::Moves],
-        }
-    }
-
-    fn amount(self, summary: &RunSummary) -> usize {
-        let run = &summary.run;
-        match self {
-            Self::Moves => summary.moves,
-            Self::OffsetsAtRisk => summary.exposed.len() + summary.harms.lost.len(),
-            Self::StaleCopies => run.scene().stale_copies,
-            Self::Dropped => dropped_until(run.playback(), run.position()),
-            Self::Listed => (run.simulation().system().kaas()).map_or(0, |kaas| listed(kaas)),
-            Self::NotJoined => {
-                let consumers = run.all_consumers().values().flatten();
-                consumers
-                    .filter(|status| {
-                        matches!(status.state, State::Rediscovering | State::Rebalancing)
-                    })
-                    .count()
-            }
+const fn prevented_by(rule: DesignRule) -> &'static [Metric] {
+    use DesignRule::*;
+    match rule {
+        Sweep => &[Metric::StaleGroups],
+        OwnershipCheck => &[Metric::DroppedGroups, Metric::WaitingConsumers],
+        ReadFilter => &[Metric::ListedStaleGroups],
+        Bootstrap => &[Metric::WaitingConsumers],
+        OffsetsLoad | CommitCheck => &[Metric::OffsetsAtRisk],
+        Divisor | ListedBrokers | FirstEntry | RetireEntry | FailoverPin | Fallback | Placement => {
+            &[Metric::Moves]
         }
     }
 }
+
+/// What the figure of the brokers shows. It leads the conclusion unless a lasting harm differs.
+const OF_GROUPS: [Metric; 2] = [Metric::Moves, Metric::StaleGroups];
+const OF_BALANCE: [Metric; 2] = [Metric::BusiestAfterwards, Metric::Busiest];
 
 impl Session {
     /// The answer of [`Self::contrast_with`].
@@ -100,20 +73,36 @@ impl Session {
         let run_summaries = sessions.map(Self::account_so_far);
         let both @ [own, other] = run_summaries.each_ref();
         let variants = self.variants_against(baseline);
-        let expected = variants.iter().flat_map(|variant| {
-            let symptoms = DesignRule::of(variant.0)
-                .map_or(&[][..], Symptom::of_rule)
-                .iter();
-            symptoms.map(move |symptom| (*symptom, Some(*variant)))
-        });
-        let mut rows = differing_rows(both);
+        let expected = Vec::from_iter(variants.iter().flat_map(|variant| {
+            let metrics = DesignRule::of(variant.0).map_or(&[][..], prevented_by);
+            metrics.iter().map(move |metric| (*metric, Some(*variant)))
+        }));
+        let wanted = Vec::from_iter(expected.iter().map(|(metric, _)| *metric));
+        let columns = sessions.into_iter().zip(both).zip(&titles);
+        let table = Table::from_iter(columns.map(|((session, summary), title)| {
+            Column::of(title.clone(), None, session.trace_of(summary, 0, &wanted))
+        }));
+        let mut rows = differing_rows(&table, both);
         let has_lasting = (Harm::ALL.into_iter())
             .any(|harm| harm.is_lasting() && own.harms.amount(harm) != other.harms.amount(harm));
-        let general = [Symptom::Moves, Symptom::StaleCopies].map(|symptom| (symptom, None));
-        let main = expected
-            .chain(general.into_iter().filter(|_| !has_lasting))
-            .map(|(symptom, variant)| (symptom, variant, both.map(|run| symptom.amount(run))))
-            .find(|(.., [own, other])| own != other);
+        // How evenly groups are spread can be compared only between the same number of them.
+        let has_same_groups = own.harms.unavailable.1 == other.harms.unavailable.1;
+        let general = (OF_GROUPS
+            .into_iter()
+            .chain(OF_BALANCE.into_iter().filter(|_| has_same_groups)))
+        .filter(|_| !has_lasting);
+        let counts = |metric| {
+            [0, 1].map(|column| {
+                table
+                    .measured(column, metric)
+                    .map_or(0, |own| usize::try_from(own.value).unwrap_or(usize::MAX))
+            })
+        };
+        let main = (expected
+            .into_iter()
+            .chain(general.map(|metric| (metric, None))))
+        .map(|(metric, variant)| (metric, variant, counts(metric)))
+        .find(|(.., [own, other])| own != other);
         let variant = main.and_then(|(_, variant, _)| variant);
         let variant = variant.or(variants.first().copied().filter(|_| variants.len() == 1));
         let [name, _] = titles.clone();
@@ -126,29 +115,42 @@ impl Session {
             answer: Answer::new(Tone::Neutral, name.clone()),
             summaries: None,
             is_past: false,
-            is_within_brokers: main.is_some_and(|(symptom, ..)| symptom != Symptom::Moves),
-            at_risk: main.and_then(|(symptom, _, amounts)| {
-                (symptom == Symptom::OffsetsAtRisk).then_some(amounts)
+            is_within_brokers: main.is_some_and(|(metric, ..)| {
+                metric != Metric::Moves && !OF_BALANCE.contains(&metric)
+            }),
+            at_risk: main.and_then(|(metric, _, amounts)| {
+                (metric == Metric::OffsetsAtRisk).then_some(amounts)
             }),
         };
         let answer = &mut contrast.answer;
-        if let Some((symptom, _, amounts @ [ours, theirs])) = main {
+        if let Some((metric, _, amounts @ [ours, theirs])) = main {
             let are_last = amounts == sessions.map(|session| session.primary().scene().moved);
-            let (key, is_on_cards) = match symptom {
-                Symptom::Moves if are_last => (keys::CONTRAST_MOVED, true),
-                Symptom::Moves => (keys::CONTRAST_MOVES, false),
-                Symptom::StaleCopies => (keys::CONTRAST_STALE, true),
-                Symptom::Dropped => (keys::CONTRAST_DROPPED, false),
-                Symptom::Listed => (keys::CONTRAST_LISTED, false),
-                Symptom::OffsetsAtRisk => (keys::CONTRAST_AT_RISK, true),
-                Symptom::NotJoined => (keys::CONTRAST_NOT_JOINED, false),
+            let (key, is_on_cards) = match metric {
+                Metric::Moves if are_last => (keys::CONTRAST_MOVED, true),
+                Metric::Moves => (keys::CONTRAST_MOVES, false),
+                Metric::BusiestAfterwards => (keys::CONTRAST_BUSIEST, true),
+                Metric::Busiest => (keys::CONTRAST_PEAK, false),
+                Metric::StaleGroups => (keys::CONTRAST_STALE, true),
+                Metric::DroppedGroups => (keys::CONTRAST_DROPPED, false),
+                Metric::ListedStaleGroups => (keys::CONTRAST_LISTED, false),
+                Metric::OffsetsAtRisk => (keys::CONTRAST_AT_RISK, true),
+                _ => (keys::CONTRAST_NOT_JOINED, false),
             };
             let effect = instead(count(key, ours), count(keys::CONTRAST_NUMBER, theirs));
             answer.conclusion = title(name, [Some(effect), None]);
             contrast.summaries = (!is_on_cards).then(|| amounts.map(|amount| count(key, amount)));
-            contrast.is_past = symptom == Symptom::Moves && !are_last;
-            rows.retain(|(metric, _)| (symptom, *metric) != (Symptom::Moves, Metric::Moves));
-        } else if let Some((metric, amounts)) = rows.iter().find(|row| is_known(&row.1)).cloned() {
+            contrast.is_past = matches!(metric, Metric::Moves | Metric::Busiest) && !is_on_cards;
+            rows.retain(|row| *row != metric);
+        } else if let Some(metric) = rows
+            .iter()
+            .copied()
+            .find(|metric| is_known(&table, *metric))
+        {
+            let amounts = [0, 1].map(|column| {
+                table
+                    .measured(column, metric)
+                    .map_or_else(Amount::unknown, Measured::amount)
+            });
             let labelled = |text| title(metric.into(), [Some(text), None]);
             let [ours, theirs] = amounts.clone().map(|amount| amount.text);
             answer.conclusion = labelled(instead(ours, theirs));
@@ -176,11 +178,12 @@ impl Session {
         }
         add_limits(answer, both, &titles);
         answer.can_erase_offsets = both.into_iter().any(RunSummary::can_erase_offsets);
-        answer.costs.columns = titles.into();
+        let rows = rows
+            .into_iter()
+            .enumerate()
+            .map(|(index, metric)| (metric, index < ROWS_MAX));
+        answer.costs = table.costs(rows.chain(main.map(|(metric, ..)| (metric, false))));
         answer.costs.scope = Some(own.coverage());
-        for (index, (metric, amounts)) in rows.into_iter().enumerate() {
-            answer.costs.record(index < ROWS_MAX, metric, amounts);
-        }
         contrast
     }
 
@@ -208,12 +211,7 @@ impl Session {
             start: 0,
             extent: Extent::Run(self.listed_actions(actions).collect()),
         };
-        let run = paused.primary();
-        let states = run.placement().states.iter();
-        let reached = states.take_while(|state| state.frames <= run.position());
-        let mut run_summary = RunSummary::new(&paused, run, &scope);
-        run_summary.moves = reached.map(|state| state.moves).sum();
-        run_summary
+        RunSummary::new(&paused, paused.primary(), &scope)
     }
 }
 
@@ -254,35 +252,34 @@ fn knows_all_costs(run_summary: &RunSummary) -> bool {
         && !disruption.any(|all| all.is_truncated || all.has_uncounted_records)
 }
 
-fn is_known(amounts: &[Amount; 2]) -> bool {
-    amounts.iter().all(|amount| amount.number.is_some())
+fn is_known(table: &Table, metric: Metric) -> bool {
+    table
+        .columns
+        .iter()
+        .all(|column| column.measured(metric).is_some())
 }
 
-/// The costs that differ, the worst kind first, and then those that only one run knows.
-fn differing_rows(both: [&RunSummary; 2]) -> Vec<(Metric, [Amount; 2])> {
-    let runs = both.map(|run_summary| {
-        let mut rows = run_summary.rows();
-        rows.sort_by_key(|row| match row.metric {
-            Metric::Skipped => 0,
-            Metric::LongestPause | Metric::Unconsumed => 1,
-            _ => 2,
+/// The costs that are written differently, the worst kind first, and then those that only one run knows.
+fn differing_rows(table: &Table, both: [&RunSummary; 2]) -> Vec<Metric> {
+    let differs = |metric: &Metric| {
+        let [one, other] = [0, 1].map(|column| {
+            table
+                .measured(column, *metric)
+                .and_then(|own| own.amount().number)
         });
-        rows.splice(..0, run_summary.harms.counts());
-        rows
-    });
-    let pair = |metric| {
-        let amounts = runs.each_ref().map(|rows| {
-            let row = rows.iter().find(|row| row.metric == metric);
-            row.map_or_else(Amount::unknown, |row| row.amount.clone())
-        });
-        let [one, another] = amounts.each_ref().map(|amount| amount.number);
-        let is_time = matches!(metric, Metric::LongestPause | Metric::LongestOutage);
-        let is_alike =
-            one == another || (is_time && one.zip(another).is_some_and(|(a, b)| round_alike(a, b)));
-        (!is_alike).then_some((metric, amounts))
+        one != other
+            && !(metric.unit() == Unit::Ms
+                && one
+                    .zip(other)
+                    .is_some_and(|(one, other)| round_alike(one, other)))
     };
-    let all = runs.iter().max_by_key(|rows| rows.len()).into_iter();
-    let mut rows = Vec::from_iter(all.flatten().filter_map(|row| pair(row.metric)));
-    rows.sort_by_key(|(_, amounts)| !is_known(amounts));
+    let longer = both
+        .into_iter()
+        .max_by_key(|summary| summary.metrics().count());
+    let all = COUNTS
+        .into_iter()
+        .chain(longer.into_iter().flat_map(RunSummary::metrics));
+    let mut rows = Vec::from_iter(all.filter(differs));
+    rows.sort_by_key(|metric| (!is_known(table, *metric), metric.weight()));
     rows
 }

@@ -1,11 +1,12 @@
 //! The effects on consumers in one system, from the worst to the least.
 
+use std::ops::Deref;
 use std::sync::Arc;
 
 use orrery_analysis::answer::{Amount, Metric, Tone};
+use orrery_analysis::experiment::{Measured, Trace, Weight};
 use orrery_analysis::ownership::disruption::Disruption;
 use orrery_model::base::cast::u64_of;
-use orrery_model::base::duration::seconds;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::time::Millis;
 use orrery_model::client::State;
@@ -45,9 +46,20 @@ impl Harm {
         Self::Repeated,
     ];
 
-    /// Whether consumers do not recover from it by themselves.
+    pub(super) const fn metric(self) -> Metric {
+        match self {
+            Self::OffsetsLost => Metric::GroupsWithLostOffsets,
+            Self::Skipped => Metric::Skipped,
+            Self::Stopped => Metric::FailedConsumers,
+            Self::NoCoordinator => Metric::UnservedGroups,
+            Self::StillPaused => Metric::UnconsumedPartitions,
+            Self::Paused => Metric::Interrupted,
+            Self::Repeated => Metric::Repeated,
+        }
+    }
+
     pub(super) fn is_lasting(self) -> bool {
-        self < Self::Paused
+        self.metric().weight() == Weight::Lasting
     }
 
     pub(super) fn tone(harm: Option<Self>) -> Tone {
@@ -62,18 +74,17 @@ impl Harm {
 /// The amount of each [`Harm`].
 #[derive(Clone, Debug, Default)]
 pub(super) struct Harms {
-    /// The groups that have lost committed offsets.
-    pub(super) lost: Vec<Arc<str>>,
-    /// The consumers that an error has stopped.
-    pub(super) stopped: Vec<(Arc<str>, ErrorCode)>,
-    /// The number of groups without a running coordinator, and that of all groups.
-    pub(super) unavailable: (usize, usize),
-    /// The setting of the scenario that keeps those groups where they are.
+    pub(super) trace: Trace,
+    /// The setting of the scenario that keeps groups without a coordinator where they are.
     pub(super) switched_off: Option<SwitchedOff>,
-    /// Whether real kaas can skip records that this run has not, so that a count of 0 must not be shown.
-    pub(super) can_skip_more: bool,
-    /// `None` without simulated consumers, and until it has been measured.
-    pub(super) disruption: Option<Disruption>,
+}
+
+impl Deref for Harms {
+    type Target = Trace;
+
+    fn deref(&self) -> &Trace {
+        &self.trace
+    }
 }
 
 /// What a failover needs and a scenario has not switched on.
@@ -85,6 +96,23 @@ pub(super) enum SwitchedOff {
     Both,
 }
 
+/// The costs to simulated consumers.
+const OF_CONSUMERS: [Metric; 6] = [
+    Metric::Repeated,
+    Metric::Skipped,
+    Metric::LongestPause,
+    Metric::Unconsumed,
+    Metric::Stalled,
+    Metric::TwoOwners,
+];
+/// The numbers that only a conclusion states.
+pub(super) const COUNTS: [Metric; 4] = [
+    Metric::GroupsWithLostOffsets,
+    Metric::UnconsumedPartitions,
+    Metric::FailedConsumers,
+    Metric::UnservedGroups,
+];
+
 /// A row of the costs.
 pub(super) struct Row {
     pub(super) metric: Metric,
@@ -94,12 +122,20 @@ pub(super) struct Row {
 }
 
 impl Row {
-    /// A row that matters if its amount is above 0.
-    pub(super) fn new(metric: Metric, amount: Amount) -> Self {
+    /// A row matters if its amount is above 0. One of records matters anyway, unless real kaas can skip more.
+    pub(super) fn of(metric: Metric, trace: &Trace) -> Self {
+        let amount = metric
+            .of(trace)
+            .map_or_else(Amount::unknown, Measured::amount);
+        let matters = match metric {
+            Metric::Repeated => true,
+            Metric::Skipped if amount.number == Some(0) => !trace.can_skip_more,
+            _ => amount.number > Some(0) && !COUNTS.contains(&metric),
+        };
         Self {
             metric,
-            matters: amount.number > Some(0),
             amount,
+            matters,
         }
     }
 
@@ -118,9 +154,13 @@ impl Row {
 impl Harms {
     /// The harms that need no measurement over time.
     pub(super) fn of_scene(scene: &Scene) -> Self {
-        Self {
+        let trace = Trace {
             unavailable: (scene.unavailable().count(), scene.groups.len()),
-            ..Self::default()
+            ..Trace::default()
+        };
+        Self {
+            trace,
+            switched_off: None,
         }
     }
 
@@ -163,12 +203,22 @@ impl Harms {
         stopped.extend(fenced);
         stopped.sort_by(|(one, _), (other, _)| one.cmp(other));
         stopped.dedup_by(|(one, _), (other, _)| one == other);
-        Self {
+        let trace = Trace {
             lost: offsets_overwritten(now, start),
             stopped,
             disruption,
-            ..Self::of_scene(scene)
+            ..Self::of_scene(scene).trace
+        };
+        Self {
+            trace,
+            switched_off: None,
         }
+    }
+
+    /// Notes whether a setting of the scenario keeps groups without a coordinator.
+    pub(super) fn check_failover(&mut self, scene: &Scene, now: &Simulation) {
+        self.switched_off = SwitchedOff::of(scene, now);
+        self.trace.lacks_failover = self.switched_off.is_some();
     }
 
     pub(super) fn worst(&self) -> Option<Harm> {
@@ -177,16 +227,7 @@ impl Harms {
 
     /// Groups, records, consumers or partitions. For pauses, milliseconds summed over all partitions.
     pub(super) fn amount(&self, harm: Harm) -> u64 {
-        match (harm, &self.disruption) {
-            (Harm::OffsetsLost, _) => u64_of(self.lost.len()),
-            (Harm::Stopped, _) => u64_of(self.stopped.len()),
-            (Harm::NoCoordinator, _) => u64_of(self.unavailable.0),
-            (_, None) => 0,
-            (Harm::Skipped, Some(disruption)) => disruption.records.unwrap_or_default().skipped,
-            (Harm::StillPaused, Some(disruption)) => u64_of(disruption.still_paused.len()),
-            (Harm::Paused, Some(disruption)) => disruption.unconsumed_ms + disruption.stalled_ms,
-            (Harm::Repeated, Some(disruption)) => disruption.records.unwrap_or_default().repeated,
-        }
+        harm.metric().of(self).map_or(0, |measured| measured.value)
     }
 
     pub(super) fn longest_pause_ms(&self) -> Millis {
@@ -244,45 +285,15 @@ impl Harms {
         )
     }
 
-    /// The same rows for every run, or none without simulated consumers.
+    /// The same metrics for every run, or none without simulated consumers.
+    pub(super) fn metrics(&self) -> impl Iterator<Item = Metric> {
+        OF_CONSUMERS
+            .into_iter()
+            .filter(|_| self.disruption.is_some())
+    }
+
     pub(super) fn rows(&self) -> Vec<Row> {
-        let Some(disruption) = &self.disruption else {
-            return Vec::new();
-        };
-        // Without the failover, what it would repeat and skip is not known.
-        let has_records = disruption.records.is_some() && self.switched_off.is_none();
-        let is_partial = disruption.is_truncated || self.switched_off.is_some();
-        let is_paused = !disruption.still_paused.is_empty();
-        let is_open = is_partial || is_paused;
-        let records = |metric, harm, matters| Row {
-            metric,
-            amount: if has_records {
-                Amount::count(self.amount(harm))
-                    .at_least_if(is_partial || disruption.has_uncounted_records)
-            } else {
-                Amount::unknown()
-            },
-            matters,
-        };
-        let total =
-            |metric, ms, is_open| Row::new(metric, Amount::count(seconds(ms)).at_least_if(is_open));
-        let mut skipped = records(Metric::Skipped, Harm::Skipped, has_records);
-        if has_records && self.hides_skipped() {
-            // Another column can still bring the row into view.
-            (skipped.matters, skipped.amount.text) = (false, keys::OUTCOME_CAN_SKIP.into());
-        }
-        let longest = words::time_amount(disruption.longest_ms(), is_paused);
-        vec![
-            records(Metric::Repeated, Harm::Repeated, true),
-            skipped,
-            Row::new(
-                Metric::LongestPause,
-                longest.at_least_if(is_partial && !is_paused),
-            ),
-            total(Metric::Unconsumed, disruption.unconsumed_ms, is_open),
-            total(Metric::Stalled, disruption.stalled_ms, is_open),
-            total(Metric::TwoOwners, disruption.duplicate_ms, is_partial),
-        ]
+        self.metrics().map(|metric| Row::of(metric, self)).collect()
     }
 
     pub(super) fn hides_skipped(&self) -> bool {
@@ -311,19 +322,8 @@ impl Harms {
             .with("rate", rate)
     }
 
-    /// The numbers that only a conclusion states.
     pub(super) fn counts(&self) -> [Row; 4] {
-        let counts = [
-            (Metric::GroupsWithLostOffsets, Harm::OffsetsLost),
-            (Metric::UnconsumedPartitions, Harm::StillPaused),
-            (Metric::FailedConsumers, Harm::Stopped),
-            (Metric::UnservedGroups, Harm::NoCoordinator),
-        ];
-        counts.map(|(metric, harm)| Row {
-            metric,
-            amount: Amount::count(self.amount(harm)),
-            matters: false,
-        })
+        COUNTS.map(|metric| Row::of(metric, self))
     }
 
     /// Whether a row says something that the [clause](Self::clause) of the worst harm does not.

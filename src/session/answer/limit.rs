@@ -42,6 +42,8 @@ pub(super) enum Limit {
     RecordsAtRisk(u64, Option<Flavor>),
     /// The systems repeat different numbers of records only by the timing of commits.
     RepeatsVary,
+    /// The action began before the consumers of this system had committed.
+    NotCommitted(Flavor),
     /// The leaders of data partitions are not simulated.
     OnlyCoordination,
     /// A consumer that cannot reach a broker counts as consuming.
@@ -90,6 +92,9 @@ impl Limit {
                 .with("count", count)
                 .with("system", system.map_or("none", Flavor::name)),
             Self::RepeatsVary => keys::OUTCOME_REPEATS_VARY.into(),
+            Self::NotCommitted(flavor) => {
+                Message::new(keys::OUTCOME_NOT_COMMITTED).with("system", flavor.name())
+            }
             Self::OnlyCoordination => keys::OUTCOME_ONLY_COORDINATION.into(),
             Self::Fetches => keys::OUTCOME_NO_FETCHES.into(),
             Self::NoConsumers => keys::OUTCOME_NO_CONSUMERS.into(),

@@ -1,111 +1,92 @@
-//! What an action has cost in kaas, as numbers by which two designs can be compared.
+//! What a run's trace gets from the placement of its groups, so that two designs can be compared.
 
-use std::collections::BTreeMap;
+use std::ops::Range;
+use std::sync::Arc;
 
-use orrery_model::base::cast::u64_of;
+use orrery_analysis::experiment::{Coordination, Metric, Trace};
+use orrery_model::client::State;
 use orrery_model::kaas::cluster::Committer;
-use serde::Serialize;
 
 use super::exposure::exposed_groups;
-use super::harm::Harm;
 use super::run_summary::RunSummary;
-use crate::Session;
+use crate::view::inspect::{dropped_until, listed};
+use crate::{Run, Session};
 
-/// A cost, of which less is better. The worst kind comes first.
-#[derive(
-    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, strum::IntoStaticStr, ts_rs::TS,
-)]
-#[serde(rename_all = "kebab-case")]
-#[strum(serialize_all = "kebab-case")]
-#[ts(rename = "DesignMeasure")]
-pub enum Measure {
-    /// Groups that have lost offsets or can lose them, if their consumers subscribe.
-    OffsetsAtRisk,
-    /// The same if their consumers use `assign()`.
-    OffsetsAtRiskWithAssign,
-    /// Records that no consumer processes.
-    SkippedRecords,
-    /// Groups without a running coordinator at the end.
-    UnservedGroups,
-    /// Partitions without a consumer at the end.
-    UnconsumedPartitions,
-    /// Running brokers that coordinate no group at the end.
-    IdleBrokers,
-    /// Groups on the busiest broker at the end.
-    BusiestAfterwards,
-    /// A group that leaves and returns counts twice.
-    Moves,
-    /// Groups that stay in the memory of a broker that no longer coordinates them.
-    StaleGroups,
-    /// The most groups that a broker has at any time.
-    Busiest,
-    /// In milliseconds, of any partition.
-    LongestPause,
-    /// In milliseconds, of any group without a running coordinator.
-    LongestOutage,
-    /// Records that are processed again, divided by the moves. The total would grow with the groups that happen to move.
-    RepeatedPerMove,
+/// The broker that has had the most groups during these actions, and their number.
+pub(super) fn busiest(run: &Run, actions: Range<usize>) -> Option<(Arc<str>, usize)> {
+    let placement = run.placement();
+    let (states, brokers) = (
+        placement.states_of(actions),
+        placement.brokers.iter().enumerate().rev(),
+    );
+    let peaks = brokers.map(|(lane, id)| (id.clone(), placement.peak(lane, states.clone())));
+    peaks
+        .filter(|(_, count)| *count > 0)
+        .max_by_key(|(_, count)| *count)
 }
 
-/// A measure that the simulation cannot give is absent.
-pub type Measures = BTreeMap<Measure, u64>;
-
 impl Session {
-    /// The costs of the last action or rolling restart.
-    pub(crate) fn measures(&self) -> Measures {
-        let Some(scope) = self.scope() else {
-            return Measures::new();
-        };
-        let summary = RunSummary::new(self, self.primary(), &scope);
-        let (run, harms, actions) = (
-            &summary.run,
-            &summary.harms,
-            scope.first..self.actions().len(),
-        );
+    /// The trace of the last action or rolling restart, with the parts that these metrics need.
+    pub(crate) fn trace(&self, metrics: &[Metric]) -> Option<Trace> {
+        let scope = self.scope()?;
+        Some(self.trace_of(
+            &RunSummary::new(self, self.primary(), &scope),
+            scope.first,
+            metrics,
+        ))
+    }
+
+    /// The same for a summary of the actions from `first` on.
+    pub(super) fn trace_of(&self, summary: &RunSummary, first: usize, metrics: &[Metric]) -> Trace {
+        let (run, actions, mut trace) =
+            (&summary.run, first..self.actions_started(), summary.trace());
+        let (placement, scene, wants) = (run.placement(), run.scene(), |metric| {
+            metrics.contains(&metric)
+        });
         let at_risk = |committer| {
             let mut groups = exposed_groups(self, run, actions.clone(), Some(committer));
-            groups.extend(harms.lost.iter().cloned());
-            u64_of(groups.len())
+            groups.extend(summary.harms.lost.iter().cloned());
+            groups.len()
         };
-        let (placement, scene) = (run.placement(), run.scene());
-        let states = placement.states_of(actions.clone());
-        let peaks = (0..placement.brokers.len()).map(|lane| placement.peak(lane, states.clone()));
         let running = scene
             .brokers
             .iter()
             .filter(|broker| self.is_running(&broker.id));
         let loads = Vec::from_iter(running.map(|broker| broker.groups.len()));
-        let busiest = loads.iter().copied().max().unwrap_or_default();
-        let moves = u64_of(placement.moves(states.clone()));
-        let mut measures = Measures::from([
-            (Measure::OffsetsAtRisk, at_risk(Committer::Member)),
-            (
-                Measure::OffsetsAtRiskWithAssign,
-                at_risk(Committer::Assigned),
-            ),
-            (Measure::UnservedGroups, harms.amount(Harm::NoCoordinator)),
-            (
-                Measure::IdleBrokers,
-                u64_of(loads.iter().filter(|load| **load == 0).count()),
-            ),
-            (Measure::BusiestAfterwards, u64_of(busiest)),
-            (Measure::Moves, moves),
-            (Measure::StaleGroups, u64_of(scene.stale_copies)),
-            (Measure::Busiest, u64_of(peaks.fold(busiest, usize::max))),
-            (Measure::LongestOutage, summary.outage_ms),
-        ]);
-        if let Some(disruption) = &harms.disruption {
-            measures.insert(
-                Measure::UnconsumedPartitions,
-                harms.amount(Harm::StillPaused),
-            );
-            measures.insert(Measure::LongestPause, disruption.longest_ms());
-        }
-        if let Some(records) = harms.disruption.as_ref().and_then(|all| all.records) {
-            measures.insert(Measure::SkippedRecords, records.skipped);
-            let per_move = records.repeated.checked_div(moves);
-            measures.extend(per_move.map(|count| (Measure::RepeatedPerMove, count)));
-        }
-        measures
+        let peak = busiest(run, actions.clone()).map_or(0, |(_, groups)| groups);
+        let states = placement
+            .states
+            .get(placement.states_of(actions.clone()))
+            .unwrap_or_default();
+        let reached = states
+            .iter()
+            .take_while(|state| state.frames <= run.position());
+        let consumers = run.all_consumers().values().flatten();
+        let waiting = consumers
+            .filter(|status| matches!(status.state, State::Rediscovering | State::Rebalancing));
+        // To compare both kinds of consumer, each is assumed for all groups.
+        let by_committer = wants(Metric::OffsetsAtRiskWithAssign);
+        trace.coordination = Coordination {
+            moves: Some(reached.map(|state| state.moves).sum()),
+            peak: Some(loads.iter().copied().fold(peak, usize::max)),
+            loads: Some(loads),
+            stale: Some(scene.stale_copies),
+            dropped: wants(Metric::DroppedGroups)
+                .then(|| dropped_until(run.playback(), run.position())),
+            listed: wants(Metric::ListedStaleGroups).then(|| {
+                run.simulation()
+                    .system()
+                    .kaas()
+                    .map_or(0, |kaas| listed(kaas))
+            }),
+            waiting: Some(waiting.count()),
+            at_risk: Some(match by_committer {
+                true => at_risk(Committer::Member),
+                false => summary.exposed.len() + summary.harms.lost.len(),
+            }),
+            at_risk_with_assign: by_committer.then(|| at_risk(Committer::Assigned)),
+            ..trace.coordination
+        };
+        trace
     }
 }

@@ -41,7 +41,6 @@ use crate::{Outcome, Session, keys};
 pub use self::brief::{Brief, MainCost};
 pub use self::caption::Caption;
 pub use self::contrast::Contrast;
-pub use self::measures::{Measure, Measures};
 pub use self::report::ScenarioAnswer;
 pub use self::sole_action::SoleAction;
 pub use self::words::{consumer_failure, time as told_time};

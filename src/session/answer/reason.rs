@@ -60,7 +60,7 @@ impl RunSummary {
         // The cards say where one action's groups come from, and in a rolling restart they leave every broker.
         if let Some(Explanation::Waited(origin, Wait::Rebuild)) = &mut cause
             && origin.fault == Fault::Move
-            && (!self.is_series || self.restart.is_some())
+            && (!self.is_series || self.is_restart)
         {
             origin.names.clear();
         }

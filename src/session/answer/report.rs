@@ -15,7 +15,7 @@ use orrery_model::protocol::event::Event;
 use orrery_model::sim::Simulation;
 use orrery_scenario::{Flavor, Interpreter, RunReport, Scenario};
 
-use super::harm::{Harm, Harms, SwitchedOff};
+use super::harm::{Harm, Harms};
 use super::limit::qualify;
 use super::words::{count, time, title};
 use crate::{Job, Progress, Scene, Session, SessionError, Systems, keys};
@@ -126,7 +126,7 @@ impl ScenarioAnswer {
                 && consumer.state() != State::Fenced
                 && let Some(error) = consumer.last_error()
             {
-                harms.stopped.push((consumer.id().clone(), error));
+                harms.trace.stopped.push((consumer.id().clone(), error));
             }
         }
         of_final_state(
@@ -184,9 +184,10 @@ fn of_final_state(
     mut harms: Harms,
     limit: Message,
 ) -> Answer {
-    harms.switched_off = SwitchedOff::of(scene, last);
+    harms.check_failover(scene, last);
     // The final state does not show which groups have moved.
-    harms.can_skip_more = harms.disruption.is_some() && Flavor::of(last.system()) == Flavor::Kaas;
+    harms.trace.can_skip_more =
+        harms.disruption.is_some() && Flavor::of(last.system()) == Flavor::Kaas;
     let harm = harms.worst();
     let effect = match harm {
         Some(harm) => harms.clause(harm),

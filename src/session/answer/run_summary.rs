@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 
-use orrery_analysis::answer::{Amount, Answer, Costs, Metric, Operation, Step, steps_of};
+use orrery_analysis::answer::{Answer, Costs, Metric, Operation, Step, steps_of};
+use orrery_analysis::experiment::Trace;
 use orrery_analysis::wording::counted;
-use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
@@ -18,10 +18,11 @@ use super::explanation::Explanation;
 use super::exposure::exposed_groups;
 use super::harm::{Harm, Harms, Row, SwitchedOff};
 use super::limit::{Limit, NAMES_MAX, qualify};
+use super::measures::busiest;
 use super::scope::{Extent, Scope};
-use super::words::{count, sentences, time, time_amount, title};
+use super::words::{count, sentences, time, title};
 use crate::effects::early_commits;
-use crate::{ActionKind, Outcome, RestartCost, Run, Session, keys};
+use crate::{ActionKind, Outcome, Run, Session, keys};
 
 #[derive(Clone)]
 pub(super) struct RunSummary {
@@ -46,7 +47,11 @@ pub(super) struct RunSummary {
     pub(super) exposed: BTreeSet<Arc<str>>,
     /// The rules of this run.
     pub(super) design: Rules,
-    pub(super) restart: Option<RestartCost>,
+    /// Whether a rolling restart has just ended.
+    pub(super) is_restart: bool,
+    /// Of that restart: its pace, and the broker that had the most groups.
+    pace: Option<Message>,
+    peak: Option<(Arc<str>, usize)>,
     /// The number of actions that the system could not apply, unless the outcome says so.
     unapplied: usize,
     /// The time from which harms are counted.
@@ -80,7 +85,9 @@ impl RunSummary {
             true => Harms::of_run(&run, scope.start, is_whole),
             false => Harms::of_scene(scene),
         };
-        harms.switched_off = is_whole.then(|| SwitchedOff::of(scene, now)).flatten();
+        if is_whole {
+            harms.check_failover(scene, now);
+        }
         let states = || run.placement().states_of(scope.first..started);
         let outage = || {
             let placement = run.placement().until(run.position(), session.now());
@@ -95,7 +102,7 @@ impl RunSummary {
                 exposed.remove(id);
             }
         }
-        harms.can_skip_more = !exposed.is_empty();
+        harms.trace.can_skip_more = !exposed.is_empty();
         let skipped = run.skipped().into_iter();
         let skipped = skipped.filter(|(action, _)| (scope.first..started).contains(action));
         Self {
@@ -121,7 +128,11 @@ impl RunSummary {
                 outcome.moved
             },
             outage_ms,
-            restart: session.restart_cost(run.flavor()),
+            is_restart: session.ended_restart().is_some(),
+            pace: session.restart_pace(),
+            peak: session
+                .ended_restart()
+                .and_then(|actions| busiest(&run, actions)),
             unapplied: skipped
                 .count()
                 .saturating_sub(outcome.skipped.is_some().into()),
@@ -311,12 +322,24 @@ impl RunSummary {
     }
 
     /// The costs to consumers, and then those of the coordinators.
+    pub(super) fn metrics(&self) -> impl Iterator<Item = Metric> {
+        self.harms
+            .metrics()
+            .chain([Metric::LongestOutage, Metric::Moves])
+    }
+
+    pub(super) fn trace(&self) -> Trace {
+        let mut trace = self.harms.trace.clone();
+        trace.coordination.moves = Some(self.moves);
+        trace.coordination.outage_ms = Some(self.outage_ms);
+        trace
+    }
+
     pub(super) fn rows(&self) -> Vec<Row> {
-        let outage = time_amount(self.outage_ms, self.harms.unavailable.0 > 0);
-        let mut rows = self.harms.rows();
-        rows.push(Row::new(Metric::LongestOutage, outage));
-        rows.push(Row::new(Metric::Moves, Amount::count(u64_of(self.moves))));
-        rows
+        let trace = self.trace();
+        self.metrics()
+            .map(|metric| Row::of(metric, &trace))
+            .collect()
     }
 
     /// The limits that follow from the actions. [`qualify`] adds those of the measurement.
@@ -417,11 +440,11 @@ impl RunSummary {
     }
 
     fn peak(&self) -> Option<Message> {
-        let (broker, groups) = self.restart.as_ref()?.peak.as_ref()?;
+        let (broker, groups) = self.peak.as_ref()?;
         Some(count(keys::RESTART_PEAK, *groups).with("broker", self.run.broker_name(broker)))
     }
 
     pub(super) fn pace(&self) -> Option<Message> {
-        self.restart.as_ref()?.pace()
+        self.pace.clone()
     }
 }

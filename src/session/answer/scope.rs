@@ -51,6 +51,12 @@ impl Session {
             .map_or(0..self.end(), |scope| scope.start..self.now())
     }
 
+    /// The index of the first action that the [headline](Self::headline) covers.
+    pub(crate) fn first_answered(&self) -> usize {
+        self.scope()
+            .map_or(self.actions_started(), |scope| scope.first)
+    }
+
     pub(super) fn last_action(&self) -> Option<Scope> {
         self.last_action_index()?;
         let first = self.timeline.baseline(self.actions_started());

@@ -75,10 +75,7 @@ pub(super) fn sentences(parts: impl IntoIterator<Item = Option<Message>>) -> Opt
 
 /// A length of time, in milliseconds if it is less than a second.
 pub fn time(ms: Millis) -> Message {
-    match ms {
-        1..1_000 => duration::rounded_up(ms),
-        _ => duration::approximate(ms),
-    }
+    Amount::time(ms).text
 }
 
 /// Whether [`time`] rounds two lengths to the same number and unit.
@@ -86,19 +83,6 @@ pub(super) fn round_alike(one: Millis, other: Millis) -> bool {
     match one.min(other) {
         0..1_000 => one == other,
         _ => duration::approximation(one) == duration::approximation(other),
-    }
-}
-
-/// A period that has not ended shows no duration. Scripts get its length so far, as a lower bound.
-pub(super) fn time_amount(ms: Millis, is_open: bool) -> Amount {
-    let text = if is_open {
-        keys::OUTCOME_NOT_ENDED.into()
-    } else {
-        time(ms)
-    };
-    Amount {
-        is_lower_bound: is_open,
-        ..Amount::worded(Some(ms), text)
     }
 }
 

@@ -2,12 +2,13 @@
 
 use std::cmp::Ordering;
 
+use orrery_analysis::experiment::Weight;
 use orrery_model::protocol::design::{CommitCheck, OffsetsLoad};
 use orrery_verify::offsets::situation::{Column, Situation};
 use serde::Serialize;
 
 use super::facts::{Facts, Verdicts};
-use super::{Event, Measure, Trend};
+use super::{Event, Metric, Trend};
 
 /// How a design stands beside kaas in one respect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
@@ -31,7 +32,7 @@ pub(super) enum Topic {
     Guarantee(&'static str),
     Upgrade,
     /// In the first event that has this side.
-    Cost(Measure, Event),
+    Cost(Metric, Event),
     ExtraReads,
     RefusedCommits,
 }
@@ -81,8 +82,7 @@ impl Topic {
     }
 }
 
-const fn rank(entry: &Entry) -> Rank {
-    use Measure::*;
+fn rank(entry: &Entry) -> Rank {
     match *entry {
         (Topic::Offsets(_), Side::Worse) => Rank::NewLoss,
         (Topic::AllOffsets | Topic::Offsets(_), _) => Rank::Offsets,
@@ -90,15 +90,11 @@ const fn rank(entry: &Entry) -> Rank {
         (Topic::Guarantee(_), Side::Same) => Rank::StillBroken,
         (Topic::Guarantee(_), _) => Rank::KeptGuarantee,
         (Topic::Upgrade, _) => Rank::Upgrade,
-        (Topic::Cost(measure, _), _) => match measure {
-            OffsetsAtRisk
-            | OffsetsAtRiskWithAssign
-            | SkippedRecords
-            | UnservedGroups
-            | UnconsumedPartitions => Rank::LastingHarm,
-            LongestPause | LongestOutage | RepeatedPerMove => Rank::Pause,
-            IdleBrokers | BusiestAfterwards | Busiest | StaleGroups => Rank::Balance,
-            Moves => Rank::Moves,
+        (Topic::Cost(metric, _), _) => match metric.weight() {
+            Weight::Lasting => Rank::LastingHarm,
+            Weight::Pause | Weight::Repeats => Rank::Pause,
+            Weight::Balance => Rank::Balance,
+            Weight::Moves => Rank::Moves,
         },
         (Topic::ExtraReads | Topic::RefusedCommits, _) => Rank::Uncompared,
     }
@@ -154,12 +150,10 @@ impl Facts<'_> {
         let mut all = self.of_offsets();
         all.extend(guarantees.chain(others).chain(self.of_events()));
         // A group that nobody coordinates costs nothing, and that is no gain.
-        if all.iter().any(|entry| {
-            matches!(
-                entry,
-                (Topic::Cost(Measure::UnservedGroups, _), Side::Worse)
-            )
-        }) {
+        if all
+            .iter()
+            .any(|entry| matches!(entry, (Topic::Cost(Metric::UnservedGroups, _), Side::Worse)))
+        {
             all.retain(|(_, side)| *side != Side::Better);
         }
         all.sort_by_key(rank);
@@ -231,11 +225,11 @@ impl Facts<'_> {
                 .is_some_and(|pair| pair.trend() == trend)
         };
         let follows = |event, measure, trend| match measure {
-            Measure::OffsetsAtRisk | Measure::OffsetsAtRiskWithAssign => {
-                trend == Trend::Better || has_trend(event, Measure::Moves, trend)
+            Metric::OffsetsAtRisk | Metric::OffsetsAtRiskWithAssign => {
+                trend == Trend::Better || has_trend(event, Metric::Moves, trend)
             }
-            Measure::BusiestAfterwards => {
-                event != Event::RollingRestart && has_trend(event, Measure::Busiest, trend)
+            Metric::BusiestAfterwards => {
+                event != Event::RollingRestart && has_trend(event, Metric::Busiest, trend)
             }
             _ => false,
         };

@@ -57,7 +57,7 @@ impl Event {
     }
 }
 
-/// The actions of an event. Every design gets the same ones, at the same times.
+/// The actions of an event. Every design gets the same ones, [at its own pace](Self::paced).
 #[derive(Clone, Debug, PartialEq)]
 pub struct Script {
     pub(super) event: Event,
@@ -66,6 +66,7 @@ pub struct Script {
     actions: Vec<Arc<Action>>,
     /// It is simulated at least up to this time.
     end: Millis,
+    is_paced: bool,
 }
 
 impl Script {
@@ -106,7 +107,34 @@ impl Script {
             broker,
             actions,
             end: at,
+            is_paced: false,
         })
+    }
+
+    /// The event and each crash come just after a liveness check, so that they wait for the design's whole interval.
+    /// A slower design gets more time between the actions, except in a rolling restart, because Kubernetes does not wait for the controller.
+    pub(super) fn paced(&self, design: TimedDesign) -> Self {
+        if self.is_paced {
+            return self.clone();
+        }
+        let (interval, mut delay) = (design.alive_check_ms().max(1), 0);
+        let actions = self.actions.iter().enumerate().map(|(index, action)| {
+            if index > 0 && self.event != Event::RollingRestart {
+                delay += design.slower_by_ms();
+            }
+            if index == 0 || matches!(action.kind, ActionKind::Kill(_)) {
+                let check = (action.at + delay)
+                    .saturating_sub(1)
+                    .next_multiple_of(interval);
+                delay = check + 1 - action.at;
+            }
+            Action::new(action.at + delay, &action.steps, true)
+        });
+        Self {
+            actions: actions.collect(),
+            is_paced: true,
+            ..self.clone()
+        }
     }
 
     pub(super) fn followed_by(&self, at: Millis, steps: &[Json], end: Millis) -> Self {
@@ -148,7 +176,9 @@ impl Script {
 
     /// Simulates it after all actions of a session.
     pub(super) fn after(&self, cluster: &Session) -> Result<Job, SessionError> {
-        let change = self.insertion(cluster.actions().len());
+        let change = self
+            .paced(cluster.timed_design())
+            .insertion(cluster.actions().len());
         cluster.replay(vec![change], self.end, Systems::Kaas, cluster)
     }
 
@@ -271,7 +301,7 @@ impl Session {
                 .iter()
                 .map(|change| change.actions().len())
                 .sum::<usize>();
-        changes.push(script.insertion(first));
+        changes.push(script.paced(self.timed_design()).insertion(first));
         let played = match script.event {
             Event::Crash | Event::SecondCrash => first + script.actions.len() - 1,
             _ => first,

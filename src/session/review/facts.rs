@@ -1,15 +1,14 @@
 //! Compares the results of a design with those of kaas.
 
+use orrery_analysis::experiment::Measured;
 use orrery_verify::explore::Verdict;
 use orrery_verify::offsets::situation::{Column, Situation};
 use serde::Serialize;
 
 use super::upgrade::disputed_groups;
-use super::{Event, Measure, Outcome, Question, Review};
+use super::{Event, Metric, Outcome, Question, Review};
 use crate::design::TimedDesign;
 
-/// Values that differ by up to this share of the larger one are the same. Times vary so with the last commit or heartbeat.
-const NEGLIGIBLE_PERCENT: u64 = 10;
 /// Counts of groups that chance has placed, and that differ by fewer standard deviations, are the same.
 const DEVIATIONS: u64 = 3;
 
@@ -28,10 +27,12 @@ pub enum Trend {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Pair {
     pub(super) event: Event,
-    pub(super) measure: Measure,
+    pub(super) measure: Metric,
     pub(super) own: [u64; 2],
     /// The counts among the generated groups. If there are any, they decide.
     pub(super) generated: Option<[u64; 2]>,
+    /// Those that decide, as they were measured.
+    pub(super) measured: [Measured; 2],
     /// Whether the design places groups on other brokers, so that chance decides which of them an event affects.
     is_reshuffled: bool,
     /// Whether the design changes how offsets are loaded or committed.
@@ -68,27 +69,24 @@ impl Pair {
 
     pub(super) fn trend(self) -> Trend {
         let [kaas, design] = self.deciding();
-        let gap = kaas.abs_diff(design);
-        let (is_negligible, has_zero) = (
-            100 * gap <= NEGLIGIBLE_PERCENT * kaas.max(design),
-            kaas.min(design) == 0,
-        );
+        let has_zero = kaas.min(design) == 0;
         let is_likely = is_within_chance(kaas, design);
         let is_chance = match self.measure {
-            Measure::LongestPause | Measure::LongestOutage | Measure::RepeatedPerMove => {
-                is_negligible || (self.is_reshuffled && has_zero)
+            Metric::LongestPause | Metric::LongestOutage | Metric::RepeatedPerMove => {
+                self.is_reshuffled && has_zero
             }
-            Measure::IdleBrokers => self.is_reshuffled && self.generated.is_none(),
+            Metric::IdleBrokers => self.is_reshuffled && self.generated.is_none(),
             _ if self.generated.is_some() => !has_zero && is_likely,
-            Measure::Busiest | Measure::BusiestAfterwards | Measure::Moves => {
-                is_negligible || (self.is_reshuffled && is_likely)
+            Metric::Busiest | Metric::BusiestAfterwards | Metric::Moves => {
+                self.is_reshuffled && is_likely
             }
-            Measure::OffsetsAtRisk | Measure::OffsetsAtRiskWithAssign => {
+            Metric::OffsetsAtRisk | Metric::OffsetsAtRiskWithAssign => {
                 self.is_reshuffled && is_likely && !(self.is_repair && design == 0)
             }
             _ => false,
         };
-        match design.cmp(&kaas) {
+        let [kaas, design] = self.measured;
+        match design.compared_with(kaas) {
             std::cmp::Ordering::Less if !is_chance => Trend::Better,
             std::cmp::Ordering::Greater if !is_chance => Trend::Worse,
             _ => Trend::Same,
@@ -139,7 +137,10 @@ impl Review {
                 }));
             }
         }
-        pairs.retain(|pair| pair.measure != Measure::RepeatedPerMove || !moves_others(disputed));
+        // Under another liveness check the events come at other times, and so after other commits.
+        let has_same_commits = !moves_others(disputed)
+            && design.alive_check_ms() == TimedDesign::default().alive_check_ms();
+        pairs.retain(|pair| pair.measure != Metric::RepeatedPerMove || has_same_commits);
         let [kaas, own] = both.map(|own| {
             let reports = Question::about(own.design).map(|question| self.searched(question));
             let reports = reports.into_iter().collect::<Option<Vec<_>>>();
@@ -196,7 +197,7 @@ pub(super) const fn moves_others(disputed: (u32, Option<u32>)) -> bool {
 
 fn pair(
     event: Event,
-    measure: Measure,
+    measure: Metric,
     [kaas, design]: [&Outcome; 2],
     is_reshuffled: bool,
     is_repair: bool,
@@ -206,23 +207,29 @@ fn pair(
         .get(&measure)
         .zip(design.generated.get(&measure));
     let own = [*kaas.own.get(&measure)?, *design.own.get(&measure)?];
+    let values = |both: [Measured; 2]| both.map(|own| own.value);
     // A risk to the cluster's own groups counts, even if no generated group moves.
-    let is_unseen = |counts: &[u64; 2]| {
-        measure <= Measure::OffsetsAtRiskWithAssign && *counts == [0, 0] && own != [0, 0]
+    let is_unseen = |counts: &[Measured; 2]| {
+        measure <= Metric::OffsetsAtRiskWithAssign
+            && values(*counts) == [0, 0]
+            && values(own) != [0, 0]
     };
-    let generated = generated.map(|(kaas, design)| [*kaas, *design]);
+    let generated = generated
+        .map(|(kaas, design)| [*kaas, *design])
+        .filter(|counts| !is_unseen(counts));
     Some(Pair {
         event,
         measure,
-        own,
-        generated: generated.filter(|counts| !is_unseen(counts)),
+        own: values(own),
+        generated: generated.map(values),
+        measured: generated.unwrap_or(own),
         is_reshuffled,
         is_repair,
     })
 }
 
 impl Facts<'_> {
-    pub(super) fn pair(&self, event: Event, measure: Measure) -> Option<Pair> {
+    pub(super) fn pair(&self, event: Event, measure: Metric) -> Option<Pair> {
         let mut pairs = self.pairs.iter().copied();
         pairs.find(|pair| (pair.event, pair.measure) == (event, measure))
     }
@@ -236,7 +243,7 @@ impl Facts<'_> {
     }
 
     /// Whether any event can lose offsets, in kaas and in the design.
-    pub(super) fn has_risk(&self, measure: Measure) -> [bool; 2] {
+    pub(super) fn has_risk(&self, measure: Metric) -> [bool; 2] {
         let pairs = self.pairs.iter().filter(|pair| pair.measure == measure);
         let counts = pairs.flat_map(|pair| [pair.own, pair.deciding()]);
         counts.fold([false; 2], |[kaas, own], [more, more_own]| {

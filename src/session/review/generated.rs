@@ -3,17 +3,18 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use orrery_analysis::experiment::{Coordination, Trace};
 use orrery_analysis::plan::{
     Exposure, GroupFacts, LastUse, Load, PlanStart, StepRisk, exposed_by_restart, steps_with_risk,
 };
-use orrery_model::base::cast::u64_of;
+use orrery_model::base::cast::usize_of;
 use orrery_model::base::error::ModelError;
 use orrery_model::kaas::assignment::Assignment;
 use orrery_model::kaas::cluster::{Caches, Committer};
 use orrery_model::protocol::rules::Rules;
 
 use super::event::{Event, Script};
-use crate::answer::{Measure, Measures};
+use super::{Measures, Metric, measures};
 
 /// The number of generated groups. A cluster with as many needs none.
 pub(super) const GENERATED_GROUPS: u32 = 2_000;
@@ -38,7 +39,16 @@ pub(super) fn generated_cluster(assignment: &Assignment) -> PlanStart {
     }
 }
 
-/// The measures that depend on where groups are placed.
+/// The metrics that depend on where groups are placed.
+const OF_PLACEMENT: [Metric; 6] = [
+    Metric::OffsetsAtRisk,
+    Metric::OffsetsAtRiskWithAssign,
+    Metric::IdleBrokers,
+    Metric::BusiestAfterwards,
+    Metric::Moves,
+    Metric::Busiest,
+];
+
 pub(super) fn measure(
     cluster: &PlanStart,
     script: &Script,
@@ -68,35 +78,29 @@ pub(super) fn measure(
                 exposure,
             )?);
         }
-        Ok::<_, ModelError>((steps, u64_of(at_risk.len())))
+        Ok::<_, ModelError>((steps, at_risk.len()))
     };
     let ((steps, at_risk), (_, with_assign)) =
         (play(Committer::Member)?, play(Committer::Assigned)?);
     let loads = |step: &StepRisk| {
         let alive = step.step.load.iter().filter(|load| load.is_alive);
-        Vec::from_iter(alive.map(Load::groups).map(u64::from))
+        Vec::from_iter(alive.map(Load::groups).map(usize_of))
     };
-    let last = steps.last().map(loads).unwrap_or_default();
-    Ok(Measures::from([
-        (Measure::OffsetsAtRisk, at_risk),
-        (Measure::OffsetsAtRiskWithAssign, with_assign),
-        (
-            Measure::IdleBrokers,
-            u64_of(last.iter().filter(|load| **load == 0).count()),
-        ),
-        (
-            Measure::BusiestAfterwards,
-            last.into_iter().max().unwrap_or_default(),
-        ),
-        (
-            Measure::Moves,
-            steps.iter().map(|step| u64_of(step.step.moved.len())).sum(),
-        ),
-        (
-            Measure::Busiest,
-            steps.iter().flat_map(loads).max().unwrap_or_default(),
-        ),
-    ]))
+    let coordination = Coordination {
+        moves: Some(steps.iter().map(|step| step.step.moved.len()).sum()),
+        loads: Some(steps.last().map(loads).unwrap_or_default()),
+        peak: Some(steps.iter().flat_map(loads).max().unwrap_or_default()),
+        at_risk: Some(at_risk),
+        at_risk_with_assign: Some(with_assign),
+        ..Coordination::default()
+    };
+    Ok(measures(
+        &Trace {
+            coordination,
+            ..Trace::default()
+        },
+        &OF_PLACEMENT,
+    ))
 }
 
 /// A number of generated groups as a percentage of all.

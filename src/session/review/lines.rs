@@ -11,7 +11,7 @@ use super::differences::{Entry, Side, Topic, headline};
 use super::facts::Facts;
 use super::verdict::cost_clause;
 use super::words::{changes_startup, listed};
-use super::{Event, Measure};
+use super::{Event, Metric};
 use crate::keys;
 
 /// A line names this many guarantees or costs, and counts the others.
@@ -176,7 +176,7 @@ impl Facts<'_> {
         let has_pauses = self
             .pairs
             .iter()
-            .any(|pair| pair.measure == Measure::LongestPause);
+            .any(|pair| pair.measure == Metric::LongestPause);
         let (lead, tone, text) = match (others(Side::Worse), others(Side::Better)) {
             (Some(worse), _) => (Some(keys::REVIEW_LINE_WORSE), Tone::Error, worse),
             (None, Some(better)) => (Some(keys::REVIEW_LINE_BETTER), Tone::Ok, better),

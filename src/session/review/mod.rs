@@ -18,6 +18,7 @@ mod words;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use orrery_analysis::experiment::{Measured, Trace};
 use orrery_analysis::plan::PlanStart;
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::messages::Message;
@@ -30,7 +31,6 @@ use orrery_verify::search::{self, Search};
 
 use self::event::Subject;
 use self::generated::{GENERATED_GROUPS, generated_cluster};
-use crate::answer::Measures;
 use crate::design::TimedDesign;
 use crate::{Edit, Job, Progress, Session, SessionError, keys};
 
@@ -42,7 +42,34 @@ pub use self::picture::Picture;
 pub use self::shares::{Bar, Distribution, Population, Shares};
 pub use self::verdict::Difference;
 pub use self::words::{Comparison, EventRows, GuaranteeRow, Row, Value};
-pub use crate::answer::Measure;
+pub use orrery_analysis::experiment::Metric;
+
+/// The costs of each event, the worst kind first.
+const METRICS: [Metric; 13] = [
+    Metric::OffsetsAtRisk,
+    Metric::OffsetsAtRiskWithAssign,
+    Metric::Skipped,
+    Metric::UnservedGroups,
+    Metric::UnconsumedPartitions,
+    Metric::IdleBrokers,
+    Metric::BusiestAfterwards,
+    Metric::Moves,
+    Metric::StaleGroups,
+    Metric::Busiest,
+    Metric::LongestPause,
+    Metric::LongestOutage,
+    Metric::RepeatedPerMove,
+];
+
+/// A metric that the trace does not show is absent.
+type Measures = BTreeMap<Metric, Measured>;
+
+fn measures(trace: &Trace, metrics: &[Metric]) -> Measures {
+    metrics
+        .iter()
+        .filter_map(|metric| Some((*metric, metric.of(trace)?)))
+        .collect()
+}
 
 /// The deadlines and events that one slice simulates.
 const SLICE: u64 = 2_000;
@@ -241,7 +268,11 @@ impl Review {
             .headline(None)
             .and_then(|headline| played.early_commit(&headline, None));
         Some(match commit {
-            Some((at, Edit::Steps(steps))) => script.followed_by(at, &steps, played.end()),
+            Some((at, Edit::Steps(steps))) => {
+                script
+                    .paced(TimedDesign::default())
+                    .followed_by(at, &steps, played.end())
+            }
             _ => script.clone(),
         })
     }
@@ -345,7 +376,10 @@ impl Review {
                 let generated = generated
                     .map(|(cluster, script)| generated::measure(cluster, script, design.design));
                 let outcome = Outcome {
-                    own: session.measures(),
+                    own: session
+                        .trace(&METRICS)
+                        .map(|trace| measures(&trace, &METRICS))
+                        .unwrap_or_default(),
                     generated: generated.transpose()?.unwrap_or_default(),
                     played: (design.is_kaas()
                         && Situation::ALL.map(Event::causing).contains(&Some(event)))

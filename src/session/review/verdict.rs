@@ -10,7 +10,7 @@ use orrery_model::protocol::design::OffsetsLoad;
 use super::differences::{Entry, Side, Topic, headline};
 use super::facts::{Facts, Verdicts};
 use super::words::listed;
-use super::{Comparison, Event, Measure};
+use super::{Comparison, Event, Metric};
 use crate::design::DesignChange;
 use crate::keys;
 
@@ -126,7 +126,7 @@ impl Facts<'_> {
     }
 
     fn of_kaas(&self) -> Message {
-        let key = match self.has_risk(Measure::OffsetsAtRisk) {
+        let key = match self.has_risk(Metric::OffsetsAtRisk) {
             [true, _] => keys::REVIEW_KAAS_LOSES,
             [false, _] => keys::REVIEW_KAAS_BREAKS,
         };
@@ -145,7 +145,7 @@ pub(super) fn cost_clause(entry: Entry) -> Option<Message> {
 }
 
 /// `start` names the event.
-fn cost(start: Message, event: Event, measure: Measure, side: Side) -> Message {
+fn cost(start: Message, event: Event, measure: Metric, side: Side) -> Message {
     let key = if side == Side::Better {
         keys::REVIEW_GAIN
     } else {

@@ -14,8 +14,7 @@ use orrery_verify::offsets::situation::Table;
 use super::differences::{Entry, Side, headline};
 use super::facts::{Facts, Pair, Verdicts, moves_others};
 use super::generated::{GENERATED_GROUPS, percent};
-use super::{BOUNDS, Difference, Event, Line, Measure, Question, Review, Trend, event};
-use crate::answer::told_time;
+use super::{BOUNDS, Difference, Event, Line, Metric, Question, Review, Trend, event};
 use crate::design::{DesignChange, TimedDesign};
 use crate::keys;
 
@@ -66,7 +65,7 @@ pub struct EventRows {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
-    pub measure: Measure,
+    pub measure: Metric,
     pub label: Message,
     /// For kaas, and then for the design.
     pub values: [Value; 2],
@@ -266,13 +265,13 @@ impl Review {
             (keys::REVIEW_LIMIT_SNAPSHOT, self.is_snapshot()),
             (
                 keys::REVIEW_LIMIT_NO_CONSUMERS,
-                has(Measure::Moves) && !has(Measure::LongestPause),
+                has(Metric::Moves) && !has(Metric::LongestPause),
             ),
             (
                 keys::REVIEW_LIMIT_REPEATS,
-                has(Measure::LongestPause) && moves_others(facts.disputed),
+                has(Metric::LongestPause) && moves_others(facts.disputed),
             ),
-            (keys::REVIEW_LIMIT_PAUSES, has(Measure::LongestPause)),
+            (keys::REVIEW_LIMIT_PAUSES, has(Metric::LongestPause)),
             (keys::REVIEW_LIMIT_PROPOSAL, design.design.has_proposal()),
         ];
         limits
@@ -317,23 +316,18 @@ fn row(pair: Pair, facts: &Facts<'_>, bundle: &Bundle<'_>) -> Row {
     };
     let (trend, is_kaas) = (pair.trend(), bundle.0.is_empty());
     let is_shown = match measure {
-        Measure::OffsetsAtRisk | Measure::Moves => true,
-        Measure::OffsetsAtRiskWithAssign => !equals(Measure::OffsetsAtRisk),
-        Measure::BusiestAfterwards if equals(Measure::Busiest) => false,
-        Measure::Busiest | Measure::LongestPause if is_kaas => event == Event::Crash,
+        Metric::OffsetsAtRisk | Metric::Moves => true,
+        Metric::OffsetsAtRiskWithAssign => !equals(Metric::OffsetsAtRisk),
+        Metric::BusiestAfterwards if equals(Metric::Busiest) => false,
+        Metric::Busiest | Metric::LongestPause if is_kaas => event == Event::Crash,
         _ => trend != Trend::Same,
     };
     let label = match measure {
-        Measure::OffsetsAtRisk if !equals(Measure::OffsetsAtRiskWithAssign) => {
+        Metric::OffsetsAtRisk if !equals(Metric::OffsetsAtRiskWithAssign) => {
             keys::REVIEW_AT_RISK_SUBSCRIBED.into()
         }
-        _ => Message::new(keys::REVIEW_MEASURE).with("measure", <&str>::from(measure)),
+        _ => measure.into(),
     };
-    let ([kaas, own], generated) = (
-        pair.own,
-        pair.generated.map_or([None; 2], |both| both.map(Some)),
-    );
-    let [kaas_generated, own_generated] = generated;
     let (causes, cause) = bundle.causes(trend != Trend::Same, |alone| {
         alone
             .pair(event, measure)
@@ -342,10 +336,7 @@ fn row(pair: Pair, facts: &Facts<'_>, bundle: &Bundle<'_>) -> Row {
     Row {
         measure,
         label,
-        values: [
-            value_of(measure, kaas, kaas_generated),
-            value_of(measure, own, own_generated),
-        ],
+        values: values(pair),
         trend,
         causes,
         verdict: match pair.deciding() {
@@ -357,15 +348,18 @@ fn row(pair: Pair, facts: &Facts<'_>, bundle: &Bundle<'_>) -> Row {
     }
 }
 
-fn value_of(measure: Measure, own: u64, generated: Option<u64>) -> Value {
-    let (amount, percent) = match measure {
-        Measure::LongestPause | Measure::LongestOutage => {
-            (Amount::worded(Some(own), told_time(own)), None)
+fn values(pair: Pair) -> [Value; 2] {
+    match (pair.own, pair.generated) {
+        // Of brokers, the generated groups give the number itself.
+        ([kaas, own], Some([of_kaas, of_own])) if pair.measure != Metric::IdleBrokers => {
+            [(kaas, of_kaas), (own, of_own)]
+                .map(|(count, generated)| value(Amount::count(count), Some(percent(generated))))
         }
-        // It counts brokers, so the generated groups give the number itself.
-        Measure::IdleBrokers => (Amount::count(generated.unwrap_or(own)), None),
-        _ => (Amount::count(own), generated.map(percent)),
-    };
+        _ => pair.measured.map(|own| value(own.amount(), None)),
+    }
+}
+
+fn value(amount: Amount, percent: Option<u64>) -> Value {
     let text = match percent {
         Some(percent) => Message::new(keys::REVIEW_VALUE).with("percent", percent),
         None => amount.text.clone(),

@@ -308,7 +308,7 @@ fn added_partitions_play_until_the_group_finds_them_and_the_answer_names_the_rem
     let answer = answer(&after(&example(), [grow]));
     let conclusion = answer.conclusion.text();
     assert!(
-        conclusion.ends_with("events: 10 groups skipped 29,000 records"),
+        conclusion.ends_with("events: 10 groups skipped 26,000 records"),
         "{conclusion}"
     );
     assert!(reason(&answer).starts_with("A new partition has no committed offset"));

@@ -101,7 +101,7 @@ fn a_crash_repeats_the_records_since_the_last_commit() {
             .iter()
             .flat_map(Records::repeated),
     );
-    assert_eq!(repeated, [80..100, 80..100, 80..100]);
+    assert_eq!(repeated, [380..400, 380..400, 380..400]);
 }
 
 #[test]

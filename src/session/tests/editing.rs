@@ -19,16 +19,16 @@ fn quick_edits_give_the_same_run_as_patient_ones() {
 fn an_edit_in_the_past_keeps_later_actions() {
     let original = after(&example(), [kill("kaas-1"), kill("kaas-2")]);
     let mut rewound = original.clone();
-    rewound.seek_time(11_500);
+    rewound.seek_time(41_500);
     let edited = after(&rewound, [kill("kaas-2")]);
     let times: Vec<_> = edited.actions().iter().map(|action| action.at).collect();
     assert_eq!(
         (times, edited.actions_started()),
-        (vec![0, 10_000, 11_500, 35_000], 3)
+        (vec![0, 40_000, 41_500, 65_000], 3)
     );
     assert_eq!(edited.primary().skipped()[0].0, 3);
     let restored = undone(&edited);
-    assert_eq!(restored.now(), 11_500);
+    assert_eq!(restored.now(), 41_500);
     assert_eq!(
         restored.primary().playback().events(),
         original.primary().events()

@@ -12,8 +12,7 @@ use orrery_model::protocol::group::GroupState;
 use orrery_model::sim::Simulation;
 use orrery_scenario::{self as scenario, Playback};
 use orrery_session::view::inspect::{
-    self, Activity, CostError, CostMetric, FileStatus, Hypothesis, NewGroupIds, OwnerReason,
-    Pending,
+    self, Activity, FileStatus, Hypothesis, NewGroupIds, OwnerReason, Pending,
 };
 use serde_json::{Value, json};
 
@@ -423,19 +422,6 @@ fn an_assignment_that_differs_from_the_assignor_is_reported() {
             OwnerReason::Assignor(Why::Share)
         ]
     );
-}
-
-#[test]
-fn a_replay_counts_the_cost_of_a_variant() {
-    let cost =
-        |rule, variant, metric| inspect::rule_cost(&rolling_restart(&[]), 0, rule, variant, metric);
-    assert_eq!(cost("divisor", "full-broker-set", CostMetric::Moves), Ok(2));
-    assert_eq!(
-        cost("divisor", "unknown", CostMetric::Moves),
-        Err(CostError::ReplayFailed)
-    );
-    assert_eq!(cost("sweep", "resident", CostMetric::StaleCopies), Ok(0));
-    assert_eq!(cost("sweep", "none", CostMetric::StaleCopies), Ok(1));
 }
 
 #[test]

@@ -32,6 +32,7 @@ mod consumer_protocol;
 mod contrast;
 mod contrast_judge;
 mod editing;
+mod experiments;
 mod exposure;
 mod incidents;
 mod inspect;

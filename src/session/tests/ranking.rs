@@ -121,7 +121,7 @@ fn the_offered_edit_tells_level_variations_apart_and_a_slow_takeover_reverses_th
         complete(ranking).unwrap().conclusion.text()
     };
     let protocols = start.protocol_variations(None);
-    let level = "The choice makes no difference to g so far";
+    let level = "The choice makes no difference to g here";
     assert_eq!(headline(&start, &protocols), level);
     let [joined, _] = [&protocols, &start.membership_variations(None)].map(|variations| {
         let edited = after(&start, start.revealing_edit("g", variations[0]));

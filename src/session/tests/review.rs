@@ -9,7 +9,7 @@ use orrery_model::protocol::design::proposed_variants;
 use orrery_model::protocol::rules::faulty_variants;
 use orrery_session::TimedDesign;
 use orrery_session::review::{
-    Comparison, Event, Measure, Picture, Population, Review, Row, Shares, Side, Trend,
+    Comparison, Event, Metric, Picture, Population, Review, Row, Shares, Side, Trend,
 };
 use orrery_testing::golden;
 use orrery_verify::offsets::situation::Situation;
@@ -49,14 +49,14 @@ fn of(rules: &str) -> &'static Comparison {
     &COMPARISONS.iter().find(|(own, _)| own == rules).unwrap().1
 }
 
-fn row(comparison: &Comparison, event: Event, measure: Measure) -> &Row {
+fn row(comparison: &Comparison, event: Event, measure: Metric) -> &Row {
     let rows = comparison.events.iter().find(|own| own.event == event);
     let mut rows = rows.unwrap().rows.iter();
     rows.find(|row| row.measure == measure).unwrap()
 }
 
 /// The design's own value.
-fn number(comparison: &Comparison, event: Event, measure: Measure) -> u64 {
+fn number(comparison: &Comparison, event: Event, measure: Metric) -> u64 {
     let [_, own] = &row(comparison, event, measure).values;
     own.amount.number.unwrap()
 }
@@ -99,7 +99,7 @@ fn repairs_lose_offsets_where_they_did_on_real_kaas() {
         ("fallback=by-id", [[true, true], [true, true]]),
         ("placement=rendezvous", [[true, true], [true, true]]),
     ] {
-        let measures = [Measure::OffsetsAtRisk, Measure::OffsetsAtRiskWithAssign];
+        let measures = [Metric::OffsetsAtRisk, Metric::OffsetsAtRiskWithAssign];
         let events = [Event::Crash, Event::SecondCrash];
         let loses =
             measures.map(|measure| events.map(|event| number(of(rules), event, measure) > 0));
@@ -214,7 +214,7 @@ fn pinning_to_the_fallback_leaves_a_broker_empty_after_a_rolling_restart() {
     let idle = row(
         of("failoverPin=fallback"),
         Event::RollingRestart,
-        Measure::IdleBrokers,
+        Metric::IdleBrokers,
     );
     assert_eq!(
         idle.values.each_ref().map(|value| value.amount.number),
@@ -235,7 +235,7 @@ fn rendezvous_moves_fewer_groups_but_its_upgrade_is_a_hazard() {
     };
     assert!(disputed("placement=rendezvous"));
     assert!(!disputed("offsetsLoad=after-move"));
-    let moves = row(of("placement=rendezvous"), Event::AddBroker, Measure::Moves);
+    let moves = row(of("placement=rendezvous"), Event::AddBroker, Metric::Moves);
     assert_eq!(moves.trend, Trend::Better);
 }
 
@@ -245,12 +245,9 @@ fn each_difference_of_a_bundle_names_its_change() {
         let causes = &row(of(BUNDLE), event, measure).causes;
         Vec::from_iter(causes.iter().map(|change| change.rule))
     };
+    assert_eq!(causes(Event::Crash, Metric::OffsetsAtRisk), ["offsetsLoad"]);
     assert_eq!(
-        causes(Event::Crash, Measure::OffsetsAtRisk),
-        ["offsetsLoad"]
-    );
-    assert_eq!(
-        causes(Event::RollingRestart, Measure::IdleBrokers),
+        causes(Event::RollingRestart, Metric::IdleBrokers),
         ["failoverPin"]
     );
 }
@@ -275,7 +272,7 @@ fn on_a_snapshot_a_broker_may_have_had_the_group_before() {
         ("offsetsLoad=after-move", false),
     ] {
         let comparison = compare(&mut review, &cluster, rules);
-        let at_risk = number(&comparison, Event::Crash, Measure::OffsetsAtRisk);
+        let at_risk = number(&comparison, Event::Crash, Metric::OffsetsAtRisk);
         assert_eq!((at_risk > 0, &comparison.legend), (loses, &None), "{rules}");
     }
 }
@@ -379,12 +376,12 @@ fn the_bars_of_the_clusters_own_groups_agree_with_its_simulation() {
             let simulated = |measure| row(of(rules), event, measure).values[side].amount.number;
             assert_eq!(
                 Some(bars.clone().map(|bar| bar.moved).sum()),
-                simulated(Measure::Moves),
+                simulated(Metric::Moves),
                 "{rules} {event:?}"
             );
             assert_eq!(
                 bars.filter_map(|bar| bar.groups).max(),
-                simulated(Measure::BusiestAfterwards),
+                simulated(Metric::BusiestAfterwards),
                 "{rules} {event:?}"
             );
         }

@@ -56,16 +56,16 @@ fn an_edit_that_is_stored_before_it_is_simulated_still_settles() {
 #[test]
 fn a_position_from_a_model_with_other_frames_opens_after_everything_at_its_time() {
     let session = after(&example(), [kill("kaas-1")]);
+    let killed_at = session.actions().last().unwrap().at;
     for stop in [0, 1_000_000] {
         let mut record = serde_json::to_value(session.to_record()).unwrap();
-        // The time of the kill.
-        (record["now"], record["stop"]) = (example().end().into(), stop.into());
+        (record["now"], record["stop"]) = (killed_at.into(), stop.into());
         let record = serde_json::from_str(&record.to_string()).unwrap();
         let copy = Session::restore(record, session.files().clone())
             .unwrap()
             .finish()
             .unwrap();
-        assert_eq!(copy.now(), example().end());
+        assert_eq!(copy.now(), killed_at);
         assert_eq!(
             copy.primary().simulation().cluster().live_brokers().len(),
             2
@@ -85,8 +85,13 @@ fn a_saved_file_reopens_with_its_undo_steps() {
     let mut reopened = open(&session.to_scenario("Mine").unwrap());
     while session.can_undo() {
         assert_eq!(reopened.undoable(), session.undoable());
+        // A file has the time of each action, and not the end before it.
+        let at = session.actions().last().unwrap().at;
         (session, reopened) = (undone(&session), undone(&reopened));
-        assert_eq!(reopened.end(), session.end());
+        assert_eq!(
+            (reopened.actions(), reopened.end()),
+            (session.actions(), at)
+        );
     }
     assert!(!reopened.can_undo());
 }

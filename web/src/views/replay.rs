@@ -39,7 +39,7 @@ impl ReplayButtons {
             let document = open::computed(Document::of_text(&scenario.to_string())?, task).await?;
             let group = scenario["steps"][0]["group"].as_str().unwrap_or_default();
             let mut steps = steps(&document, group, self.cause);
-            steps.push(fixed_step(&scenario, group, &fixed));
+            steps.push(fixed_step(group, &fixed));
             let step = if starts_at_fix { steps.len() } else { 1 };
             let document = document
                 .with_title(|locale| {
@@ -87,9 +87,9 @@ fn steps(document: &Document, group: &str, cause: Cause) -> Vec<Step> {
     steps
 }
 
-/// The charts of the scenario `original` and of the run with the fix.
-fn fixed_step(original: &Value, group: &str, fixed: &FixTrial) -> Step {
-    let answer = fixed.answer(original);
+/// The charts of the original run and of the run with the fix.
+fn fixed_step(group: &str, fixed: &FixTrial) -> Step {
+    let answer = fixed.answer();
     let text = answer.reason.into_iter().chain(answer.limits).reduce(then);
     Step {
         figure: FigureKind::Chart,

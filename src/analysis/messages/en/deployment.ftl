@@ -4,8 +4,6 @@ deployment-title = Rolling deployment, { $protocol } protocol
 deployment-invalid = The deployment cannot be simulated: { $reason }
 deployment-if-varying = if batches vary by { $percent } %
 deployment-if-equal = if all batches take the same time
-deployment-turn = { $headline } The figures assume { $assumed } ms to take over a partition: from about { $ms } ms, { $above } beats { $below }.
-deployment-no-turn = { $headline } The figures assume { $assumed } ms to take over a partition; from 0 to { $ms } ms, the lowest median stays with one choice.
 deployment-session-timeout = Under the cooperative protocol, the group of { $membership } members does not recover: a consumer sends no heartbeats from its JoinGroup until its next poll, which comes after its session has expired. Poll more often, or raise session.timeout.ms.
 deployment-fatal = Under the { $protocol } protocol, { $membership } members stop with { $error }. { $error ->
     [UNRELEASED_INSTANCE_ID] A killed static member keeps its instance id until its session expires. Close consumers, or restart them after the session timeout.

@@ -4,8 +4,6 @@ deployment-title = 滚动发布，{ $protocol } 协议
 deployment-invalid = 无法模拟此次发布：{ $reason }
 deployment-if-varying = 批次耗时上下浮动 { $percent }% 时
 deployment-if-equal = 所有批次耗时相同时
-deployment-turn = { $headline }这假定接管一个分区需要 { $assumed } ms：从约 { $ms } ms 起，{ $above } 优于 { $below }。
-deployment-no-turn = { $headline }这假定接管一个分区需要 { $assumed } ms；在 0 至 { $ms } ms 之间，中位数最低的始终是同一个。
 deployment-session-timeout = 在 cooperative 协议下，{ $membership ->
     [static] 静态
    *[dynamic] 动态

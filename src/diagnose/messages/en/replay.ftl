@@ -77,14 +77,6 @@ replay-assumed-value = That value rests on the replay's assumptions, so do not c
 replay-assumed-fault = The size of the fault is assumed. The log does not show whether the fix is enough.
 replay-original = Original
 replay-fixed = With the fix
-measure-stalled = Partition-seconds stalled
-measure-rebalances = Rebalances
-measure-revoked = Partitions revoked
-measure-unconsumed = Partition-seconds without an owner
-measure-duplicated = Partition-seconds with two owners
-measure-failed = Consumers not working at the end
-measure-offsets = Offsets lost
-measure-errors = Failed requests
 
 ## Changes that a replay or a drill can try
 

@@ -77,14 +77,6 @@ replay-assumed-value = 该值基于重放的假设，请勿照搬到集群。日
 replay-assumed-fault = 故障的规模是假设的。日志未显示该修复是否足够。
 replay-original = 修复前
 replay-fixed = 修复后
-measure-stalled = 未被处理的分区·秒
-measure-rebalances = 重平衡次数
-measure-revoked = 被撤销的分区数
-measure-unconsumed = 无所有者的分区秒数
-measure-duplicated = 有两个所有者的分区秒数
-measure-failed = 结束时未正常工作的消费者数
-measure-offsets = 丢失的 Offset 数
-measure-errors = 失败的请求数
 
 ## Changes that a replay or a drill can try
 

@@ -222,7 +222,7 @@ offsets-file-lost = { $group }.json: { $count ->
 ranking-headline = { $result ->
     [best] { $best } interrupts { $group } least
     [none] { $group } recovers in none of the runs
-    [level] The choice makes no difference to { $group } so far
+    [level] The choice makes no difference to { $group } here
    *[tie] No choice is clearly best for { $group }
 }
 ranking-instead = { $winner }: { $least } partition-seconds instead of { $more } with { $next }
@@ -239,7 +239,6 @@ ranking-assumption = The figures assume { $ms } ms to take over a partition.
 ranking-turn = { $above } is usually better than { $below } if a consumer needs about { $ms } ms or more to take over a partition.
 ranking-no-turn = From 0 to { $ms } ms to take over a partition, the lowest median stays with one choice.
 ranking-method = Each range covers { $runs } runs, in which the actions fall at different times between two heartbeats.
-ranking-range = { $low } to { $high }
 ranking-unrecovered = does not recover
 ranking-no-kip848 = kaas has no KIP-848 run, because it does not serve ConsumerGroupHeartbeat; Apache Kafka has one.
 contrast-instead = { $own } instead of { $other }
@@ -259,6 +258,14 @@ contrast-moves = { $count ->
     [one] 1 move
    *[other] { $count } moves
 } in the whole run
+contrast-busiest = { $count ->
+    [one] 1 group
+   *[other] { $count } groups
+} on the busiest broker
+contrast-peak = at most { $count ->
+    [one] 1 group
+   *[other] { $count } groups
+} on one broker
 contrast-stale = { $count ->
     [one] 1 stale group
    *[other] { $count } stale groups
@@ -578,7 +585,6 @@ outcome-can-lose-offsets = { $count ->
    *[kaas] on real kaas
 }: { $names }.
 outcome-moves-not-traced = If a coordinator has moved or restarted, its groups can lose offsets on real kaas.
-outcome-can-skip = 0 in this run
 outcome-all-exposed = These groups can lose offsets: { $names }.
 outcome-pod-leaves = A pod that shuts down can also leave the broker set for a moment. That moves groups that have stayed in this run.
 outcome-early-commit-saves = Nothing repeats, because a commit preceded the first JoinGroup.
@@ -671,7 +677,6 @@ outcome-cut-off = { $count ->
 }
 outcome-all-down = every broker was down
 outcome-no-broker = { outcome-all-down } for { $time }
-outcome-not-ended = not ended
 outcome-scope-run = { $groups }, whole run
 outcome-scope-since = { $groups } since the action
 outcome-scope-rate = { $scope }, at { $rate } records/s per partition
@@ -831,6 +836,7 @@ outcome-why-outage = { $system ->
     [kafka] Kafka replaces a crashed leader only after broker.session.timeout.ms.
    *[kaas] kaas moves a group only once the controller has rewritten assignment.json and the brokers have polled it.
 }
+outcome-not-committed = In { $system }, consumers had not committed yet when the action began, so skipped and repeated records do not count.
 outcome-repeats-vary = How many records are repeated depends on the time since the last commit, not on the system.
 outcome-only-coordination = Only coordination is counted, not the leaders of data partitions.
 outcome-leaders-omitted = Records also wait while their partitions get new leaders and brokers start. That is not simulated, so real pauses are longer.
@@ -905,7 +911,7 @@ review-event-first = { $event ->
    *[remove-broker] Removing a broker
 }
 review-gain = { $event } { $measure ->
-    [skipped-records] skips fewer records
+    [skipped] skips fewer records
     [unserved-groups] leaves fewer groups without a coordinator
     [unconsumed-partitions] leaves fewer partitions without a consumer
     [idle-brokers] leaves fewer brokers without groups
@@ -926,7 +932,7 @@ review-event-within = { $event ->
    *[remove-broker] removing a broker
 }
 review-loss = { $event } { $measure ->
-    [skipped-records] skips more records
+    [skipped] skips more records
     [unserved-groups] leaves groups without a coordinator
     [unconsumed-partitions] leaves partitions without a consumer
     [idle-brokers] leaves a broker without groups
@@ -1016,21 +1022,6 @@ review-event = { $event ->
 }
 # shared
 review-no-groups = No running broker coordinates a group.
-review-measure = { $measure ->
-    [offsets-at-risk-with-assign] The same, if consumers use assign()
-    [skipped-records] Records skipped
-    [unserved-groups] Groups left without a coordinator
-    [unconsumed-partitions] Partitions left without a consumer
-    [idle-brokers] Brokers left without groups
-    [busiest-afterwards] Groups on the busiest broker afterwards
-    [moves] Moves
-    [stale-groups] Stale groups left in memory
-    [busiest] Most groups on one broker
-    [longest-pause] Longest pause of a partition
-    [longest-outage] Longest time without a coordinator
-    [repeated-per-move] Records repeated per move
-   *[offsets-at-risk] Groups that can lose offsets
-}
 review-at-risk-subscribed = Groups that can lose offsets, if consumers subscribe
 review-value = { $percent } %
 review-generated = Each percentage is for { $count } generated groups without pins, and not for this cluster's own. It decides what is better, because a few groups are placed by chance.

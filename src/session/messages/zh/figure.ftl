@@ -201,7 +201,7 @@ offsets-file-lost = { $group }.json：未经加载就被覆盖，丢失 { $count
 ranking-headline = { $result ->
     [best] { $best } 对 { $group } 的中断最少
     [none] { $group } 在所有运行中都没有恢复
-    [level] 目前各选择对 { $group } 没有差别
+    [level] 此处各选择对 { $group } 没有差别
    *[tie] 对 { $group } 而言没有明显最好的选择
 }
 ranking-instead = { $winner }：{ $least } 分区·秒，而 { $next } 为 { $more }
@@ -218,7 +218,6 @@ ranking-assumption = 这些数字假设接管一个分区需要 { $ms } 毫秒�
 ranking-turn = 如果消费者接管一个分区约需 { $ms } 毫秒或更久，{ $above } 通常优于 { $below }。
 ranking-no-turn = 接管一个分区的时间在 0 至 { $ms } 毫秒之间时，中位数最低的选择不变。
 ranking-method = 每个范围来自 { $runs } 次运行，各次的操作落在两次心跳之间的不同时刻。
-ranking-range = { $low } 至 { $high }
 ranking-unrecovered = 未恢复
 ranking-no-kip848 = kaas 不处理 ConsumerGroupHeartbeat，因此没有 KIP-848 的运行；Apache Kafka 有。
 contrast-instead = { $own }，而不是 { $other }
@@ -229,6 +228,8 @@ contrast-cost = { $name } · { $cost }
 contrast-unknown = 部分代价未知，其余相同
 contrast-moved = 迁移的组数为 { $count }
 contrast-moves = 整个运行的迁移次数为 { $count }
+contrast-busiest = 最忙的 broker 上的组数为 { $count }
+contrast-peak = 单个 broker 上最多的组数为 { $count }
 contrast-stale = 残留组数为 { $count }
 contrast-dropped = 被自己的协调器丢弃的组数为 { $count }
 contrast-listed = 被列出的残留组数为 { $count }
@@ -447,7 +448,6 @@ outcome-can-lose-offsets = { $design ->
    *[kaas] 在真实的 kaas 上
 }，{ $count } 个组可能丢失 Offset：{ $names }。
 outcome-moves-not-traced = 在真实的 kaas 上，协调器迁移或重启过的组可能丢失 Offset。
-outcome-can-skip = 本次运行为 0
 outcome-all-exposed = 以下组可能丢失 Offset：{ $names }。
 outcome-pod-leaves = 正在关闭的 Pod 还可能短暂离开 broker 集合，这会迁移本次运行中未迁移的组。
 outcome-early-commit-saves = 没有记录被重复处理，因为有提交先于第一个 JoinGroup 到达。
@@ -509,7 +509,6 @@ outcome-not-paused = 没有分区失去消费者
 outcome-cut-off = { $count } 个消费者被移出其组
 outcome-all-down = 所有 broker 都曾停止
 outcome-no-broker = { outcome-all-down }，持续 { $time }
-outcome-not-ended = 尚未结束
 outcome-scope-run = { $groups }，整次运行
 outcome-scope-since = { $groups }，自该操作起
 outcome-scope-rate = { $scope }，每个分区每秒 { $rate } 条记录
@@ -641,6 +640,7 @@ outcome-why-outage = { $system ->
     [kafka] Kafka 要等 broker.session.timeout.ms 到期才替换崩溃的 leader。
    *[kaas] kaas 要等控制器重写 assignment.json、各 broker 轮询到它之后才迁移组。
 }
+outcome-not-committed = 操作开始时，{ $system } 中的消费者尚未提交过，因此跳过和重复的记录不参与比较。
 outcome-repeats-vary = 重复处理多少条记录取决于距上次提交的时间，而不取决于系统。
 outcome-only-coordination = 仅统计组协调的影响，不含数据分区的 leader 切换。
 outcome-leaders-omitted = 分区更换 leader 和 broker 启动期间，记录同样要等待。这部分未被模拟，因此实际的暂停时间更长。
@@ -698,7 +698,7 @@ review-event-first = { $event ->
    *[remove-broker] 缩容
 }
 review-gain = { $event }{ $measure ->
-    [skipped-records] 跳过的记录更少
+    [skipped] 跳过的记录更少
     [unserved-groups] 之后没有协调器的组更少
     [unconsumed-partitions] 之后没有消费者的分区更少
     [idle-brokers] 之后没有组的 broker 更少
@@ -719,7 +719,7 @@ review-event-within = { $event ->
    *[remove-broker] 缩容
 }
 review-loss = { $event }{ $measure ->
-    [skipped-records] 跳过的记录更多
+    [skipped] 跳过的记录更多
     [unserved-groups] 之后有组没有协调器
     [unconsumed-partitions] 之后有分区没有消费者
     [idle-brokers] 之后有 broker 没有任何组
@@ -796,21 +796,6 @@ review-event = { $event ->
    *[remove-broker] 移除一个 broker
 }
 review-no-groups = 没有任何运行中的 broker 协调消费者组。
-review-measure = { $measure ->
-    [offsets-at-risk-with-assign] 同上，消费者使用 assign() 时
-    [skipped-records] 跳过的记录
-    [unserved-groups] 最终没有协调器的组
-    [unconsumed-partitions] 最终没有消费者的分区
-    [idle-brokers] 最终没有组的 broker
-    [busiest-afterwards] 之后最忙的 broker 上的组
-    [moves] 迁移次数
-    [stale-groups] 内存中留下的残留组
-    [busiest] 单个 broker 上最多的组数
-    [longest-pause] 分区的最长暂停
-    [longest-outage] 没有协调器的最长时间
-    [repeated-per-move] 每次迁移重复的记录
-   *[offsets-at-risk] 可能丢失 Offset 的组
-}
 review-at-risk-subscribed = 可能丢失 Offset 的组（消费者使用订阅时）
 review-value = { $percent }%
 review-generated = 百分比来自 { $count } 个生成的、未固定的组，而不是本集群自己的组。优劣以它为准，因为少数几个组的放置是偶然的。

@@ -3,7 +3,7 @@
 use orrery_content::{Drill, Observation};
 use yew::prelude::*;
 
-use super::drill_chart::{DrillChart, FixTable};
+use super::drill_chart::DrillChart;
 use super::{result, set_option};
 use crate::app::Open;
 use crate::app::messages::{keys, locale, say, t, tell};
@@ -198,7 +198,7 @@ fn outcome(props: &DrillProps, drill: &Same<Drill>) -> Option<Html> {
     Some(html! {
         <>
             <p class={classes!("callout", class)}>{ t(verdict) }{ " " }{ fixed.resolves().then(|| drill.unrecovered()).flatten().as_ref().map(tell) }</p>
-            <FixTable drill={drill.clone()} scenario={fixed.scenario.to_string()} measures={fixed.measures.clone()} />
+            { crate::widgets::answer::costs(&fixed.costs()) }
             { buttons.buttons(drill.scenario(), &fixed) }
             <DrillChart group={drill.group().to_owned()} scenario={fixed.scenario.to_string()} is_named=true />
             if fixed.resolves() {

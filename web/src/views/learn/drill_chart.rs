@@ -1,10 +1,8 @@
-//! A drill's ownership chart, and the table of a fix's effect.
+//! A drill's ownership chart.
 
 use std::sync::Arc;
 
 use orrery_analysis::ownership::{Ownership, Workload};
-use orrery_content::Drill;
-use orrery_diagnose::incident::{self, Measures};
 use orrery_figure::Frame;
 use orrery_figure::chart::{self, Track};
 use yew::prelude::*;
@@ -13,7 +11,6 @@ use crate::app::document::Document;
 use crate::app::open;
 use crate::app::progress::{Task, TaskResult};
 use crate::views::background::use_background;
-use crate::widgets::answer;
 use crate::widgets::figure::drawing;
 use crate::widgets::same::Same;
 use crate::widgets::size::use_frame;
@@ -56,41 +53,6 @@ pub fn DrillChart(
         ))
     });
     html! { <div ref={room} class="drill-chart">{ Option::as_ref(&drawn).map(|drawn| drawing(drawn, &|_, _| None)) }</div> }
-}
-
-#[derive(PartialEq, Properties)]
-pub struct FixTableProps {
-    pub drill: Same<Drill>,
-    /// The scenario file of the incident with the fix.
-    pub scenario: AttrValue,
-    pub measures: Measures,
-}
-
-/// The impact without and with a fix. The counts of records are those of the two charts.
-#[component]
-pub fn FixTable(
-    FixTableProps {
-        drill,
-        scenario,
-        measures,
-    }: &FixTableProps,
-) -> Html {
-    let (histories, is_pending) = use_background(
-        (drill.clone(), scenario.clone()),
-        async |(drill, scenario): &(Same<Drill>, AttrValue), task| {
-            let original = ownership(drill.group(), &drill.scenario().to_string(), task).await?;
-            let fixed = ownership(drill.group(), scenario, task).await?;
-            Ok([original, fixed])
-        },
-    );
-    let Some(Ok(histories)) = histories.filter(|_| !is_pending) else {
-        return Html::default();
-    };
-    let [original, fixed] = &*histories;
-    answer::costs(&incident::costs(&[
-        (drill.measures(), Some(original)),
-        (measures, Some(fixed)),
-    ]))
 }
 
 async fn ownership(group: &str, scenario: &str, task: &Task) -> TaskResult<Ownership> {

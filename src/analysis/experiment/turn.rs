@@ -2,15 +2,12 @@
 
 use std::cmp::Reverse;
 
-use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
-
-use crate::keys;
 
 /// The values of `assign_ms` to simulate. Unconsumed time grows about linearly with `assign_ms`, so a few are enough.
 const PROBES_MS: [u32; 3] = [0, 100, 1_000];
 
-/// The result of [`find_turn`].
+/// Where the ranking by median turns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Turn {
     /// From about this many ms for each partition, the run `above` beats the run `below`.
@@ -28,40 +25,12 @@ pub enum Turn {
     Unknown,
 }
 
-impl Turn {
-    /// A headline followed by the turn. `assumed_ms` is the time on which the headline rests, and
-    /// `name` names the run with an index.
-    #[must_use]
-    pub fn after(
-        self,
-        headline: Message,
-        assumed_ms: u32,
-        name: impl Fn(usize) -> Option<Message>,
-    ) -> Message {
-        let message = match self {
-            Self::At {
-                assign_ms,
-                below,
-                above,
-            } => Message::new(keys::DEPLOYMENT_TURN)
-                .with("ms", assign_ms)
-                .with("below", Vec::from_iter(name(below)))
-                .with("above", Vec::from_iter(name(above))),
-            Self::NotUpTo(ms) => Message::new(keys::DEPLOYMENT_NO_TURN).with("ms", ms),
-            Self::Unknown => return headline,
-        };
-        message
-            .with("headline", vec![headline])
-            .with("assumed", assumed_ms)
-    }
-}
-
 /// Interpolates between probes. `measure` returns each run's median unconsumed time for a time per
 /// partition, or `None` for a run that does not recover.
 ///
 /// # Errors
 /// The first error of `measure`.
-pub async fn find_turn<E>(
+pub(super) async fn find_turn<E>(
     mut measure: impl AsyncFnMut(u32) -> Result<Vec<Option<Millis>>, E>,
 ) -> Result<Turn, E> {
     let [mut low, probes @ ..] = PROBES_MS;

@@ -1,0 +1,21 @@
+//! One way from runs to a ranking.
+//!
+//! A run yields a [`Trace`] of its window, which begins with the action and ends when the cluster has settled. A [`Metric`] is a query
+//! over a trace. The variants of a comparison are the columns of a [`Table`], which ranks them.
+
+mod consumers;
+mod measured;
+mod metric;
+pub mod rest;
+mod table;
+mod trace;
+mod turn;
+
+pub use self::consumers::{
+    Assumption, ConsumerExperiment, POLL_VARIATION_PERCENT, Standing, opposite_variation,
+};
+pub use self::measured::Measured;
+pub use self::metric::{Metric, Unit, Weight};
+pub use self::table::{Column, Ranking, Table};
+pub use self::trace::{Coordination, Marks, Trace};
+pub use self::turn::Turn;
