@@ -16,6 +16,8 @@ const SAME: Phrase = ": no difference so far";
 const MOVED: Phrase = ": {n} {id} {id} instead of {id}";
 const MOVES: Phrase = ": {n} {id} in the whole run instead of {id}";
 const STALE: Phrase = ": {n} stale {id} instead of {id}";
+const BUSIEST: Phrase = ": {n} {id} on the busiest broker instead of {id}";
+const PEAK: Phrase = ": at most {n} {id} on one broker instead of {id}";
 const LISTED: Phrase = ": {n} stale {id} listed instead of {id}";
 const DROPPED: Phrase = ": {n} {text} own coordinator instead of {id}";
 const WAITING: Phrase = ": {n} {id} waiting to join instead of {id}";
@@ -25,6 +27,8 @@ const COST: Phrase = " · {text}: {text} instead of {text}";
 #[derive(Debug, PartialEq)]
 struct Counts {
     moves: usize,
+    busiest: usize,
+    peak: usize,
     stale: usize,
     listed: usize,
     dropped: usize,
@@ -40,7 +44,24 @@ impl Counts {
         let (truth, simulation) = (Truth::of(run), run.simulation());
         let (kaas, clients) = (simulation.system().kaas().unwrap(), simulation.clients());
         let (mut moves, mut dropped, mut stale, mut listed) = (0, 0, 0, 0);
+        let busiest = |state: &crate::truth::State, broker: &Arc<str>| {
+            state
+                .coordinators
+                .values()
+                .filter(|own| own.as_ref() == Some(broker))
+                .count()
+        };
+        let most = |state: &crate::truth::State| {
+            state
+                .running
+                .iter()
+                .map(|broker| busiest(state, broker))
+                .max()
+                .unwrap_or_default()
+        };
+        let mut peak = 0;
         for (frame, state, moved) in truth.moves().take(run.position() as usize) {
+            peak = peak.max(most(state));
             moves += moved;
             for event in run.playback().events_of(frame as u32) {
                 if let EventKind::GroupLost { .. } | EventKind::GroupRelinquished { .. } =
@@ -66,6 +87,8 @@ impl Counts {
         let states = clients.iter().map(|(_, consumer)| consumer.state());
         Self {
             moves,
+            busiest: most(truth.at(run)),
+            peak,
             stale,
             listed,
             dropped,
@@ -151,6 +174,8 @@ fn check(
     };
     let claims = [(session, &both[0]), (&real, &both[1])].map(|(session, counts)| {
         let symptoms = [
+            (BUSIEST, counts.busiest),
+            (PEAK, counts.peak),
             (STALE, counts.stale),
             (LISTED, counts.listed),
             (DROPPED, counts.dropped),
@@ -183,7 +208,9 @@ fn check(
 
 #[test]
 fn no_comparison_of_rules_contradicts_its_simulations() {
-    let reader = Reader::new(&[SAME, MOVED, MOVES, STALE, LISTED, DROPPED, WAITING, COST]);
+    let reader = Reader::new(&[
+        SAME, MOVED, MOVES, BUSIEST, PEAK, STALE, LISTED, DROPPED, WAITING, COST,
+    ]);
     let variants = Vec::from_iter(faulty_variants());
     let groups = add_groups("billing search email orders", NewGroups::Consumers(1));
     let start = after(&Session::empty().unwrap(), [groups]);
@@ -196,6 +223,11 @@ fn no_comparison_of_rules_contradicts_its_simulations() {
         };
         check(&reader, &session, &session, (id, variant));
     });
+    // No faulty rule changes only how the groups are spread.
+    let spread = after(&example(), [rule("fallback", "by-id"), kill("kaas-1")]);
+    for session in [after(&spread, [Edit::Start("kaas-1".into())]), spread] {
+        check(&reader, &session, &session, ("fallback", "by-id"));
+    }
     // Runs rarely differ in a cost alone, unless one of them is behind.
     let edits = [rule("sweep", "none"), consumer("billing-2", Command::Crash)];
     let crashed = after(&example(), edits);
