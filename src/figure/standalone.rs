@@ -185,7 +185,11 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
             )
             .collect()
     };
-    let scene = Scene::new(simulation.system(), start.system(), existing, events);
+    let changes = playback.assignments();
+    let (changes, _) =
+        changes.split_at(changes.partition_point(|change| change.frames <= position));
+    let scene = Scene::new(simulation.system(), start.system(), existing, events)
+        .with_causes(changes, events);
     let impact = playback.impact(playback.len());
     let worst = impact
         .iter()

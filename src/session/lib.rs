@@ -105,8 +105,8 @@ pub use outcome::{ConsumerCounts, Outcome, Reason};
 pub use phase::PhaseName;
 pub use phase::{Phase, PhaseKind, Trigger};
 pub use placement::{
-    GroupHistory, GroupLanes, InterruptedTime, Interruption, LaneChange, Outage, Pause, Placement,
-    PlacementState,
+    Decider, GroupHistory, GroupLanes, InterruptedTime, Interruption, LaneChange, Outage, Pause,
+    Placement, PlacementState,
 };
 pub use prelude::{InitialState, Prelude};
 pub use record::Record;

@@ -276,7 +276,8 @@ impl Run {
             let (events, recent) = (self.events(), self.recent_events());
             let earlier = events.get(..events.len().saturating_sub(recent.len()));
             let existing = || known_groups(before, earlier.unwrap_or_default());
-            Arc::new(Scene::of_groups(groups, now, before, existing, recent))
+            let scene = Scene::of_groups(groups, now, before, existing, recent);
+            Arc::new(scene.with_causes(self.assignments(), events))
         })
     }
 

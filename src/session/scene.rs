@@ -7,6 +7,7 @@ use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_model::base::cast::usize_of;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::cluster::{self as kaas, ASSIGNMENT, offsets_group};
 use orrery_model::kaas::ownership::{Tier, View};
@@ -15,6 +16,8 @@ use orrery_model::protocol::api::node_id;
 use orrery_model::protocol::design::Fallback;
 use orrery_model::protocol::event::{Cause, Event, EventKind};
 use orrery_model::sim::System;
+
+use crate::Decider;
 
 /// The brokers of one system and the groups on each of them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -85,14 +88,18 @@ pub struct SceneGroup {
     pub pinned: bool,
     /// kaas: the epoch of its pin.
     pub epoch: Option<u32>,
-    /// kaas: the broker that the hash selects.
+    /// kaas: its coordinator if it had no pin. That is the broker which the hash selects, or its fallback.
     pub hash_broker: Option<Arc<str>>,
+    /// kaas: the broker that the hash selects, if that is not alive and so has a fallback.
+    pub falls_back_from: Option<Arc<str>>,
     /// Its hash slot in kaas, or its offsets partition in Kafka.
     pub slot: Option<u32>,
     /// Whether the last action has given it a new coordinator.
     pub moved: bool,
     /// Its previous coordinator, if it has moved and had one.
     pub moved_from: Option<Arc<str>>,
+    /// kaas: what decided its move at the time. A later version may have pinned it there.
+    pub moved_by: Option<Decider>,
     /// The brokers that hold a stale copy.
     pub stale_on: Vec<Arc<str>>,
     /// kaas: the broker that has swept it from memory since the last action.
@@ -188,6 +195,7 @@ impl Scene {
             ..Self::default()
         };
         scene.sort_brokers();
+        scene.mark_fallbacks(view);
         scene.distribute();
         scene
     }
@@ -249,6 +257,9 @@ impl Scene {
             loaded_version: loaded.map(version),
             ..Self::default()
         };
+        if let Some(view) = loaded {
+            scene.mark_fallbacks(view);
+        }
         if let Some(file) = file.filter(|file| cluster.rejection_of(file.assignment()).is_none()) {
             scene.pending_moves = scene.moves_under(file);
         }
@@ -288,6 +299,19 @@ impl Scene {
         let moves =
             |group: &&SceneGroup| view.coordinator(&group.id) != group.coordinator.as_deref();
         self.groups.iter().filter(moves).count()
+    }
+
+    fn mark_fallbacks(&mut self, view: &View) {
+        let brokers = view.brokers();
+        if brokers.alive().len() == brokers.ids().len() {
+            return;
+        }
+        let ids = Vec::from_iter(brokers.ids().iter().map(|id| Arc::<str>::from(id.as_str())));
+        for group in &mut self.groups {
+            let route = view.route(&group.id);
+            let preferred = route.alternate.and(route.preferred);
+            group.falls_back_from = preferred.and_then(|index| ids.get(usize_of(index)).cloned());
+        }
     }
 
     fn mark_moves(&mut self, before: &System, existing: impl FnOnce() -> BTreeSet<Arc<str>>) {
@@ -420,6 +444,23 @@ impl SceneBroker {
 }
 
 impl SceneGroup {
+    /// kaas: what keeps it on its coordinator now, if it has one.
+    #[must_use]
+    pub fn placed_by(&self) -> Option<Decider> {
+        self.coordinator.as_ref()?;
+        Some(match (self.pinned, &self.falls_back_from) {
+            (true, _) => Decider::Pin,
+            (false, Some(_)) => Decider::Fallback,
+            (false, None) => Decider::Hash,
+        })
+    }
+
+    /// kaas: the broker that the hash selects, whether or not it is alive.
+    #[must_use]
+    pub fn hash_selects(&self) -> Option<&str> {
+        (self.falls_back_from.as_deref()).or(self.hash_broker.as_deref())
+    }
+
     fn new(id: Arc<str>, coordinator: Option<Arc<str>>, mut copies: Vec<Arc<str>>) -> Self {
         copies.retain(|broker| Some(broker) != coordinator.as_ref());
         copies.shrink_to_fit();

@@ -24,7 +24,8 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::kaas::assignment::Health;
-use orrery_session::{Scene, SceneBroker, SceneGroup};
+use orrery_scenario::Flavor;
+use orrery_session::{Decider, Scene, SceneBroker, SceneGroup};
 use serde::{Deserialize, Serialize};
 
 use self::card::Card;
@@ -38,6 +39,7 @@ use self::symbol::Symbol;
 use super::draw::{Area, Colour, GAP_AFTER_TITLE, LINE_HEIGHT, RUN_TITLE_SIZE, Shape, Text, px};
 use super::legend::legend_in;
 use super::{Figure, Frame, Mark, Subject};
+use crate::route::naming;
 use crate::{keys, phase_name};
 
 /// With more brokers than this, a card has one count and no sentences.
@@ -97,8 +99,6 @@ struct Context<'a> {
     unswept: BTreeSet<&'a str>,
     /// The width of the longest group id. Among cells, a name has the whole width.
     longest_name: i32,
-    /// Whether the last action has changed the broker set of kaas.
-    has_scaled: bool,
     is_crowded: bool,
 }
 
@@ -224,6 +224,29 @@ pub fn run_summary(scene: &Scene, baseline: Option<&Scene>) -> Message {
         .with("stale", u64_of(scene.stale_copies))
 }
 
+/// Names what has decided, as in "by fallback".
+#[must_use]
+pub fn decided_by(decider: Decider) -> Message {
+    Message::new(keys::FIGURE_DECIDED_BY).with("decider", decider.as_str())
+}
+
+/// Where a group has moved from and what has decided that, as its card says it.
+#[must_use]
+pub fn move_label(flavor: Flavor, group: &SceneGroup) -> Option<Message> {
+    let from = flavor.broker_name(group.moved_from.as_ref()?);
+    Some(with_cause(naming(keys::FIGURE_FROM, &from), group.moved_by))
+}
+
+/// Adds what has decided a move to the words for it. Apache Kafka has no such choice.
+fn with_cause(words: Message, decider: Option<Decider>) -> Message {
+    match decider {
+        Some(decider) => Message::new(keys::FIGURE_MOVE_WITH_CAUSE)
+            .with("move", vec![words])
+            .with("cause", vec![decided_by(decider)]),
+        None => words,
+    }
+}
+
 /// What the mark of [`ClusterState::marking_risk`] means.
 #[must_use]
 pub fn risk_label() -> Message {
@@ -244,7 +267,6 @@ impl<'a> Context<'a> {
             group,
             removed: state.removed_brokers(),
             unswept: state.unswept(),
-            has_scaled: state.has_scaled(),
             longest_name: match options.density {
                 Density::Chips => (scene.groups.iter())
                     .map(|group| Text::name(&group.id).width())

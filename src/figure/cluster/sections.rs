@@ -4,14 +4,14 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_model::base::cast::u64_of;
-use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::messages::Message;
 use orrery_model::base::names::natural_key;
 use orrery_model::kaas::assignment::Health;
-use orrery_session::{PhaseKind, SceneBroker, SceneGroup};
+use orrery_session::{Decider, PhaseKind, SceneBroker, SceneGroup};
 
 use super::card::Card;
 use super::symbol::Symbol;
-use super::{Context, cells, row};
+use super::{Context, cells, row, with_cause};
 use crate::draw::{Area, Colour, LABEL_GAP, TARGET_SIZE, TEXT_SIZE, Text, px, slots};
 use crate::route::naming;
 use crate::{Figure, Mark, Subject, keys};
@@ -63,35 +63,6 @@ enum Kind<'a> {
     Swept(bool),
     /// The group has left for this broker. Its name is on that broker's card, so only the heading is drawn.
     Left(Option<&'a str>),
-}
-
-/// What has sent a group to its broker, where both a pin and the hash could have.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Decider {
-    Hash,
-    Pin,
-    RemovedPin,
-}
-
-impl Decider {
-    fn of(context: &Context<'_>, group: &SceneGroup) -> Option<Self> {
-        if Mark::of_placement(group) == Mark::OffHash {
-            Some(Self::Pin)
-        } else if !group.pinned && context.state.was_pinned(&group.id) {
-            Some(Self::RemovedPin)
-        } else {
-            // After a scaling, the controller pins a moved group where the hash has put it.
-            context.has_scaled.then_some(Self::Hash)
-        }
-    }
-
-    const fn heading(self) -> Key {
-        match self {
-            Self::Hash => keys::FIGURE_HASHED_FROM,
-            Self::Pin => keys::FIGURE_PINNED_FROM,
-            Self::RemovedPin => keys::FIGURE_UNPINNED_FROM,
-        }
-    }
 }
 
 pub(super) struct Section<'a> {
@@ -210,11 +181,7 @@ pub(super) fn of<'a>(
     add(arrived.unwrap_or(card.groups), &|group| {
         Some(match context.move_mark(group) {
             _ if !state.rivals(group).is_empty() => Kind::Shared,
-            Some(mark) => Kind::Arrived(
-                group.moved_from.as_deref(),
-                mark,
-                Decider::of(context, group),
-            ),
+            Some(mark) => Kind::Arrived(group.moved_from.as_deref(), mark, group.moved_by),
             None if !is_down && state.is_held(group) => Kind::Kept,
             None => Kind::Own,
         })
@@ -296,14 +263,14 @@ fn heading(
         Kind::Own if is_dead => (keys::FIGURE_CANNOT_COMMIT.into(), Colour::WARNING),
         Kind::Own => return None,
         Kind::Kept => (keys::FIGURE_KEPT.into(), Colour::PIN),
-        Kind::Arrived(None, ..) => (Mark::Moved.label(), Colour::MOVE),
-        Kind::Arrived(Some(from), Mark::Needless, _) => {
-            (naming(keys::FIGURE_NEEDLESS_FROM, from), Colour::MOVE)
+        Kind::Arrived(from, mark, decider) => {
+            let origin = match (from, mark) {
+                (None, _) => Mark::Moved.label(),
+                (Some(from), Mark::Needless) => naming(keys::FIGURE_NEEDLESS_FROM, from),
+                (Some(from), _) => naming(keys::FIGURE_FROM, from),
+            };
+            (with_cause(origin, decider), Colour::MOVE)
         }
-        Kind::Arrived(Some(from), _, decider) => (
-            naming(decider.map_or(keys::FIGURE_FROM, Decider::heading), from),
-            Colour::MOVE,
-        ),
         Kind::Shared => (Mark::TwoOwners.label(), Colour::ERROR),
         Kind::Stale => (counted(keys::FIGURE_STALE_COUNT.into()), Colour::WARNING),
         Kind::Swept(_) if context.state.phase() == Some(PhaseKind::Sweep) => {

@@ -308,17 +308,6 @@ impl<'a> ClusterState<'a> {
         Some(self.before()?.system().kaas().ok()?.in_force()?)
     }
 
-    pub(super) fn was_pinned(&self, group: &str) -> bool {
-        let view = self.earlier_view();
-        view.is_some_and(|view| view.entry(group).is_some())
-    }
-
-    /// Whether the last action has changed the broker set of kaas.
-    pub(super) fn has_scaled(&self) -> bool {
-        let views = self.earlier_view().zip(self.view());
-        views.is_some_and(|(old, new)| !old.brokers().ids().iter().eq(new.brokers().ids()))
-    }
-
     /// Whether the hash has left the broker to which a group is pinned.
     pub(super) fn is_held(&self, group: &SceneGroup) -> bool {
         let has_changed =

@@ -1,5 +1,7 @@
 //! The figures say what has placed a group, and what its move has cost.
 
+use std::collections::BTreeSet;
+
 use orrery_figure::{Frame, placement};
 use orrery_model::base::messages::Locale;
 
@@ -36,7 +38,7 @@ fn after_a_scaling_either_the_hash_or_a_pin_has_decided() {
     assert!(!says(&by_pin, "by hash"));
 
     let removed = after(&returned(), [Edit::RemoveBroker("kaas-1".into())]);
-    assert!(says(&removed, "from kaas-1, pin removed"));
+    assert!(says(&removed, "from kaas-1, by hash"));
     let rule = Edit::SetRule {
         rule: "firstEntry".into(),
         variant: "rendezvous".into(),
@@ -45,6 +47,26 @@ fn after_a_scaling_either_the_hash_or_a_pin_has_decided() {
         &after(&example(), [rule, Edit::AddBroker(None)]),
         "by pin"
     ));
+}
+
+/// The headings of the cards that name a move.
+fn arrivals(session: &Session) -> Vec<String> {
+    let texts = Drawing::of(&draw(session, "billing")).texts;
+    Vec::from_iter(texts.into_iter().filter(|text| text.starts_with("from ")))
+}
+
+#[test]
+fn a_card_says_what_decided_when_the_group_moved() {
+    let twice = after(&example(), [Edit::AddBroker(None), Edit::AddBroker(None)]);
+    assert_eq!(
+        arrivals(&twice),
+        [1, 2, 0, 0, 2].map(|from| format!("from kaas-{from}, by hash"))
+    );
+    let killed = after(&example(), [kill("kaas-1")]);
+    assert_eq!(arrivals(&killed), ["from kaas-1, by fallback"]);
+    let kafka = after(&shown(&example(), Systems::Kafka), [kill("kaas-2")]);
+    let headings = BTreeSet::from_iter(arrivals(&kafka));
+    assert_eq!(Vec::from_iter(headings), ["from broker-2"]);
 }
 
 #[test]

@@ -205,7 +205,7 @@ fn a_pin_bypasses_the_hash_until_its_broker_dies() {
         &lost,
         &[
             "Was pinned to kaas-2, but that pin was removed",
-            "from kaas-2, pin removed",
+            "from kaas-2, by hash",
         ],
     );
 }
@@ -381,7 +381,10 @@ fn many_brokers_and_groups_have_one_count_and_name_the_origin() {
         Edit::Kill("kaas-7".into()),
     ]);
     let (figure, moved) = (draw(&session, "app-1"), session.primary().scene().moved);
-    assert_says(&figure, &["from kaas-7", &format!("{moved} moved away")]);
+    assert_says(
+        &figure,
+        &["from kaas-7, by fallback", &format!("{moved} moved away")],
+    );
     assert!(moved > 5 && count(&figure, "moved") > 3);
     assert_eq!(
         ["count", "trail"].map(|class| count(&figure, class)),

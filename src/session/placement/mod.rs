@@ -1,5 +1,6 @@
 //! Which broker coordinates each group over a whole run: every move, outage, pause and peak.
 
+mod decider;
 mod history;
 mod outage;
 mod pause;
@@ -13,6 +14,7 @@ use std::sync::Arc;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::assignment::Health;
 
+pub use self::decider::Decider;
 pub use self::history::{GroupHistory, GroupLanes, InterruptedTime, Interruption};
 pub use self::outage::Outage;
 pub use self::pause::Pause;

@@ -26,6 +26,7 @@ mod activity;
 mod admin_tables;
 mod answer_judge;
 mod answers;
+mod causes;
 mod commits;
 mod compose;
 mod consumer_protocol;

@@ -70,7 +70,7 @@ cluster-group-count = { $count ->
     }
 cluster-groups-of = Groups of { $broker }
 cluster-stale-of = Stale groups on { $broker }
-cluster-from = from { $broker }
+cluster-by-fallback = placed by the fallback
 cluster-now-on = now on { $broker }
 cluster-partition = partition { $partition }
 cluster-broker-share = { $broker }: { $count }
@@ -108,6 +108,7 @@ cluster-clear-filter = Clear
 cluster-column-group = Group
 cluster-column-coordinator = Coordinator
 cluster-column-from = Moved from
+cluster-column-cause = Moved by
 cluster-column-state = State
 cluster-column-consumers = Consumers
 cluster-column-stale = Stale on
@@ -117,7 +118,11 @@ cluster-column-hash = Hash selects
 cluster-column-swept = Swept from
 cluster-column-partition = Offsets partition
 cluster-by-pin = pinned, epoch { $epoch }
-cluster-by-hash = by hash
+cluster-decider = { $decider ->
+     [pin] pin
+     [fallback] fallback
+    *[hash] hash
+    }
 
 ## Shortcuts
 

@@ -67,7 +67,7 @@ cluster-no-coordinator = 无协调器
 cluster-group-count = { $count } 个组
 cluster-groups-of = { $broker } 的消费者组
 cluster-stale-of = { $broker } 上的残留组
-cluster-from = 来自 { $broker }
+cluster-by-fallback = 按后备放置
 cluster-now-on = 现位于 { $broker }
 cluster-partition = 分区 { $partition }
 cluster-broker-share = { $broker }：{ $count }
@@ -95,6 +95,7 @@ cluster-clear-filter = 清除
 cluster-column-group = 消费者组
 cluster-column-coordinator = 协调器
 cluster-column-from = 迁出自
+cluster-column-cause = 迁移依据
 cluster-column-state = 状态
 cluster-column-consumers = 消费者
 cluster-column-stale = 残留组位于
@@ -104,7 +105,11 @@ cluster-column-hash = 哈希结果
 cluster-column-swept = 清理自
 cluster-column-partition = Offset 分区
 cluster-by-pin = 固定，epoch { $epoch }
-cluster-by-hash = 哈希
+cluster-decider = { $decider ->
+     [pin] 固定项
+     [fallback] 后备
+    *[hash] 哈希
+    }
 
 ## Shortcuts
 

@@ -214,9 +214,12 @@ figure-stayed = stayed
 figure-kept = stayed, held by a pin
 figure-from = from { $broker }
 figure-needless-from = from { $broker }, needlessly
-figure-unpinned-from = from { $broker }, pin removed
-figure-pinned-from = from { $broker }, by pin
-figure-hashed-from = from { $broker }, by hash
+figure-move-with-cause = { $move }, { $cause }
+figure-decided-by = { $decider ->
+    [pin] by pin
+    [fallback] by fallback
+   *[hash] by hash
+}
 figure-left = { $count } moved away
 figure-left-to = { $count } moved to { $broker }
 figure-stale-count = { $count ->

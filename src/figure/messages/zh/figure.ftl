@@ -219,9 +219,12 @@ figure-stayed = 未迁移
 figure-kept = 因固定而未迁移
 figure-from = 来自 { $broker }
 figure-needless-from = 来自 { $broker }，不必要
-figure-unpinned-from = 来自 { $broker }，固定项已移除
-figure-pinned-from = 来自 { $broker }，由固定项决定
-figure-hashed-from = 来自 { $broker }，由哈希决定
+figure-move-with-cause = { $move }，{ $cause }
+figure-decided-by = { $decider ->
+    [pin] 按固定项
+    [fallback] 按后备
+   *[hash] 按哈希
+}
 figure-left = 迁出 { $count } 个
 figure-left-to = { $count } 个组迁往 { $broker }
 figure-stale-count = 内存中有 { $count } 个残留组

@@ -1,9 +1,9 @@
 //! Groups as named rows that can be selected.
 
 use orrery_figure::Mark;
-use orrery_figure::cluster::{ClusterState, risk_label};
+use orrery_figure::cluster::{ClusterState, move_label, risk_label};
 use orrery_scenario::Flavor;
-use orrery_session::{Run, SceneGroup};
+use orrery_session::{Decider, Run, SceneGroup};
 use yew::prelude::*;
 
 use super::cluster::GroupDisplay;
@@ -79,7 +79,7 @@ pub fn describe(groups: &GroupDisplay, group: &SceneGroup, is_stale: bool) -> Ve
     if is_stale {
         facts.extend([now_on(run, group), tell(&Mark::Stale.label())]);
     } else {
-        facts.extend(origin(run, group));
+        facts.extend(move_label(run.flavor(), group).as_ref().map(tell));
         let state = ClusterState::of_run(run).marking(groups.diagnosed.as_deref());
         if let Some(harm) = state.harm_label(&group.id) {
             facts.push(tell(&harm));
@@ -98,13 +98,9 @@ fn placement(run: &Run, group: &SceneGroup) -> String {
             .count("partition", partition)
             .text(),
         _ if group.coordinator.is_none() => t(keys::CLUSTER_NO_COORDINATOR),
+        _ if group.placed_by() == Some(Decider::Fallback) => t(keys::CLUSTER_BY_FALLBACK),
         _ => tell(&Mark::of_placement(group).label()),
     }
-}
-
-fn origin(run: &Run, group: &SceneGroup) -> Option<String> {
-    let broker = run.broker_name(group.moved_from.as_ref()?);
-    Some(say(keys::CLUSTER_FROM).arg("broker", broker).text())
 }
 
 fn now_on(run: &Run, group: &SceneGroup) -> String {

@@ -1,14 +1,14 @@
 //! The groups of one system as a sortable table.
 
-use orrery_figure::cluster::risk_label;
+use orrery_figure::cluster::{decided_by, risk_label};
 use orrery_model::base::names::natural_key;
 use orrery_scenario::Flavor;
-use orrery_session::{Run, SceneGroup};
+use orrery_session::{Decider, Run, SceneGroup};
 use yew::prelude::*;
 
 use super::cluster::GroupDisplay;
 use super::{coordinator_name, marks};
-use crate::app::messages::{Key, keys, say, t, tell};
+use crate::app::messages::{Key, keys, say, tell};
 use crate::views::cluster::selection::SelectionChange;
 use crate::widgets::rows::{Column, Rows, Sort};
 use crate::widgets::same::Same;
@@ -67,16 +67,22 @@ fn sorted(run: &Run, matches: &[bool], (column, descending): Sort) -> Vec<usize>
     let mut rows: Vec<usize> = (0..matches.len()).filter(|index| matches[*index]).collect();
     rows.sort_by_cached_key(|index| {
         let group = &run.scene().groups[*index];
-        let (number, text) = match column {
+        // Apache Kafka has no column for the cause of a move.
+        let skipped = usize::from(run.flavor() == Flavor::Kafka && column >= CAUSE_COLUMN);
+        let (number, text) = match column + skipped {
             0 => (0, Some(&*group.id)),
             1 => (0, group.coordinator.as_deref()),
             2 => (0, group.moved_from.as_deref()),
-            3 => (0, run.group_state(&group.id)),
-            4 => (run.consumers(&group.id).len(), None),
-            5 => (0, group.stale_on.first().map(|broker| &**broker)),
-            6 => (group.slot.map_or(usize::MAX, |slot| slot as usize), None),
-            7 => (group.epoch.map_or(usize::MAX, |epoch| epoch as usize), None),
-            8 => (0, group.hash_broker.as_deref()),
+            CAUSE_COLUMN => (0, group.moved_by.map(Decider::as_str)),
+            4 => (0, run.group_state(&group.id)),
+            5 => (run.consumers(&group.id).len(), None),
+            6 => (0, group.stale_on.first().map(|broker| &**broker)),
+            7 => (group.slot.map_or(usize::MAX, |slot| slot as usize), None),
+            8 => (
+                group.epoch.map_or(usize::MAX, |epoch| epoch as usize),
+                group.placed_by().map(Decider::as_str),
+            ),
+            9 => (0, group.hash_selects()),
             _ => (0, group.swept_from.as_deref()),
         };
         (number, text.is_none(), text.map(natural_key))
@@ -90,6 +96,15 @@ fn sorted(run: &Run, matches: &[bool], (column, descending): Sort) -> Vec<usize>
 fn cells(run: &Run, group: &SceneGroup, is_at_risk: bool) -> Html {
     let risk = is_at_risk.then(|| tell(&risk_label()));
     let stale_on = Vec::from_iter(group.stale_on.iter().map(|id| run.broker_name(id)));
+    let cause = |decider: Decider| {
+        say(keys::CLUSTER_DECIDER)
+            .arg("decider", decider.as_str())
+            .text()
+    };
+    let placement = match group.epoch {
+        Some(epoch) => Some(say(keys::CLUSTER_BY_PIN).arg("epoch", epoch).text()),
+        None => group.placed_by().map(|decider| tell(&decided_by(decider))),
+    };
     html! {
         <>
             <td title={group.id.to_string()}>
@@ -98,13 +113,14 @@ fn cells(run: &Run, group: &SceneGroup, is_at_risk: bool) -> Html {
             </td>
             <td>{ coordinator_name(run.flavor(), group.coordinator.as_deref()) }</td>
             <td>{ group.moved_from.as_deref().map(|id| run.broker_name(id)) }</td>
+            if run.flavor() == Flavor::Kaas { <td>{ group.moved_by.map(cause) }</td> }
             <td>{ marks::state(run, group) }</td>
             <td>{ marks::consumer_totals(run.consumers(&group.id)) }</td>
             <td>{ stale_on.join(", ") }</td>
             <td>{ group.slot.map(|slot| slot.to_string()) }</td>
             if run.flavor() == Flavor::Kaas {
-                <td>{ group.epoch.map_or_else(|| t(keys::CLUSTER_BY_HASH), |epoch| say(keys::CLUSTER_BY_PIN).arg("epoch", epoch).text()) }</td>
-                <td>{ group.hash_broker.as_deref().map(ui::name) }</td>
+                <td>{ placement }</td>
+                <td>{ group.hash_selects().map(ui::name) }</td>
                 <td>{ group.swept_from.as_deref().map(ui::name) }</td>
             }
         </>
@@ -134,14 +150,21 @@ const STATE: Column = Column {
     class: "cluster-column-wide",
 };
 
+/// The index of the column with the cause of a move.
+const CAUSE_COLUMN: usize = 3;
+
 const KAAS_COLUMNS: &[Column] = &[
     GROUP,
     medium(keys::CLUSTER_COLUMN_COORDINATOR),
     narrow(keys::CLUSTER_COLUMN_FROM),
+    narrow(keys::CLUSTER_COLUMN_CAUSE),
     STATE,
     medium(keys::CLUSTER_COLUMN_CONSUMERS),
     narrow(keys::CLUSTER_COLUMN_STALE),
-    narrow(keys::CLUSTER_COLUMN_SLOT),
+    Column {
+        name: keys::CLUSTER_COLUMN_SLOT,
+        class: "cluster-column-number",
+    },
     Column {
         name: keys::CLUSTER_COLUMN_PLACEMENT,
         class: "cluster-column-wide",

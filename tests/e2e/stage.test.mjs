@@ -1,0 +1,36 @@
+// What the stage and the column beside it say, and how much of that is in view.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { button, choose, openPage } from "./support/page.mjs";
+import { brokerCard, groupChip, region, settled } from "./support/panels.mjs";
+
+/** The cells of a group's row in the table, by the name of their column. */
+async function rowOf(page, group) {
+  await settled(page);
+  const table = region(page, "kaas");
+  const names = await table.getByRole("columnheader").allTextContents();
+  const row = table.getByRole("row", { name: new RegExp(`^${group}`) });
+  const cells = await row.locator("td").allTextContents();
+  return Object.fromEntries(names.map((name, index) => [name.trim(), cells[index]]));
+}
+
+test("a card and the table say what decided a move when it happened", async (t) => {
+  const page = await openPage(t);
+  await button(page, "Kill kaas-1").click();
+  await brokerCard(page, "kaas-2").getByText("from kaas-1, by fallback").waitFor();
+  await groupChip(page, "billing")
+    .getByRole("img", { name: /by fallback.*placed by the fallback/ })
+    .waitFor();
+  await choose(page, "View", "Table");
+  const killed = await rowOf(page, "billing");
+  assert.deepEqual(
+    [killed["Moved by"], killed.Placement, killed["Hash selects"]],
+    ["fallback", "by fallback", "kaas-1"],
+  );
+
+  await button(page, "Undo").click();
+  for (let count = 0; count < 2; count++) await button(page, "+ Broker").click();
+  const scaled = await rowOf(page, "billing");
+  assert.deepEqual([scaled["Moved by"], scaled.Placement], ["hash", "pinned, epoch 1"]);
+});
