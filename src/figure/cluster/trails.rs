@@ -1,5 +1,5 @@
 //! An arrow from each card that groups have left to each card that has taken some.
-//! The arrows are drawn only if they cover every move.
+//! The arrows are drawn only if they cover every move and none crosses another. The cards name each origin anyway.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -40,7 +40,7 @@ pub(super) fn draw(
         }
         let card = |id: &Option<Arc<str>>| layout.card(context, id.as_deref()?);
         let ways = ways.into_iter().map(|(from, to)| card(from).zip(card(to)));
-        lines = through_lane(&ways.collect::<Option<Vec<_>>>()?);
+        lines = through_lane(&ways.collect::<Option<Vec<_>>>()?)?;
     }
     (!lines.is_empty()).then(|| Figure {
         shapes: lines
@@ -51,8 +51,27 @@ pub(super) fn draw(
     })
 }
 
-/// The ends on one card are spread over its width, in the order in which their arrows nest.
-fn through_lane(ways: &[(Area, Area)]) -> Vec<Line> {
+/// An arrow below the cards.
+struct Dip {
+    from: Area,
+    to: Area,
+    start: i32,
+    end: i32,
+    depth: i32,
+}
+
+impl Dip {
+    /// Whether both can be followed: they lie side by side, or fan out from one card or into one at different depths.
+    fn is_clear_of(&self, other: &Self) -> bool {
+        let is_left_of =
+            |one: &Self, next: &Self| one.start.max(one.end) < next.start.min(next.end);
+        let is_fan = (self.from == other.from || self.to == other.to) && self.depth != other.depth;
+        is_fan || is_left_of(self, other) || is_left_of(other, self)
+    }
+}
+
+/// The ends on one card are spread over its width, in the order in which their arrows nest. `None` if arrows would cross.
+fn through_lane(ways: &[(Area, Area)]) -> Option<Vec<Line>> {
     let end_on = |card: Area, way: usize| {
         let ends = ways.iter().enumerate().filter_map(|(index, (from, to))| {
             let other = match card {
@@ -61,24 +80,26 @@ fn through_lane(ways: &[(Area, Area)]) -> Vec<Line> {
                 _ => return None,
             };
             let is_right = other.x > card.x;
-            Some((
-                (is_right, Reverse(other.x), (from.x < to.x) != is_right),
-                index,
-            ))
+            Some(((is_right, Reverse(other.x)), index))
         });
         let ends = BTreeSet::from_iter(ends);
         let place = ends.iter().take_while(|(_, index)| *index != way).count();
         card.x + card.width * px(place + 1) / px(ends.len() + 1)
     };
-    let lines = ways.iter().enumerate().map(|(way, (from, to))| {
+    let dips = Vec::from_iter(ways.iter().enumerate().map(|(way, &(from, to))| {
         let between = (from.x - to.x).abs() / from.width.max(1) - 1;
-        let (start, end) = (end_on(*from, way), end_on(*to, way));
-        // Of two arrows between the same cards, the outer one is deeper.
-        let outer = i32::from(from.x < to.x) * DEPTH_PER_CARD / 2;
-        let depth = (DEPTH + between * DEPTH_PER_CARD + outer).min(DEPTH_MAX);
-        Line::dip((start, from.bottom() + 1), depth, end)
-    });
-    lines.collect()
+        Dip {
+            from,
+            to,
+            start: end_on(from, way),
+            end: end_on(to, way),
+            depth: (DEPTH + between * DEPTH_PER_CARD).min(DEPTH_MAX),
+        }
+    }));
+    let is_clear =
+        |(index, dip): (usize, &Dip)| dips.iter().take(index).all(|other| dip.is_clear_of(other));
+    let line = |dip: &Dip| Line::dip((dip.start, dip.from.bottom() + 1), dip.depth, dip.end);
+    (dips.iter().enumerate().all(is_clear)).then(|| dips.iter().map(line).collect())
 }
 
 /// The arrow from a count on the card `from` to a group. `None` unless that has a full-width row on a neighbouring card.

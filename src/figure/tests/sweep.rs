@@ -1,7 +1,5 @@
 //! Without any caption, the cards show which groups have moved, and which broker has dropped what.
 
-use std::collections::BTreeSet;
-
 use orrery_figure::{Figure, Subject};
 use orrery_session::PhaseKind;
 
@@ -40,21 +38,25 @@ fn a_sweep_keeps_or_drops_each_group_in_memory_and_leaves_a_count() {
             1,
             "checkout fraud-check search",
             "billing",
+            1,
         ),
         (
             vec![Edit::AddBroker(None)],
             1,
             "checkout search",
             "billing fraud-check",
+            // The arrows of its five ways would cross.
+            0,
         ),
         (
             returned.into(),
             2,
             "inventory orders shipping",
             "billing checkout fraud-check search",
+            1,
         ),
     ];
-    for (edits, broker, kept, dropped) in cases {
+    for (edits, broker, kept, dropped, trails) in cases {
         let session = after(&example(), edits);
         let during = draw(&at_sweep(&session), "billing");
         let fates =
@@ -65,14 +67,7 @@ fn a_sweep_keeps_or_drops_each_group_in_memory_and_leaves_a_count() {
         assert_eq!(count(&at_rest, "sweep-dropped"), 0);
         let trace = format!("{} swept from memory", dropped.split(' ').count());
         assert_says(&at_rest, &[&trace]);
-        let moved = session
-            .primary()
-            .scene()
-            .groups
-            .iter()
-            .filter(|group| group.moved);
-        let ways = BTreeSet::from_iter(moved.map(|group| (&group.moved_from, &group.coordinator)));
-        assert_eq!(count(&at_rest, "trail"), ways.len());
+        assert_eq!(count(&at_rest, "trail"), trails);
     }
 }
 

@@ -12,6 +12,7 @@ pub enum Rule {
     MemoryIncludesTheStaleCopies,
     MemoryIsThatOfTheBroker,
     EveryMoveHasATrailIfOneHas,
+    NoTrailCrossesAnother,
     SweepIsDrawn,
     SweepStandsOutInItsPhase,
     NoCoordinatorIsOrange,
