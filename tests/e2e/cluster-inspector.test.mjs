@@ -43,7 +43,7 @@ test("the inspector shows a broker that is behind, its stale group, and the grou
   const inspector = await inspect(page, "search");
   await assertTexts(region(inspector, "Why kaas-2?").getByRole("listitem"), [
     "FNV-1a 2150836393 mod 3 brokers = slot 1, kaas-1.",
-    "kaas-1 is draining. Slot 1 mod 2 alive = index 1 of [kaas-0, kaas-2], so the fallback is kaas-2.",
+    "kaas-1 is draining. 2 brokers are alive; slot 1 mod 2 picks the second of [kaas-0, kaas-2], so the fallback is kaas-2.",
     "Pinned to kaas-2 in assignment.json.",
   ]);
   await assertTexts(inspector.locator(".callout"), [

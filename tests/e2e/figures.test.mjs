@@ -86,7 +86,10 @@ test("pointing at a group draws its route, and a crash leaves a trail", async (t
   await button(page, "Kill kaas-1").click();
   await settled(page);
   await groupChip(page, "search").focus();
-  assert.match(await route(page).getAttribute("aria-label"), /kaas-1 is dead, so the fallback is kaas-2\./);
+  assert.match(
+    await route(page).getAttribute("aria-label"),
+    /kaas-1 is dead, and 2 brokers are alive; slot 1 mod 2 picks the second, kaas-2\./,
+  );
   assert.equal(await page.locator(".trail").count(), 1);
   await assertInViewport(brokerCard(page, "kaas-2"));
   await assertInViewport(page.getByRole("navigation", { name: "Actions and phases" }).locator("[aria-current]"));

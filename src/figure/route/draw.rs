@@ -27,7 +27,6 @@ const CUT_NAME_WIDTH_MIN: i32 = 110;
 const PILL_PADDING: i32 = 10;
 const BOX_TITLE_Y: i32 = 13;
 const CHEVRON_INSET: i32 = 4;
-const BOX_LINES_MAX: usize = 3;
 
 /// The height of the boxes. It does not depend on the group, so that pointing at groups moves nothing.
 pub(crate) const fn boxes_height(width: i32) -> i32 {
@@ -187,7 +186,7 @@ impl Route {
             ));
             let mut arithmetic = stage.arithmetic(frame);
             let rest = Area::new(x, y + LINE_HEIGHT, width, area.height - INSET - LINE_HEIGHT);
-            let words = Text::new(frame.say(stage.words.clone())).wrap(width, BOX_LINES_MAX);
+            let words = stage.words(frame, rest, TEXT_SIZE);
             let beside = arithmetic.take_if(|text| {
                 words.height() >= rest.height && title_width + INSET / 2 + text.width() <= width
             });
@@ -214,6 +213,19 @@ impl Stage {
         Some(text.colour(Colour::FAINT))
     }
 
+    /// The longest form of the words that fits, or else the shortest one, cut.
+    fn words(&self, frame: Frame, room: Area, size: i32) -> Text {
+        let text = |words: &Message| Text::new(frame.say(words.clone())).size(size);
+        let forms = std::iter::once(&self.words).chain(&self.shorter);
+        let mut whole = forms.map(|words| text(words).wrap(room.width, usize::MAX));
+        whole
+            .find(|words| words.height() <= room.height)
+            .unwrap_or_else(|| {
+                let shortest = text(self.shorter.last().unwrap_or(&self.words));
+                shortest.wrap(room.width, slots(room.height, size + LEADING))
+            })
+    }
+
     /// The middle of the first line is at the top of `area`.
     fn draw_words(
         &self,
@@ -225,8 +237,14 @@ impl Stage {
     ) {
         let arithmetic = arithmetic.map(|text| text.wrap(area.width, 2));
         let room = area.height - arithmetic.as_ref().map_or(0, Text::height);
-        let words = Text::new(frame.say(self.words.clone())).size(size);
-        let words = words.wrap(area.width, slots(room, size + LEADING));
+        let words = self.words(
+            frame,
+            Area {
+                height: room,
+                ..area
+            },
+            size,
+        );
         let below = area.y + words.height();
         figure.add(words.colour(self.colour).at(area.x, area.y));
         let arithmetic = arithmetic.map(|text| text.at(area.x, below));

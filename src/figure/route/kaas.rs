@@ -10,6 +10,7 @@ use orrery_model::kaas::ownership::{Ownership, Tier, View};
 use orrery_model::kaas::routing;
 use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::protocol::rules::Divisor;
+use orrery_session::view::inspect::fallback_rule;
 use orrery_session::{Scene, broker_order};
 
 use super::{Former, Route, Stage, modulo, naming};
@@ -20,6 +21,7 @@ use crate::keys;
 #[derive(Clone, Copy)]
 struct Lookup<'v> {
     view: &'v View,
+    group: &'v str,
     pin: Option<&'v str>,
     owner: Ownership<'v>,
     route: routing::Route,
@@ -65,9 +67,10 @@ impl Route {
 }
 
 impl<'v> Lookup<'v> {
-    fn new(view: &'v View, group: &str) -> Self {
+    fn new(view: &'v View, group: &'v str) -> Self {
         Self {
             view,
+            group,
             pin: view.entry(group),
             owner: view.owner(group),
             route: view.route(group),
@@ -188,6 +191,17 @@ impl<'v> Lookup<'v> {
         self.route.coordinator.is_some() && self.route.coordinator != self.route.preferred
     }
 
+    /// The fallback's rule and its result. It counts the brokers in the order of their ids as text, unlike the cards.
+    fn fallback_choice(self, rule: Message, broker: &str) -> Message {
+        let key = match self.view.brokers().index_of(broker) == Some(self.card_of(broker)) {
+            true => keys::FIGURE_FALLBACK_CHOICE,
+            false => keys::FIGURE_FALLBACK_CHOICE_SORTED,
+        };
+        Message::new(key)
+            .with("rule", vec![rule])
+            .with("fallback", shown(broker))
+    }
+
     fn alive_stage(self, old: Self, is_pinned: bool, scene: &Scene) -> Stage {
         let alive = u32_of(self.view.brokers().alive().len());
         let stage = |words: Message, colour| Stage::new(keys::FIGURE_ALIVE_SET, words, colour);
@@ -211,18 +225,22 @@ impl<'v> Lookup<'v> {
         };
         if let Some(preferred) = self.preferred().filter(|_| self.falls_back()) {
             let listed = self.view.health(preferred).unwrap_or(Health::Dead);
-            let index = self.view.brokers().index_of(broker);
-            let key = if !self.view.has_slots() {
-                keys::FIGURE_SCORE_NEXT
-            } else if listed == real(preferred) && index != Some(self.card_of(broker)) {
-                keys::FIGURE_FALLBACK_SORTED
-            } else if listed == real(preferred) {
-                keys::FIGURE_FALLBACK
-            } else {
-                keys::FIGURE_LISTED_FALLBACK
+            let about = |key| naming(key, preferred).with("health", listed.as_str());
+            let Some(rule) = fallback_rule(self.view, self.group) else {
+                let words = about(keys::FIGURE_SCORE_NEXT).with("fallback", shown(broker));
+                return stage(words, Colour::ACCENT);
             };
-            let words = naming(key, preferred).with("health", listed.as_str());
-            return stage(words.with("fallback", shown(broker)), Colour::ACCENT);
+            let choice = self.fallback_choice(rule, broker);
+            let key = match listed == real(preferred) {
+                true => keys::FIGURE_FALLBACK,
+                false => keys::FIGURE_LISTED_FALLBACK,
+            };
+            let words = about(key).with("choice", vec![choice.clone()]);
+            let brief = Message::new(keys::FIGURE_FALLBACK_BRIEF).with("fallback", shown(broker));
+            return Stage {
+                shorter: vec![choice, brief],
+                ..stage(words, Colour::ACCENT)
+            };
         }
         let has_returned = old.falls_back() && old.preferred() == Some(broker);
         match real(broker) {

@@ -42,6 +42,8 @@ struct Stage {
     title: Message,
     /// The stage's result, in words.
     words: Message,
+    /// Ever shorter forms of the words, for less room.
+    shorter: Vec<Message>,
     arithmetic: Option<Message>,
     /// The accent colour marks the stage that decides or has moved the group, and the faint one a stage that is bypassed.
     colour: Colour,
@@ -52,6 +54,7 @@ impl Stage {
         Self {
             title: title.into(),
             words: words.into(),
+            shorter: Vec::new(),
             arithmetic: None,
             colour,
         }

@@ -70,6 +70,20 @@ fn a_card_says_what_decided_when_the_group_moved() {
 }
 
 #[test]
+fn the_alive_set_says_the_rule_of_the_fallback() {
+    let by_id = after(&example(), [rule("fallback", "by-id"), kill("kaas-1")]);
+    assert!(says(
+        &by_id,
+        "2 brokers are alive; its hash mod 2 picks the "
+    ));
+    let last = after(&example(), [kill("kaas-1"), kill("kaas-2")]);
+    assert!(says(
+        &last,
+        "1 broker is alive; slot 1 mod 1 picks the first, kaas-0"
+    ));
+}
+
+#[test]
 fn the_heading_counts_the_pins_of_the_user_too() {
     let session = after(&returned(), [pin("billing", Some("kaas-0"))]);
     assert!(says(&session, "The controller has set 9 of its 10 pins."));

@@ -172,7 +172,7 @@ fn a_crash_draws_the_fallback_and_a_trail_to_the_new_coordinator() {
         &figure,
         &[
             "hash mod 3 = 1",
-            "kaas-1 is dead, so the fallback is kaas-2",
+            "kaas-1 is dead, and 2 brokers are alive; slot 1 mod 2 picks the second, kaas-2",
             "fallback",
         ],
     );

@@ -90,7 +90,7 @@ fn a_fallback_is_explained_with_the_broker_that_disagrees() {
         [
             "Not pinned in assignment.json.",
             "FNV-1a 3255480166 mod 5 brokers = slot 1, kaas-1.",
-            "kaas-1 is draining. Slot 1 mod 3 alive = index 1 of [kaas-0, kaas-2, kaas-4], so the fallback is kaas-2.",
+            "kaas-1 is draining. 3 brokers are alive; slot 1 mod 3 picks the second of [kaas-0, kaas-2, kaas-4], so the fallback is kaas-2.",
         ]
     );
     assert_eq!(

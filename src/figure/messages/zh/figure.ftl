@@ -85,17 +85,11 @@ figure-still-listed = { $broker } { $health ->
     [dead] 已宕机
    *[alive] 存活
 }，但仍被标记为存活
-figure-fallback = { $broker } { $health ->
-    [draining] 排空中
-    [dead] 已宕机
-   *[alive] 存活
-}，因此改由后备 { $fallback } 协调
-figure-fallback-sorted = { $broker } { figure-health }。ID 按文本排序，后备是 { $fallback }
-figure-listed-fallback = { $broker } 被标记为{ $health ->
-    [draining] 排空中
-    [dead] 已宕机
-   *[alive] 存活
-}，因此改由后备 { $fallback } 协调
+figure-fallback = { $broker } { figure-health }，{ $choice }
+figure-listed-fallback = { $broker } 被标记为{ figure-health }，{ $choice }
+figure-fallback-choice = { $rule }，即 { $fallback }
+figure-fallback-choice-sorted = { $rule }（按文本排序），即 { $fallback }
+figure-fallback-brief = 后备是 { $fallback }
 figure-fallback-label = 后备
 figure-score-selected = { $broker } 对其 ID 得分最高
 figure-score-next = { $broker } { $health ->

@@ -13,7 +13,7 @@ use crate::truth::State;
 const DEAD: Phrase = "{id} is dead, {text}";
 const ALIVE: Phrase = "{id} is alive";
 const PIN_CHANGED: Phrase = "A new pin moved it to {id}";
-const FALLBACK: Phrase = "{text}, so the fallback is {id}";
+const FALLBACK: Phrase = "{text} picks the {text}, {id}";
 const DECISIONS: [Phrase; 5] = [
     ALIVE,
     PIN_CHANGED,
@@ -98,7 +98,10 @@ pub fn check(
         judge.check(Rule::ScaleOutChangesNoPin, !blames_pin, texts);
     }
 
-    let fallback = reader.all(FALLBACK, texts).pop().map(|[_, broker]| broker);
+    let fallback = reader
+        .all(FALLBACK, texts)
+        .pop()
+        .map(|[_, _, broker]| broker);
     if let Some((arrow, broker)) = drawing.of_class("route-fallback").next().zip(fallback) {
         let brokers = &run.scene().brokers;
         let mut alive_set = drawing.of_class("entry").skip(brokers.len()).zip(brokers);

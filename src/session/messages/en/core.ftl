@@ -23,11 +23,25 @@ inspect-slot = FNV-1a { $hash } mod { $brokers } { $brokers ->
 inspect-fallback = { $preferred } is { $health ->
         [draining] draining
        *[dead] dead
-    }. Slot { $slot } mod { $alive } alive = index { $index } of [{ $candidates }], so the fallback is { $broker }.
-inspect-fallback-by-id = { $preferred } is { $health ->
-        [draining] draining
-       *[dead] dead
-    }. { $hash } mod { $alive } alive = index { $index } of [{ $candidates }], so the fallback is { $broker }.
+    }. { $rule } of [{ $candidates }], so the fallback is { $broker }.
+inspect-fallback-rule = { $alive ->
+        [one] 1 broker is
+       *[other] { $alive } brokers are
+    } alive; { $by ->
+        [id] its hash
+       *[slot] slot { $slot }
+    } mod { $alive } picks the { $position ->
+        [1] first
+        [2] second
+        [3] third
+        [4] fourth
+        [5] fifth
+        [6] sixth
+        [7] seventh
+        [8] eighth
+        [9] ninth
+       *[other] one in place { $position }
+    }
 inspect-pinned-by-hand = A manual edit pinned it in version { $version }.
 inspect-unpinned-in-version = Its pin was removed in version { $version }.
 inspect-pinned-at-hash = The controller pins active groups. In version { $version }, with { $brokers } { $brokers ->

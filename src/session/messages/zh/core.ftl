@@ -19,11 +19,11 @@ inspect-slot = FNV-1a { $hash } mod { $brokers } 个 broker = 槽位 { $slot }�
 inspect-fallback = { $preferred } { $health ->
         [draining] 正在排空
        *[dead] 已宕机
-    }。槽位 { $slot } mod { $alive } 个存活 broker = [{ $candidates }] 的下标 { $index }，因此后备是 { $broker }。
-inspect-fallback-by-id = { $preferred } { $health ->
-        [draining] 正在排空
-       *[dead] 已宕机
-    }。{ $hash } mod { $alive } 个存活 broker = [{ $candidates }] 的下标 { $index }，因此后备是 { $broker }。
+    }。{ $rule }（依次为 { $candidates }），因此后备是 { $broker }。
+inspect-fallback-rule = { $alive } 个 broker 存活；{ $by ->
+        [id] 其哈希
+       *[slot] 槽位 { $slot }
+    } mod { $alive } 选中第 { $position } 个
 inspect-pinned-by-hand = 它在版本 { $version } 中被手动固定。
 inspect-unpinned-in-version = 它的固定条目在版本 { $version } 中被删除。
 inspect-pinned-at-hash = 控制器会固定活跃的组。版本 { $version } 有 { $brokers } 个 broker，哈希结果是 { $broker }。

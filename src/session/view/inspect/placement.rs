@@ -90,7 +90,7 @@ fn hash_steps(view: &View, group: &str) -> Vec<Message> {
         .with("brokers", brokers.slots())
         .with("slot", slot)
         .with("broker", preferred);
-    let Some(index) = route.alternate else {
+    let Some(rule) = fallback_rule(view, group) else {
         return vec![hashed];
     };
     let alive: Vec<&str> = brokers
@@ -98,23 +98,30 @@ fn hash_steps(view: &View, group: &str) -> Vec<Message> {
         .iter()
         .filter_map(|index| brokers.id(*index))
         .collect();
-    let fallback = match view.design().fallback {
-        Fallback::BySlot => Message::new(keys::INSPECT_FALLBACK).with("slot", slot),
-        Fallback::ById => {
-            Message::new(keys::INSPECT_FALLBACK_BY_ID).with("hash", route.hash.to_string())
-        }
-    };
-    let fallback = fallback
+    let fallback = Message::new(keys::INSPECT_FALLBACK)
         .with("preferred", preferred)
         .with(
             "health",
             view.health(preferred).unwrap_or(Health::Dead).as_str(),
         )
-        .with("alive", u64_of(alive.len()))
+        .with("rule", vec![rule])
         .with("candidates", name_list(&alive))
-        .with("index", index)
         .with("broker", coordinator);
     vec![hashed, fallback]
+}
+
+/// How the fallback picks one of the alive brokers for a group, if the hash selects a broker that is not alive.
+#[must_use]
+pub fn fallback_rule(view: &View, group: &str) -> Option<Message> {
+    let route = view.route(group);
+    let rule = Message::new(keys::INSPECT_FALLBACK_RULE)
+        .with("position", route.alternate? + 1)
+        .with("alive", u64_of(view.brokers().alive().len()))
+        .with("slot", route.slot?);
+    Some(match view.design().fallback {
+        Fallback::BySlot => rule.with("by", "slot"),
+        Fallback::ById => rule.with("by", "id"),
+    })
 }
 
 fn kaas_warnings(cluster: &Cluster, group: &str) -> Vec<Message> {
