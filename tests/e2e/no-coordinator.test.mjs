@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { assertInViewport, button, openFile, openPage, resize, snapshot } from "./support/page.mjs";
-import { brokerCard, groupChip } from "./support/panels.mjs";
+import { brokerCard, groupChip, settled } from "./support/panels.mjs";
 
 test("the groups without a coordinator are on a dead broker or on none, and no card or row claims them all", async (t) => {
   const page = await openPage(t);
@@ -14,6 +14,10 @@ test("the groups without a coordinator are on a dead broker or on none, and no c
   await assertInViewport(page.getByRole("img", { name: /^Route of roaster-ctl/ }));
   await assertInViewport(groupChip(brokerCard(page, "No broker"), "till-audit"));
   assert.equal(await brokerCard(page, "No coordinator").count(), 0);
+  // The placement chart appears after several actions.
+  for (const name of ["Kill kaas-1", "Start kaas-1"]) await button(page, name).click();
+  await settled(page);
+  await resize(page, { width: 1280, height: 720 });
   await page.getByRole("radio", { name: "Over time" }).click();
   await assertInViewport(page.locator("svg text").filter({ hasText: /^no broker$/ }));
 });

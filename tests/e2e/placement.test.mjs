@@ -31,14 +31,19 @@ test("both sets are edited in the figure, and the chart keeps the moves of every
 
 test("a preview continues the chart, and the route of a group ends when the pointer leaves it", async (t) => {
   const page = await openPage(t, TALL);
+  for (const name of ["Kill kaas-1", "Start kaas-1"]) await button(page, name).click();
+  await settled(page);
   const preview = page.locator(".cluster-placement").getByText("preview");
-  await button(page, "Kill kaas-1").hover();
+  // A button previews only once the pointer has entered it.
+  await page.mouse.move(0, 0);
+  await button(brokerCard(page, "kaas-1"), "Kill kaas-1").hover();
   await preview.waitFor();
   await groupChip(page, "shipping").hover();
   await preview.waitFor({ state: "detached" });
   await page.locator(".route-group", { hasText: "shipping" }).waitFor();
   await page.mouse.move(0, 0);
   await page.getByRole("button", { name: /^Open billing/ }).click();
+  for (let count = 0; count < 2; count++) await button(page, "Undo").click();
   await assertHeadline(page, "Who consumes each partition of billing?");
 });
 

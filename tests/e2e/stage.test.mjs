@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { button, choose, openPage } from "./support/page.mjs";
+import { button, choose, openPage, resize } from "./support/page.mjs";
 import { brokerCard, groupChip, region, settled } from "./support/panels.mjs";
 
 /** The cells of a group's row in the table, by the name of their column. */
@@ -33,4 +33,20 @@ test("a card and the table say what decided a move when it happened", async (t) 
   for (let count = 0; count < 2; count++) await button(page, "+ Broker").click();
   const scaled = await rowOf(page, "billing");
   assert.deepEqual([scaled["Moved by"], scaled.Placement], ["hash", "pinned, epoch 1"]);
+});
+
+test("there is no chart before the first action, and its arrival moves no card", async (t) => {
+  const page = await openPage(t);
+  const chart = page.locator(".cluster-placement");
+  const figureSwitch = page.getByRole("radiogroup", { name: "Figure", exact: true });
+  await button(page, "Kill kaas-1").waitFor();
+  assert.equal(await figureSwitch.count(), 0);
+  await resize(page, { width: 1440, height: 900 });
+  assert.equal(await chart.count(), 0);
+  const { y } = await brokerCard(page, "kaas-1").boundingBox();
+  await button(page, "Kill kaas-1").click();
+  await chart.waitFor();
+  assert.equal((await brokerCard(page, "kaas-1").boundingBox()).y, y);
+  await button(page, "Undo").click();
+  await chart.waitFor({ state: "detached" });
 });

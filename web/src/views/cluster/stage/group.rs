@@ -84,7 +84,8 @@ pub fn GroupStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
             },
         ),
     };
-    let (above, below) = use_arrangement(stage, frame.height, of_figure, of_chart, Shown::State);
+    let (above, below) =
+        use_arrangement(stage, frame.height, of_figure, of_chart, Some(Shown::State));
     let sized = |height| Frame { height, ..*frame };
     let upper = use_memo(
         (state, histories.clone(), above.map(sized), time, workload),

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::arrangement::{GAP, use_arrangement};
 use super::cluster::{self, ClusterFigures};
 use super::placement::{self, PlacementChart};
+use super::runs::{ShownRun, placements};
 use super::traced::use_traced;
 use super::{RunState, Stacked, StageProps};
 use crate::views::cluster::filter::{self, FilterBar};
@@ -30,7 +31,7 @@ pub fn ClusterStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
         frame.height,
         (least + above, most + above),
         of_chart,
-        default(stage),
+        has_history(stage, runs).then(|| default(stage)),
     );
     let sized = |height: i32| Frame {
         height: height.max(0),
@@ -50,6 +51,14 @@ pub fn ClusterStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
             }
         </>
     }
+}
+
+/// Whether anything has happened. Until then the chart would be flat lines, like a page that is loading.
+fn has_history(stage: &StageProps, runs: &[ShownRun]) -> bool {
+    let document = &stage.document;
+    document.is_live()
+        || document.actions().iter().any(|action| !action.is_setup())
+        || (placements(runs).iter()).any(|own| own.0.moves(0..own.0.states.len()) > 0)
 }
 
 /// Only the chart shows a whole rolling restart, or what a broker's failure does to many groups.
