@@ -206,7 +206,7 @@ test("groups are pasted, generated and removed, and a rejected id stays in the f
     page,
     [...Array.from({ length: 2000 }, (_, index) => `bulk-${index}`), "bulk-7", "orders", "not/a/file"].join("\n"),
   );
-  await button(editor, "Add 2,003 groups").click();
+  await button(editor, "Add 2,001 groups").click();
   await assertTexts(editor.getByRole("status"), [
     "Added 2,000 inactive groups. Skipped 2 that already exist. Skipped 1 that kaas cannot use as the name of an offsets file.",
   ]);

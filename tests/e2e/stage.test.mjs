@@ -50,3 +50,12 @@ test("there is no chart before the first action, and its arrival moves no card",
   await button(page, "Undo").click();
   await chart.waitFor({ state: "detached" });
 });
+
+test("200 ids, ten to a line and one of them repeated, become 200 groups with consumers", async (t) => {
+  const page = await openPage(t);
+  await button(page, "New").click();
+  const line = (_, row) => Array.from({ length: 10 }, (_, column) => `app-${10 * row + column}`).join(", ");
+  await page.getByLabel("Group ids").fill([...Array.from({ length: 20 }, line), "app-7"].join(",\n"));
+  await button(page, "Add 200 groups").waitFor();
+  assert.equal(await page.getByLabel("Each group starts with").locator(":checked").textContent(), "2 consumers");
+});

@@ -457,6 +457,23 @@ fn pasted_ids_are_split_as_people_write_them() {
         inspect::parse_group_ids("my group\n\" a,b \"\n7"),
         ids(&["my group", " a,b ", "7"])
     );
+    for text in [
+        "a, b,\nc, d",
+        "a;b\r\nc\td",
+        "a，b\nc、d",
+        "\"a\", \"b\",\n\"c\", d",
+    ] {
+        assert_eq!(
+            inspect::parse_group_ids(text),
+            ids(&["a", "b", "c", "d"]),
+            "{text}"
+        );
+    }
+    let awkward = ids(&["x/y", "a, b/c", "my group/1", "\"q\"", "two\nlines", ""]);
+    for count in 1..=awkward.len() {
+        let written = inspect::write_group_ids(&awkward[..count]);
+        assert_eq!(inspect::parse_group_ids(&written), awkward[..count]);
+    }
     let split = NewGroupIds::of(&ids(&["a", "a", "old", "x/y"]), |id| id == "old", true);
     assert_eq!(
         (split.new, split.duplicates, split.unstorable),

@@ -5,27 +5,38 @@ use std::sync::Arc;
 
 use orrery_model::kaas::cluster::offsets_path;
 
-/// Reads one id per line, or a single line of ids separated by commas or spaces.
+const SEPARATORS: [char; 6] = [',', ';', '\t', '，', '；', '、'];
+
+/// Reads ids that are separated by line breaks, commas, semicolons or tabs. In a text of one line, spaces separate them too.
 ///
-/// Surrounding white space is dropped. JSON strings, alone on a line or in an array, are exact.
+/// Surrounding white space is dropped. JSON strings, on lines of their own or in an array, are exact.
 #[must_use]
 pub fn parse_group_ids(text: &str) -> Vec<Arc<str>> {
     let text = text.trim();
-    if let Ok(ids) =
-        serde_json::from_str(text).or_else(|_| serde_json::from_str(&format!("[{text}]")))
-    {
-        return ids;
-    }
-    let separators: &[char] = if text.contains('\n') {
-        &['\n']
-    } else {
-        &[',', '，', ' ', '\t']
+    let is_one_line = !text.contains('\n');
+    let plain = |line: &str| {
+        let ids = line.split(|c| SEPARATORS.contains(&c) || (is_one_line && c == ' '));
+        let ids = ids.map(str::trim).filter(|id| !id.is_empty());
+        Vec::from_iter(ids.map(|id| serde_json::from_str(id).unwrap_or_else(|_| Arc::from(id))))
     };
-    text.split(separators)
-        .map(|id| id.trim().trim_end_matches(','))
-        .filter(|id| !id.is_empty())
-        .map(|id| serde_json::from_str(id).unwrap_or_else(|_| Arc::from(id)))
-        .collect()
+    serde_json::from_str(text).unwrap_or_else(|_| {
+        let of_line = |line| json_strings(line).unwrap_or_else(|| plain(line));
+        text.lines().flat_map(of_line).collect()
+    })
+}
+
+fn json_strings(line: &str) -> Option<Vec<Arc<str>>> {
+    serde_json::from_str(&format!("[{}]", line.trim().trim_end_matches(','))).ok()
+}
+
+/// Writes one id per line, so that [`parse_group_ids`] reads the same ids.
+#[must_use]
+pub fn write_group_ids(ids: &[Arc<str>]) -> String {
+    let line = |id: &Arc<str>| match parse_group_ids(id) == std::slice::from_ref(id) {
+        true => id.to_string(),
+        false => serde_json::Value::from(&**id).to_string(),
+    };
+    Vec::from_iter(ids.iter().map(line)).join("\n")
 }
 
 /// Group ids, split by whether they can be added.

@@ -30,7 +30,7 @@ pub use coordinator::{
     CoordinatorAnswer, FileStatus, NoEntry, coordinator_answers, file_status,
     groups_pinned_to_running_brokers, no_entry,
 };
-pub use group_ids::{NewGroupIds, parse_group_ids};
+pub use group_ids::{NewGroupIds, parse_group_ids, write_group_ids};
 pub use group_state::{
     StaleCopy, StateTransition, lost_generation, stale_copies, state_transitions,
 };

@@ -15,7 +15,7 @@ use crate::platform::dom;
 use crate::views::cluster::inspector::remainder;
 use crate::widgets::callback::filter_map;
 use crate::widgets::fold::Fold;
-use crate::widgets::same::SameArc;
+use crate::widgets::same::{Same, SameArc};
 use crate::widgets::ui;
 
 /// Unless the user chooses, a larger batch gets no consumers.
@@ -51,11 +51,17 @@ pub fn Groups(props: &EditorProps) -> Html {
         },
     );
     let ids = use_memo((*text).clone(), |text| inspect::parse_group_ids(text));
+    let scene = SameArc(props.document.primary().scene().clone());
+    let new_ids = *use_memo((Same(ids.clone()), scene), |(ids, scene)| {
+        NewGroupIds::of(ids, |id| scene.group(id).is_some(), false)
+            .new
+            .len()
+    });
     let on_count = use_callback(to_generate.setter(), |count, to_generate| {
         to_generate.set(count)
     });
     let adder = Adder {
-        count: to_generate.unwrap_or(ids.len()),
+        count: to_generate.unwrap_or(new_ids),
         submitter: use_submitter(props),
         chosen: use_state_eq(|| None),
         report: use_state_eq(String::new),
@@ -64,7 +70,7 @@ pub fn Groups(props: &EditorProps) -> Html {
         let (adder, ids, set_text) = (adder.clone(), ids.clone(), set_text.clone());
         move |()| {
             if let Some(rejected) = adder.add(&ids) {
-                set_text.emit(rejected.join("\n"));
+                set_text.emit(inspect::write_group_ids(&rejected));
             }
         }
     });
@@ -90,7 +96,7 @@ pub fn Groups(props: &EditorProps) -> Html {
             { adder.kind_field() }
             <div>
                 <button type="button" class="btn primary" aria-keyshortcuts="Control+Enter" onclick={add.reform(|_| ())}>
-                    { say(keys::EDITOR_ADD_GROUPS).count("count", ids.len()).text() }
+                    { say(keys::EDITOR_ADD_GROUPS).count("count", new_ids).text() }
                 </button>
             </div>
             { adder.submitter.error() }
@@ -124,7 +130,7 @@ fn broker_count(props: &EditorProps) -> Html {
 #[derive(Clone)]
 struct Adder {
     submitter: Submitter,
-    /// The number of groups in the form that the user has edited last.
+    /// The number of new groups in the form that the user has edited last.
     count: usize,
     /// The kind that the user selected, if any.
     chosen: UseStateHandle<Option<NewGroups>>,
