@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { assertHeadline } from "./support/cluster.mjs";
 import { button, choose, openPage, resize } from "./support/page.mjs";
 import { brokerCard, groupChip, region, settled } from "./support/panels.mjs";
 
@@ -58,4 +59,17 @@ test("200 ids, ten to a line and one of them repeated, become 200 groups with co
   await page.getByLabel("Group ids").fill([...Array.from({ length: 20 }, line), "app-7"].join(",\n"));
   await button(page, "Add 200 groups").waitFor();
   assert.equal(await page.getByLabel("Each group starts with").locator(":checked").textContent(), "2 consumers");
+});
+
+test("a double click on a control that turns into its opposite is one edit", async (t) => {
+  const page = await openPage(t);
+  for (const [name, conclusion] of [
+    [/^Kill kaas-1/, /^kaas-1 crashed: /],
+    [/^Drain kaas-1/, /kaas-1.*: 4 of 10 groups moved to kaas-2/],
+    [/^\+ Broker/, /^Scaled from 3 to 5 brokers/],
+  ]) {
+    await page.getByRole("button", { name }).dblclick({ delay: 80 });
+    await assertHeadline(page, conclusion);
+    await button(page, "Undo").click();
+  }
 });

@@ -9,6 +9,7 @@ use super::drawer::DrawerTab;
 use super::state::{Comparison, Editor, Selection, Setting, ViewOptions};
 use crate::app::document::{Document, DocumentAction};
 use crate::app::route::Navigation;
+use crate::platform::clicks;
 
 /// A state, and a callback that sets it and stays the same between renders.
 #[hook]
@@ -19,6 +20,29 @@ where
     let state = use_state_eq(|| initial);
     let set = use_callback(state.setter(), |next, state| state.set(next));
     (state, set)
+}
+
+/// Makes a double click one edit. Most edits put another control under the pointer, such as Start in place of Kill.
+#[hook]
+pub fn use_single_edits(on_action: &Callback<DocumentAction>) -> Callback<DocumentAction> {
+    use_callback(on_action.clone(), |action: DocumentAction, on_action| {
+        if matches!(&action, DocumentAction::Edit(edit) if !is_repeatable(edit)) {
+            clicks::ignore_repeats();
+        }
+        on_action.emit(action)
+    })
+}
+
+/// Whether a user may click the control of this edit several times in a row, to get more of the same.
+fn is_repeatable(edit: &Edit) -> bool {
+    matches!(
+        edit,
+        Edit::AddBroker(None)
+            | Edit::AddConsumers { .. }
+            | Edit::AddPartitions { .. }
+            | Edit::SetWorkload(_)
+            | Edit::Wait(_)
+    )
 }
 
 /// Applies a setting, with the changes that it implies. `ranked` is the comparison of consumers on screen, with their group.

@@ -25,7 +25,7 @@ use self::drawer::Drawer;
 use self::filter::Filter;
 use self::hooks::{
     use_closing_form, use_closing_group_figure, use_drawer, use_rates_as_edit, use_settings,
-    use_value,
+    use_single_edits, use_value,
 };
 use self::preview::{Preview, Previewer};
 use self::selection::use_selection;
@@ -57,9 +57,10 @@ pub struct ClusterViewProps {
 
 #[component]
 pub fn ClusterView(props: &ClusterViewProps) -> Html {
+    let on_action = use_single_edits(&props.on_action);
     match ViewOptions::new(&props.options, &props.document).editor {
         Some(Editor::Rules) => html! { <DesignView ..props.clone() /> },
-        _ => html! { <StoryAndStage ..props.clone() /> },
+        _ => html! { <StoryAndStage {on_action} ..props.clone() /> },
     }
 }
 
