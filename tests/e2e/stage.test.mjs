@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { assertHeadline } from "./support/cluster.mjs";
-import { button, choose, openPage, resize } from "./support/page.mjs";
+import { assertHeadline, selectLine, withDetails } from "./support/cluster.mjs";
+import { assertInViewport, button, choose, openPage, resize } from "./support/page.mjs";
 import { brokerCard, groupChip, region, settled } from "./support/panels.mjs";
 
 /** The cells of a group's row in the table, by the name of their column. */
@@ -72,4 +72,24 @@ test("a double click on a control that turns into its opposite is one edit", asy
     await assertHeadline(page, conclusion);
     await button(page, "Undo").click();
   }
+});
+
+test("a long answer is whole, and the column scrolls only when it is full", async (t) => {
+  const page = await openPage(t, { path: "/#group=billing&cluster.figure=group" });
+  const hidden = (selector) => page.locator(selector).evaluate((one) => one.scrollHeight - one.clientHeight);
+  await choose(page, "Actions for billing-1", "Crash");
+  await settled(page);
+  await withDetails(page, async () => {
+    await resize(page, { width: 1280, height: 480 });
+    assert.equal(await hidden(".story-answer"), 0);
+    assert.ok((await hidden(".story")) > 0);
+    await assertInViewport(button(page, "Play"));
+    await selectLine(page, "PreparingRebalance");
+    await assertInViewport(page.locator(".story-caption"));
+  });
+  await page.getByRole("slider", { name: "Time" }).press("End");
+  await resize(page, { width: 1280, height: 800 });
+  await choose(page, "Compare", "Rebalance protocols");
+  await page.getByRole("heading", { level: 1, name: /Cooperative|Eager/ }).waitFor();
+  await assertInViewport(page.locator(".story-answer"));
 });

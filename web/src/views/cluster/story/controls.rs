@@ -89,7 +89,7 @@ pub fn Controls(props: &ControlsProps) -> Html {
 }
 
 /// Whether an edit would apply before the end of the run. An edit that is still playing is completed first.
-fn is_in_past(document: &Document) -> bool {
+pub(super) fn is_in_past(document: &Document) -> bool {
     !(document.is_at_end() || document.is_playing_edit() || document.is_live())
 }
 

@@ -6,6 +6,7 @@ use orrery_model::base::messages::Message;
 use orrery_session::{PhaseKind, Story, StoryLine, told_time};
 use yew::prelude::*;
 
+use super::controls::is_in_past;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{Locale, keys, locale, t, tell};
 use crate::platform::{browser, dom};
@@ -73,7 +74,7 @@ pub fn Steps(props: &StepsProps) -> Html {
     let listed = Vec::from_iter((0..story.lines.len()).filter(is_listed));
     html! {
         if !listed.is_empty() {
-            <List {story} {listed} {state} is_brief={props.is_brief} is_playing={document.is_playing()} locale={locale()} on_action={&props.on_action} />
+            <List {story} {listed} {state} is_brief={props.is_brief} is_playing={document.is_playing()} is_in_past={is_in_past(document)} locale={locale()} on_action={&props.on_action} />
         }
     }
 }
@@ -86,6 +87,7 @@ struct ListProps {
     state: Option<Message>,
     is_brief: bool,
     is_playing: bool,
+    is_in_past: bool,
     locale: Locale,
     on_action: Callback<DocumentAction>,
 }
@@ -93,8 +95,16 @@ struct ListProps {
 #[component]
 fn List(props: &ListProps) -> Html {
     use_effect_with(
-        (props.story.current, props.story.lines.len(), props.is_brief),
-        |_| reveal(),
+        (
+            props.story.current,
+            props.story.lines.len(),
+            props.is_brief,
+            props.is_in_past,
+        ),
+        |(.., is_in_past)| {
+            reveal();
+            scroll_column(*is_in_past);
+        },
     );
     let item = |(index, line): (usize, &StoryLine)| {
         let is_current = Some(index) == props.story.current;
@@ -174,4 +184,16 @@ fn reveal() {
         .max(0.0)
         .min(inner.top() - outer.top());
     list.set_scroll_top(list.scroll_top() + distance.ceil() as i32);
+}
+
+/// If the column is too short for both, it shows the phases while the user goes through them, and otherwise the answer.
+fn scroll_column(is_in_past: bool) {
+    let (Some(column), Some(list)) = (dom::find(".story"), dom::find(".story-steps")) else {
+        return;
+    };
+    if !is_in_past {
+        column.set_scroll_top(0);
+    } else if !browser::is_narrow() {
+        dom::bring_into_view(&list);
+    }
 }
