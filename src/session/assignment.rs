@@ -1,14 +1,17 @@
 //! Checks and writes a hand-edited `assignment.json`.
 
+use std::cell::LazyCell;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use orrery_model::base::json::JsonError;
+use orrery_model::base::json::{JsonError, Pos};
 use orrery_model::base::names::likely;
 use orrery_model::kaas::assignment::Assignment;
 use orrery_model::kaas::cluster::ASSIGNMENT;
 use orrery_model::protocol::event::RejectionReason;
 use orrery_scenario::written::ClusterStep;
 
+use super::view::inspect::pin_locations;
 use super::{Scene, Session, SessionError};
 
 /// Each suggestion compares an id with those of all groups.
@@ -23,7 +26,7 @@ pub struct AssignmentCheck {
     pub raised_version: i64,
     /// Why brokers would ignore the text as typed.
     pub ignored: Option<RejectionReason>,
-    /// The pins to brokers that do not exist.
+    /// The brokers that pins name although they do not exist, in the order of the text.
     pub unknown_brokers: Vec<UnknownBroker>,
     /// The paths of the fields that brokers ignore, each with the name that it most likely stands for.
     pub unknown_fields: Vec<(String, Option<&'static str>)>,
@@ -31,11 +34,15 @@ pub struct AssignmentCheck {
     pub unknown_groups: Vec<(Arc<str>, Option<Arc<str>>)>,
 }
 
-/// A pin to a broker that does not exist.
+/// A broker that does not exist, and the pins to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UnknownBroker {
-    /// The pinned group.
+    /// The first group that is pinned to it.
     pub group: Arc<str>,
+    /// Where that pin names it.
+    pub at: Pos,
+    /// The number of further pins to it.
+    pub others: usize,
     /// The broker id as typed.
     pub broker: Arc<str>,
     /// The broker that the id most likely stands for.
@@ -50,20 +57,12 @@ impl Session {
     pub fn check_assignment(&self, text: &str) -> Result<AssignmentCheck, JsonError> {
         let file = Arc::new(Assignment::parse(text)?);
         let (scene, cluster) = (self.primary().scene(), self.kaas().ok());
-        let entries = file.consumer_groups.iter();
-        let unknown = entries.filter(|entry| scene.broker(&entry.broker).is_none());
-        let brokers = || scene.brokers.iter().map(|broker| &*broker.id);
-        let unknown = unknown.map(|entry| UnknownBroker {
-            group: entry.group_id.clone(),
-            broker: entry.broker.clone(),
-            likely: likely(&entry.broker, brokers()).map(Arc::from),
-        });
         let version = file.assignment_version;
         Ok(AssignmentCheck {
             version,
             raised_version: cluster.map_or(version, |cluster| cluster.next_version().max(version)),
             ignored: cluster.and_then(|cluster| cluster.rejection_of(&file)),
-            unknown_brokers: unknown.collect(),
+            unknown_brokers: unknown_brokers(scene, &file, text),
             unknown_fields: file.unknown_fields(),
             unknown_groups: unknown_groups(scene, &file),
         })
@@ -93,6 +92,31 @@ impl Session {
         steps.extend(is_accepted.then_some(ClusterStep::ReloadController));
         Ok(steps)
     }
+}
+
+fn unknown_brokers(scene: &Scene, file: &Assignment, text: &str) -> Vec<UnknownBroker> {
+    let locations = LazyCell::new(|| pin_locations(text));
+    let known = || scene.brokers.iter().map(|broker| &*broker.id);
+    let mut unknown = BTreeMap::new();
+    let entries = file.consumer_groups.iter().enumerate();
+    for (index, entry) in entries.filter(|(_, entry)| scene.broker(&entry.broker).is_none()) {
+        let first = || UnknownBroker {
+            group: entry.group_id.clone(),
+            at: locations
+                .get(index)
+                .map(|pin| pin.broker)
+                .unwrap_or_default(),
+            others: 0,
+            broker: entry.broker.clone(),
+            likely: likely(&entry.broker, known()).map(Arc::from),
+        };
+        let seen = unknown.entry(&entry.broker);
+        seen.and_modify(|own: &mut UnknownBroker| own.others += 1)
+            .or_insert_with(first);
+    }
+    let mut unknown = Vec::from_iter(unknown.into_values());
+    unknown.sort_by_key(|own| own.at);
+    unknown
 }
 
 fn unknown_groups(scene: &Scene, file: &Assignment) -> Vec<(Arc<str>, Option<Arc<str>>)> {

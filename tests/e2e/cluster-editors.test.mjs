@@ -118,6 +118,7 @@ test("a text with a missing comma cannot be applied, and Esc in the find field c
     await assertInViewport(button(editor, name));
     assert.ok(await button(editor, name).isDisabled(), name);
   }
+  assert.equal(await editor.getByText("A pin is written as").count(), 0);
   await page.keyboard.press("ControlOrMeta+f");
   await editor.getByLabel("Find in the file").press("Escape");
   assert.equal(await editor.getByLabel("Find in the file").count(), 0);
@@ -132,11 +133,16 @@ test("a draft survives closing the panel, a failover and a reload", async (t) =>
   await beginPin(editor, "search");
   await page.keyboard.type("my-draft");
   await button(editor, "Close").click();
+  const reminder = button(page, "Unapplied draft of assignment.json");
+  await assertInViewport(reminder);
   await button(page, "Kill kaas-1").click();
-  await openAssignment(page);
+  await reminder.click();
   await editor.getByText("It overwrites version 2, which is newer than this text.").waitFor();
   await page.reload();
   await editor.getByText("search is pinned to my-draft").waitFor();
+  await button(editor, "Discard changes").click();
+  await button(editor, "Close").click();
+  assert.equal(await reminder.count(), 0);
 });
 
 test("the text is compared with any earlier version", async (t) => {
@@ -306,4 +312,24 @@ test("timestamps stay within the editor's pane", async (t) => {
     .first()
     .waitFor();
   assert.equal(await editor.locator(".cm-scroller").evaluate((pane) => pane.scrollWidth - pane.clientWidth), 0);
+});
+
+test("after an action the text has most of the column, and each unknown broker is named with its line", async (t) => {
+  const page = await openPage(t);
+  for (const name of ["Kill kaas-1", "Start kaas-1"]) await button(page, name).click();
+  await settled(page);
+  const editor = await openAssignment(page);
+  const [text, column] = await Promise.all([".editor-code", ".story"].map((one) => page.locator(one).boundingBox()));
+  assert.ok(text.height > column.height / 2, `${text.height} of ${column.height}`);
+
+  const pins = Object.entries({ search: "kass-2", orders: "other-7", email: "kass-2" });
+  const lines = pins.map(([groupId, broker]) => JSON.stringify({ groupId, broker, epoch: 1 }));
+  const head = '"controllerEpoch": 1, "assignmentVersion": 9, "generatedAt": "", "controller": "kaas-0"';
+  await paste(page, `{${head}, "brokers": [], "partitions": [], "consumerGroups": [\n${lines.join(",\n")}\n]}`);
+  await button(editor, "Line 3:").click();
+  await assertTexts(editor.locator(".callout.err p"), [
+    "Line 2: search and 1 more are pinned to kass-2, which is not a broker. Did you mean kaas-2?",
+    "Line 3: orders is pinned to other-7, which is not a broker.",
+  ]);
+  await assertTexts(editor.locator(".cm-activeLine"), [`${lines[1]},`]);
 });

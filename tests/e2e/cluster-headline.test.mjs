@@ -63,7 +63,7 @@ test("an action during a failover is reported together with the crash", async (t
   assert.deepEqual((await costs(page))["Coordinator moves"], ["3"]);
 });
 
-test("a pin to an unknown broker is named, and the inspector opens in place of the editor", async (t) => {
+test("a pin to an unknown broker is named, and its correction is explained", async (t) => {
   const page = await openPage(t);
   const editor = await openAssignment(page);
   await beginPin(editor, "search");
@@ -72,6 +72,7 @@ test("a pin to an unknown broker is named, and the inspector opens in place of t
   await assertHeadline(page, /1 group of 10 cannot commit$/, /^search is pinned to kass-2, which is not a/);
   await button(editor, "Did you mean kaas-2?").click();
   await button(editor, "Apply").click();
+  await button(editor, "Close").click();
   await button(page, "Explain a move").click();
   await assertInViewport(page.getByRole("heading", { name: "Why kaas-2?" }));
   assert.doesNotMatch(await groupChip(page, "search").innerText(), /kass-2/);

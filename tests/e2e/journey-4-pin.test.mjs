@@ -47,6 +47,7 @@ test("journey 4: a group is pinned by menu and in the JSON", async (t) => {
   await button(editor, "Apply").click();
   await assertOn(page, "orders", "kaas-1");
   await assertInViewport(editor.getByText("Apply raised assignmentVersion to 4. Version 4 is in use."));
+  await button(editor, "Close").click();
   await assertInViewport(page.getByText("kaas-2 swept orders from memory."));
   await page.getByRole("button", { name: /^Brokers load v4/ }).click();
   await assertInViewport(brokerCard(page, "kaas-2").getByText("1 stale group in memory"));

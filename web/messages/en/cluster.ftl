@@ -6,6 +6,7 @@ cluster-add-broker = + Broker
 cluster-add-groups = + Groups
 cluster-rolling-restart = Rolling restart
 cluster-edit = Edit as text
+cluster-draft = Unapplied draft of assignment.json
 cluster-view = View
 cluster-show-memory = Broker memory
 cluster-manual = Manual recompute, read and sweep

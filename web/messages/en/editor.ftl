@@ -60,6 +60,7 @@ editor-remove-groups-hint = Removing a group closes its consumers and deletes it
 editor-find = Find in the file
 editor-notes = Notes
 editor-position = Line { $line }, column { $column }:
+editor-line = Line { $line }:
 editor-checking = Checking…
 editor-draft = Not applied yet. Apply writes version { $version } and moves { $count ->
         [0] no group
@@ -72,7 +73,10 @@ editor-draft-unavailable = It leaves { $others ->
     } without a coordinator.
 editor-draft-outdated = It overwrites version { $version }, which is newer than this text.
 editor-raised = Apply raised assignmentVersion to { $version }.
-editor-unknown-broker = { $group } is pinned to { $broker }, which is not a broker.
+editor-unknown-broker = { $others ->
+        [0] { $group } is
+       *[other] { $group } and { $others } more are
+    } pinned to { $broker }, which is not a broker.
 editor-unknown-group = { $others ->
         [0] There is no group { $name }, so its pin moves nothing.
        *[other] { $name } and { $others } more are not groups, so their pins move nothing.

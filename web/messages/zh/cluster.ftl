@@ -6,6 +6,7 @@ cluster-add-broker = + Broker
 cluster-add-groups = + 消费者组
 cluster-rolling-restart = 滚动重启
 cluster-edit = 编辑文本
+cluster-draft = assignment.json 有未应用的草稿
 cluster-view = 视图
 cluster-show-memory = Broker 内存
 cluster-manual = 手动重新计算、读取和清理

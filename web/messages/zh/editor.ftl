@@ -50,6 +50,7 @@ editor-remove-groups-hint = 移除一个组会关闭其消费者，并删除其 
 editor-find = 在文件中查找
 editor-notes = 提示
 editor-position = 第 { $line } 行，第 { $column } 列：
+editor-line = 第 { $line } 行：
 editor-checking = 正在检查…
 editor-draft = 尚未应用。“应用”将写入版本 { $version }，并迁移 { $count } 个组。
 editor-draft-unavailable = 这会使 { $others ->
@@ -58,7 +59,10 @@ editor-draft-unavailable = 这会使 { $others ->
     }。
 editor-draft-outdated = 这会覆盖比此文本更新的版本 { $version }。
 editor-raised = 已将 assignmentVersion 提高到 { $version }。
-editor-unknown-broker = { $group } 被固定到 { $broker }，但没有这个 broker。
+editor-unknown-broker = { $others ->
+        [0] { $group }{" "}
+       *[other] { $group } 及另外 { $others } 个组
+    }被固定到 { $broker }，但没有这个 broker。
 editor-unknown-group = { $others ->
         [0] 没有 { $name } 这个组，因此它的固定不会迁移任何组。
        *[other] { $name } 和另外 { $others } 个组不存在，因此它们的固定不会迁移任何组。

@@ -37,6 +37,10 @@ pub fn get(draft: Draft) -> Option<String> {
     CURRENT.with_borrow_mut(|drafts| drafts.field(draft).clone())
 }
 
+pub fn has(draft: Draft) -> bool {
+    CURRENT.with_borrow_mut(|drafts| drafts.field(draft).is_some())
+}
+
 pub fn set(draft: Draft, text: Option<&str>) {
     CURRENT.with_borrow_mut(|drafts| *drafts.field(draft) = text.map(str::to_owned));
     crate::app::storage::autosave::schedule();

@@ -13,6 +13,7 @@ use super::drawer::DrawerTab;
 use super::group_toolbar::group_controls;
 use super::state::{Density, Editor, Setting, Shown, ViewOptions};
 use crate::app::document::{Document, DocumentAction};
+use crate::app::drafts::{self, Draft};
 use crate::app::messages::{Key, keys, say, t, tell};
 use crate::widgets::menu::{Menu, MenuGroup, MenuItem};
 use crate::widgets::tabs::Segmented;
@@ -98,6 +99,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
                 <div class="row cluster-modes">
                     if document.is_manual() { { manual_steps(run.scene(), on_action) } }
                     { design_changes(document, &props.on_setting) }
+                    { closed_draft(props) }
                 </div>
             }
         </>
@@ -205,6 +207,15 @@ fn manual_steps(scene: &Scene, on_action: &Callback<DocumentAction>) -> Html {
             if let Some(version) = scene.file_version { <span class="dim">{ format!("assignment.json v{version}") }</span> }
         </div>
     }
+}
+
+/// A reminder of changes to `assignment.json` that wait in the closed editor.
+fn closed_draft(props: &ToolbarProps) -> Option<Html> {
+    let editor = Some(Editor::Assignment);
+    (props.options.editor != editor && drafts::has(Draft::Assignment)).then(|| {
+        let onclick = props.on_setting.reform(move |_| Setting::Editor(editor));
+        html! { <button type="button" class="pill accent" {onclick}>{ t(keys::CLUSTER_DRAFT) }</button> }
+    })
 }
 
 /// A reminder of each way in which the design differs from kaas.

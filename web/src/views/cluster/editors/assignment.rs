@@ -16,11 +16,14 @@ use super::{EditorProps, Submitter, use_submitter};
 use crate::app::messages::{keys, say, t, tell};
 use crate::app::route::Selection;
 use crate::platform::dom;
+use crate::views::cluster::inspector::remainder;
 use crate::widgets::menu::{Menu, MenuItem};
 use crate::widgets::same::{Same, SameArc};
 
 const PIN_FORM: &str = r#""consumerGroups": [{"groupId": "…", "broker": "…", "epoch": 1}]"#;
 const MENU_ITEMS_MAX: usize = 30;
+/// More would leave the text too little room.
+const UNKNOWN_BROKERS_MAX: usize = 4;
 
 /// The editor.
 #[component]
@@ -179,13 +182,13 @@ impl Controls {
         dom::focus(".editor-code:not([hidden]), .editor-diff");
     }
 
-    /// Shows how a pin is written, until the text has one.
+    /// Shows how a pin is written, until the text has one. Invalid text may have pins that cannot be found.
     fn pin_form(&self) -> Option<Html> {
         let scene = self.submitter.document.primary().scene();
         let selected = self.selected.as_ref().and_then(|id| scene.group(id));
         let group = selected
             .or(scene.usual_group())
-            .filter(|_| self.content.pins.is_empty())?;
+            .filter(|_| self.content.check.is_ok() && self.content.pins.is_empty())?;
         let (group, broker) = (group.id.clone(), scene.brokers.first()?.id.clone());
         let onclick = self.callback(move |controls, _: MouseEvent| {
             if let Ok(text) =
@@ -198,7 +201,7 @@ impl Controls {
         Some(html! {
             <p class="hint">
                 { t(keys::EDITOR_PIN_FORM) }{ " " }<code>{ PIN_FORM }</code>{ " " }
-                <button type="button" class="link" disabled={self.content.check.is_err()} {onclick}>{ t(keys::EDITOR_INSERT_PIN) }</button>
+                <button type="button" class="link" {onclick}>{ t(keys::EDITOR_INSERT_PIN) }</button>
             </p>
         })
     }
@@ -244,15 +247,18 @@ impl Controls {
             .iter()
             .find(here)
             .filter(|note| note.severity != Severity::Error);
-        let is_clean = warnings.is_empty()
-            && error.is_none()
-            && check.is_some_and(|check| check.unknown_brokers.is_empty());
+        let unknown = check.map_or(&[][..], |check| &check.unknown_brokers);
+        let is_clean =
+            check.is_some() && warnings.is_empty() && error.is_none() && unknown.is_empty();
         html! {
             <>
                 if check.is_none() {
                     for error in content.notes.iter() { <p class="callout err">{ located(error) }</p> }
-                } else if let Some(unknown) = check.and_then(|check| check.unknown_brokers.first()) {
-                    { self.unknown_broker(unknown) }
+                } else if !unknown.is_empty() {
+                    <div class="callout err">
+                        for broker in unknown.iter().take(UNKNOWN_BROKERS_MAX) { { self.unknown_broker(broker) } }
+                        { remainder(unknown.len(), UNKNOWN_BROKERS_MAX) }
+                    </div>
                 } else if let Some(error) = error {
                     <p class="callout err">{ located(error) }</p>
                 }
@@ -296,9 +302,13 @@ impl Controls {
             });
             html! { <button type="button" class="link" {onclick}>{ label }</button> }
         });
+        let at = unknown.at;
+        let onclick = self.callback(move |controls, _: MouseEvent| controls.go_to(at, true));
+        let problem = say(keys::EDITOR_UNKNOWN_BROKER).name("broker", &unknown.broker);
         html! {
-            <p class="callout err">
-                { say(keys::EDITOR_UNKNOWN_BROKER).name("group", &unknown.group).name("broker", &unknown.broker).html() }{ " " }{ for suggestion }
+            <p>
+                <button type="button" class="link" {onclick}>{ say(keys::EDITOR_LINE).count("line", at.line).text() }</button>{ " " }
+                { problem.name("group", &unknown.group).count("others", unknown.others).html() }{ " " }{ for suggestion }
             </p>
         }
     }
@@ -318,9 +328,9 @@ impl Controls {
             })
         };
         html! {
-            <div class="row">
-                <button type="button" class="btn primary" disabled={!can_raise} aria-keyshortcuts="Control+Enter" onclick={apply(true)}>{ t(keys::EDITOR_APPLY) }</button>
-                <button type="button" class="btn ghost" disabled={!(is_valid && is_edited)} onclick={apply(false)}>{ t(keys::EDITOR_APPLY_AS_TYPED) }</button>
+            <div class="row editor-apply">
+                <button type="button" class="btn small primary" disabled={!can_raise} aria-keyshortcuts="Control+Enter" onclick={apply(true)}>{ t(keys::EDITOR_APPLY) }</button>
+                <button type="button" class="btn small ghost" disabled={!(is_valid && is_edited)} onclick={apply(false)}>{ t(keys::EDITOR_APPLY_AS_TYPED) }</button>
             </div>
         }
     }
