@@ -227,6 +227,9 @@ test("a broker is added by id and removed, and a rejected id stays in the field"
   await choose(page, "View", "Brokers…");
   const editor = page.locator(".editor");
   const field = editor.getByLabel("New broker id");
+  await field.fill("foo");
+  await field.press("Enter");
+  await editor.getByRole("alert").getByText('"foo" is not a broker id. Write one like kaas-3').waitFor();
   await field.fill("kaas-1");
   await field.press("Enter");
   await editor.getByRole("alert").getByText("kaas-1").waitFor();

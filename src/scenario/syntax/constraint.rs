@@ -18,8 +18,12 @@ pub(super) type Check = fn(Node<'_>);
 /// The upper end of a range without a limit.
 pub(super) const UNLIMITED: i128 = i128::MAX;
 
-/// A string format: its regular expression in the schema, for messages, and an equivalent predicate.
-pub(super) struct Format(pub(super) &'static str, pub(super) fn(&str) -> bool);
+/// A string format: the name by which the message describes it, its regular expression in the schema, and an equivalent predicate.
+pub(super) struct Format(
+    pub(super) &'static str,
+    pub(super) &'static str,
+    pub(super) fn(&str) -> bool,
+);
 
 /// Requires a value that parses as `T`.
 pub(super) fn check<T: DeserializeOwned>(node: Node<'_>) {
@@ -98,9 +102,9 @@ pub(super) fn string(node: Node<'_>, length: RangeInclusive<i128>) {
 }
 
 pub(super) fn formatted(node: Node<'_>, format: &Format, length_max: i128) {
-    if node.json.as_str().is_some_and(|text| !format.1(text)) {
+    if node.json.as_str().is_some_and(|text| !format.2(text)) {
         let message = Message::new(keys::SCENARIO_FORM).with("value", brief(node.json));
-        node.report(message.with("form", format.0));
+        node.report(message.with("kind", format.0).with("form", format.1));
     }
     string(node, 0..=length_max);
 }

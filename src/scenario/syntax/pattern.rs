@@ -205,11 +205,12 @@ const CLIENT_STATES: &[&str] = &[
     "closing",
 ];
 
-const DECIMAL: Format = Format("^-?[0-9]+$", |text| {
+const DECIMAL: Format = Format("decimal", "^-?[0-9]+$", |text| {
     is_digits(text.strip_prefix('-').unwrap_or(text))
 });
 const REFERENCE: Format = Format(
+    "reference",
     r"^\$[A-Za-z0-9_-]+(\.[A-Za-z0-9_]+|\[[0-9]+\])+$",
     is_reference,
 );
-const NOT_A_MATCHER: Format = Format("^[^$]", |text| text.starts_with(|c| c != '$'));
+const NOT_A_MATCHER: Format = Format("topic", "^[^$]", |text| text.starts_with(|c| c != '$'));

@@ -331,16 +331,18 @@ fn report(node: Node<'_>, mismatch: Mismatch<'_>) {
 
 const SAFE_MAX: i128 = value::SAFE_INTEGER.cast_signed();
 
-const NAME: Format = Format("^[A-Za-z0-9_-]+$", is_name);
+const NAME: Format = Format("name", "^[A-Za-z0-9_-]+$", is_name);
 
-const PARTITION_OR_STAR: Format = Format(r"^(\*|[0-9]+)$", |text| text == "*" || is_digits(text));
+const PARTITION_OR_STAR: Format = Format("partition", r"^(\*|[0-9]+)$", |text| {
+    text == "*" || is_digits(text)
+});
 
-const KEBAB_CASE: Format = Format("^[a-z0-9]+(-[a-z0-9]+)*$", |text| {
+const KEBAB_CASE: Format = Format("kebab", "^[a-z0-9]+(-[a-z0-9]+)*$", |text| {
     text.split('-')
         .all(|word| consists_of(word, |c| c.is_ascii_lowercase() || c.is_ascii_digit()))
 });
 
-const BROKER_ID: Format = Format("^[A-Za-z][A-Za-z0-9._-]*?[0-9]+$", |text| {
+const BROKER_ID: Format = Format("broker", "^[A-Za-z][A-Za-z0-9._-]*?[0-9]+$", |text| {
     text.starts_with(|c: char| c.is_ascii_alphabetic())
         && text.ends_with(|c: char| c.is_ascii_digit())
         && consists_of(text, |c| {
@@ -348,7 +350,7 @@ const BROKER_ID: Format = Format("^[A-Za-z][A-Za-z0-9._-]*?[0-9]+$", |text| {
         })
 });
 
-const TOPIC_PARTITION: Format = Format("^.+/[0-9]+$", |text| {
+const TOPIC_PARTITION: Format = Format("topic-partition", "^.+/[0-9]+$", |text| {
     text.rsplit_once('/').is_some_and(|(topic, partition)| {
         is_digits(partition)
             && consists_of(topic, |c| {
@@ -357,11 +359,15 @@ const TOPIC_PARTITION: Format = Format("^.+/[0-9]+$", |text| {
     })
 });
 
-const TIMESTAMP: Format = Format(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?Z$", |text| {
-    text.strip_suffix('Z').is_some_and(|text| {
-        let (seconds, fraction) = text.split_once('.').unwrap_or((text, "0"));
-        seconds.replace(|c: char| c.is_ascii_digit(), "0") == "0000-00-00T00:00:00"
-            && is_digits(fraction)
-            && fraction.len() <= 9
-    })
-});
+const TIMESTAMP: Format = Format(
+    "timestamp",
+    r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?Z$",
+    |text| {
+        text.strip_suffix('Z').is_some_and(|text| {
+            let (seconds, fraction) = text.split_once('.').unwrap_or((text, "0"));
+            seconds.replace(|c: char| c.is_ascii_digit(), "0") == "0000-00-00T00:00:00"
+                && is_digits(fraction)
+                && fraction.len() <= 9
+        })
+    },
+);

@@ -91,9 +91,20 @@ impl Comparison<'_> {
                 .collect::<Vec<_>>()
                 .join(", ")
         });
-        if let Some(accepted) = words.as_deref().or(field["pattern"].as_str()) {
+        if let Some(accepted) = words {
             let found = self.problems_of(name, json!("!"));
             assert!(found[0].2.contains(&format!(" {accepted}.")), "{found:?}");
+        }
+        if let Some(pattern) = field["pattern"].as_str() {
+            let file = (self.embed)(json!({name: "!"})).to_string();
+            let mut found = scenario::parse(&file).err().unwrap().problems;
+            found.retain(|problem| problem.path == format!("{}.{name}", self.path));
+            let message = &found[0].message;
+            assert!(
+                message.args.contains(&("form", pattern.into())),
+                "{found:?}"
+            );
+            assert!(!message.text().contains(pattern), "{found:?}");
         }
     }
 

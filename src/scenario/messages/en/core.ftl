@@ -9,7 +9,17 @@ scenario-not-one-of = Invalid value { $value }; expected one of: { $allowed }.
 scenario-other-flavor = This flavor does not support the field; remove it ({ $value }).
 # shared
 scenario-flavor-only = { $value } is for flavor { $flavor } only.
-scenario-form = { $value } does not have the form { $form }.
+scenario-form = { $value } is not { $kind ->
+    [broker] a broker id. Write one like kaas-3: it starts with a letter, ends with a number, and may contain ".", "_" and "-"
+    [partition] a partition number or "*"
+    [topic-partition] a topic with a partition number, such as orders/0
+    [kebab] made of lower-case letters and digits with single hyphens between them
+    [timestamp] a time in UTC, such as 2026-01-31T12:00:00Z
+    [decimal] an integer
+    [reference] a reference to a response, such as $join.memberId
+    [topic] a topic name, which is not empty and does not start with "$"
+   *[name] a name, which consists of letters, digits, "_" and "-"
+}.
 scenario-length = The number of characters is { $value }; it must be at { $side } { $limit }.
 scenario-range = { $value } is out of range; it must be at { $side } { $limit }.
 scenario-count = The number of elements is { $value }; it must be at { $side } { $limit }.

@@ -10,7 +10,17 @@ scenario-type = { $value } 的类型不对；需要：{ $expected }。
 scenario-not-one-of = 不能是 { $value }；可选值：{ $allowed }。
 scenario-other-flavor = 该字段不适用于此类系统，请删除（{ $value }）。
 scenario-flavor-only = { $value } 仅适用于 { $flavor }。
-scenario-form = { $value } 不符合形式 { $form }。
+scenario-form = { $value } { $kind ->
+    [broker] 不是 broker id。请写成 kaas-3 这样的形式：以字母开头，以数字结尾，可以包含 "."、"_" 和 "-"
+    [partition] 不是分区号或 "*"
+    [topic-partition] 不是 orders/0 这样的主题加分区号
+    [kebab] 不是由小写字母和数字组成、以单个连字符分隔的名称
+    [timestamp] 不是 2026-01-31T12:00:00Z 这样的 UTC 时间
+    [decimal] 不是整数
+    [reference] 不是 $join.memberId 这样的响应引用
+    [topic] 不是主题名；主题名不能为空，也不能以 "$" 开头
+   *[name] 不是名称；名称由字母、数字、"_" 和 "-" 组成
+}。
 scenario-length = 字符数为 { $value }；必须{ $side ->
     [least] 至少
    *[most] 至多
