@@ -183,7 +183,11 @@ impl Scene {
                 slot: placement.slot,
                 ..SceneGroup::new(
                     id.clone(),
-                    placement.owner.broker.map(Arc::from),
+                    (placement
+                        .owner
+                        .broker
+                        .filter(|broker| names_broker(view, broker)))
+                    .map(Arc::from),
                     Vec::new(),
                 )
             }
@@ -242,12 +246,17 @@ impl Scene {
             version: broker.applied_version,
             ..SceneBroker::new(broker.id, broker.up, broker.draining)
         });
+        let is_named = |broker: &Arc<str>| loaded.is_none_or(|view| names_broker(view, broker));
         let groups = groups.into_iter().map(|group| SceneGroup {
             pinned: group.tier == Tier::Explicit,
             epoch: group.epoch,
             hash_broker: group.hash_coordinator,
             slot: group.slot,
-            ..SceneGroup::new(group.id, group.coordinator, group.resident_on)
+            ..SceneGroup::new(
+                group.id,
+                group.coordinator.filter(is_named),
+                group.resident_on,
+            )
         });
         let version = |view: &Arc<View>| view.assignment().assignment_version;
         let mut scene = Self {
@@ -296,8 +305,10 @@ impl Scene {
 
     /// The number of groups that another assignment would move.
     fn moves_under(&self, view: &View) -> usize {
-        let moves =
-            |group: &&SceneGroup| view.coordinator(&group.id) != group.coordinator.as_deref();
+        let moves = |group: &&SceneGroup| {
+            let next = view.coordinator(&group.id);
+            next.filter(|broker| names_broker(view, broker)) != group.coordinator.as_deref()
+        };
         self.groups.iter().filter(moves).count()
     }
 
@@ -500,6 +511,11 @@ pub(super) fn existence(event: &Event) -> Option<(&str, bool)> {
         EventKind::FileRemoved { path } => Some((offsets_group(path)?, false)),
         _ => None,
     }
+}
+
+/// While no broker is alive, the controller writes pins with an empty broker id. Such a group has no coordinator.
+fn names_broker(view: &View, broker: &str) -> bool {
+    !broker.is_empty() || !view.brokers().alive().is_empty()
 }
 
 /// The key that sorts brokers by node id.

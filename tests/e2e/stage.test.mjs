@@ -93,3 +93,25 @@ test("a long answer is whole, and the column scrolls only when it is full", asyn
   await page.getByRole("heading", { level: 1, name: /Cooperative|Eager/ }).waitFor();
   await assertInViewport(page.locator(".story-answer"));
 });
+
+test("draining the only broker leaves pins that name no broker, and no text calls that broker by an empty name", async (t) => {
+  const page = await openPage(t);
+  await button(page, "New").click();
+  await page.getByLabel("Brokers in the cluster").selectOption("1");
+  await page.getByLabel("Group ids").fill("orders");
+  await button(page, "Add 1 group").click();
+  await button(page, "Close").click();
+  const assertNamed = async () => {
+    await settled(page);
+    const labels = await page.locator("main [aria-label]").evaluateAll((all) => all.map((one) => one.ariaLabel));
+    assert.doesNotMatch([await page.locator("main").textContent(), ...labels].join("\n"), /""|not a broker/);
+  };
+  await page.getByRole("button", { name: /^Drain kaas-0/ }).click();
+  await page.locator("svg").getByText("Its pin names no broker").waitFor();
+  await assertNamed();
+  await groupChip(page, "orders").click();
+  await page.getByText("The controller wrote that pin in version 2, when no broker was alive.").waitFor();
+  await assertNamed();
+  await page.getByRole("button", { name: /^Return kaas-0/ }).click();
+  await assertNamed();
+});

@@ -57,7 +57,7 @@ impl Route {
             stages[1].colour = Colour::ACCENT;
         }
         Self {
-            coordinator: now.owner.broker.map(Arc::from),
+            coordinator: (now.owner.broker.filter(|id| !id.is_empty())).map(Arc::from),
             is_pinned,
             preferred: now.preferred().map(Arc::from),
             former: now.former(old).filter(|_| !is_pinned),
@@ -110,7 +110,8 @@ impl<'v> Lookup<'v> {
 
     fn pin_stage(self, old: Self, is_by_controller: bool, scene: &Scene) -> Stage {
         let is_recorded = is_by_controller && self.owner.agrees();
-        let (words, colour) = match (old.pin, self.pin) {
+        let (words, colour) = match (old.pin.filter(|pin| !pin.is_empty()), self.pin) {
+            (_, Some("")) => (keys::FIGURE_PIN_EMPTY.into(), Colour::ERROR),
             (_, Some(new)) if scene.broker(new).is_none() => {
                 (naming(keys::FIGURE_PIN_UNKNOWN, new), Colour::ERROR)
             }
@@ -211,7 +212,9 @@ impl<'v> Lookup<'v> {
                 .map_or(Health::Dead, |broker| broker.health)
         };
         let broker = match self.owner.broker {
-            None if alive == 0 => return stage(keys::FIGURE_NONE_ALIVE.into(), Colour::ERROR),
+            None | Some("") if alive == 0 => {
+                return stage(keys::FIGURE_NONE_ALIVE.into(), Colour::ERROR);
+            }
             Some(id) if !is_pinned => id,
             Some(_)
                 if let Some(id) = self

@@ -77,6 +77,10 @@ editor-unknown-broker = { $others ->
         [0] { $group } is
        *[other] { $group } and { $others } more are
     } pinned to { $broker }, which is not a broker.
+editor-empty-broker = { $others ->
+        [0] The pin of { $group } names
+       *[other] The pins of { $group } and { $others } more name
+    } no broker.
 editor-unknown-group = { $others ->
         [0] There is no group { $name }, so its pin moves nothing.
        *[other] { $name } and { $others } more are not groups, so their pins move nothing.

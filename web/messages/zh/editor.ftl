@@ -63,6 +63,10 @@ editor-unknown-broker = { $others ->
         [0] { $group }{" "}
        *[other] { $group } 及另外 { $others } 个组
     }被固定到 { $broker }，但没有这个 broker。
+editor-empty-broker = { $others ->
+        [0] { $group }{" "}
+       *[other] { $group } 及另外 { $others } 个组
+    }的固定项没有指定 broker。
 editor-unknown-group = { $others ->
         [0] 没有 { $name } 这个组，因此它的固定不会迁移任何组。
        *[other] { $name } 和另外 { $others } 个组不存在，因此它们的固定不会迁移任何组。

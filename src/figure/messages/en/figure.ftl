@@ -61,6 +61,7 @@ figure-pin-dead = Pinned to { $broker }, which is dead
 figure-not-pinned = A pin ties a group to a broker. This group has no pin
 figure-pinned = Pinned to { $broker }
 figure-pin-unknown = Pinned to { $broker }, which is not a broker
+figure-pin-empty = Its pin names no broker
 figure-pinned-earlier = The controller has pinned it to { $broker }
 figure-pin-moved = A new pin moved it to { $broker }
 figure-pin-removed = Was pinned to { $broker }, but that pin was removed

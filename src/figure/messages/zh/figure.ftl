@@ -56,6 +56,7 @@ figure-pin-dead = 固定到已宕机的 { $broker }
 figure-not-pinned = 固定项把组绑定到一个 broker。该组没有固定项
 figure-pinned = 已固定到 { $broker }
 figure-pin-unknown = 已固定到 { $broker }，但它不是 broker
+figure-pin-empty = 它的固定项没有指定 broker
 figure-pinned-earlier = 控制器已将其固定到 { $broker }
 figure-pin-moved = 新的固定项把它移到 { $broker }
 figure-pin-removed = 原先固定到 { $broker }，该固定项已被移除

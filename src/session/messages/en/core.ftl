@@ -12,6 +12,7 @@ inspect-no-assignment = No broker has loaded an assignment.
 inspect-source-file = assignment.json
 inspect-source-loaded = the assignment that brokers have loaded (version { $version })
 inspect-pinned = Pinned to { $broker } in { $source }.
+inspect-pin-empty = Its pin in { $source } names no broker.
 inspect-not-pinned = Not pinned in { $source }.
 inspect-pin-overrides = The pin overrides the hash, which selects { $broker }.
 inspect-hash-unused = The selected rule variant does not place groups by hash.
@@ -56,6 +57,8 @@ inspect-pinned-off-hash = The controller pinned it to { $broker } in version { $
         [one] broker
        *[other] brokers
     }, although the lookup's hash selected another.
+inspect-pin-emptied = The controller wrote that pin in version { $version }, when no broker was alive.
+inspect-empty-pin-ended = Until version { $version }, its pin named no broker.
 inspect-pin-moved = The controller moved its pin from { $broker } in version { $version }: { $reason }
 inspect-pin-removed = The controller removed its pin to { $broker } in version { $version }: { $reason }
 inspect-pin-reason = { $health ->

@@ -16,7 +16,8 @@ const NAMES_MAX: usize = 4;
 
 /// The broker to which the group's clients are routed now.
 pub(super) fn coordinator_of(system: &System, group: &str) -> Option<Arc<str>> {
-    system.cluster().coordinator(group).map(Arc::from)
+    let coordinator = system.cluster().coordinator(group);
+    coordinator.filter(|id| !id.is_empty()).map(Arc::from)
 }
 
 /// The group's coordinator, if its process is running.

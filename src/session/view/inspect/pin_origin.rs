@@ -64,6 +64,16 @@ fn controller_decision(
     group: &str,
 ) -> Option<Message> {
     let (key, from) = match what {
+        EventKind::EntryMinted { to, .. } | EventKind::EntryRepicked { to, .. }
+            if to.is_empty() =>
+        {
+            return Some(keys::INSPECT_PIN_EMPTIED.into());
+        }
+        EventKind::EntryRepicked { from, .. } | EventKind::EntryRetired { from }
+            if from.is_empty() =>
+        {
+            return Some(keys::INSPECT_EMPTY_PIN_ENDED.into());
+        }
         EventKind::EntryMinted { to, .. } => {
             let slots = written.brokers().slots();
             let key = if !written.owner(group).agrees() {

@@ -56,12 +56,13 @@ fn kaas_steps(cluster: &Cluster, group: &str) -> Vec<Message> {
             .with("version", view.assignment().assignment_version.to_string())
     };
     let pin = match view.entry(group) {
+        Some("") => Message::new(keys::INSPECT_PIN_EMPTY),
         Some(broker) => Message::new(keys::INSPECT_PINNED).with("broker", broker),
         None => Message::new(keys::INSPECT_NOT_PINNED),
     };
     let mut steps = vec![pin.with("source", vec![source])];
     match (owner.tier, owner.hash_broker) {
-        (Tier::Explicit, None) => {}
+        (Tier::Explicit, None) => steps.push(Message::new(keys::INSPECT_NO_BROKER_ALIVE)),
         (Tier::Explicit, Some(hash)) if !owner.agrees() => {
             steps.push(Message::new(keys::INSPECT_PIN_OVERRIDES).with("broker", hash));
         }
@@ -126,7 +127,7 @@ pub fn fallback_rule(view: &View, group: &str) -> Option<Message> {
 
 fn kaas_warnings(cluster: &Cluster, group: &str) -> Vec<Message> {
     let coordinator = cluster.coordinator(group);
-    let unavailable = coordinator.and_then(|broker| {
+    let unavailable = coordinator.filter(|id| !id.is_empty()).and_then(|broker| {
         let key = match cluster.process(broker) {
             Some((true, _)) => return None,
             Some((false, _)) => keys::INSPECT_COORDINATOR_DOWN,
@@ -155,7 +156,7 @@ fn file_warning(cluster: &Cluster, group: &str) -> Option<Message> {
     if next == cluster.coordinator(group) || matches!(status, FileStatus::Loaded(_)) {
         return None;
     }
-    let message = match next {
+    let message = match next.filter(|id| !id.is_empty()) {
         Some(broker) => Message::new(keys::INSPECT_FILE_PLACES).with("broker", broker),
         None => Message::new(keys::INSPECT_FILE_PLACES_NOWHERE),
     };

@@ -35,6 +35,13 @@ pub fn event_sentence(event: &Event, flavor: Flavor) -> Say {
         Kind::Recomputed { version } => {
             say(keys::EVENT_RECOMPUTED).arg("version", format!("v{version}"))
         }
+        Kind::EntryMinted { to, .. } | Kind::EntryRepicked { to, .. } if to.is_empty() => {
+            say(keys::EVENT_PIN_EMPTY)
+        }
+        Kind::EntryRepicked { from, to, .. } if from.is_empty() => {
+            say(keys::EVENT_PINNED).name("to", to)
+        }
+        Kind::EntryRetired { from } if from.is_empty() => say(keys::EVENT_EMPTY_PIN_REMOVED),
         Kind::EntryMinted { to, .. } => say(keys::EVENT_PINNED).name("to", to),
         Kind::EntryRepicked { from, to, .. } => {
             say(keys::EVENT_REPINNED).name("from", from).name("to", to)

@@ -304,7 +304,10 @@ impl Controls {
         });
         let at = unknown.at;
         let onclick = self.callback(move |controls, _: MouseEvent| controls.go_to(at, true));
-        let problem = say(keys::EDITOR_UNKNOWN_BROKER).name("broker", &unknown.broker);
+        let problem = match &*unknown.broker {
+            "" => say(keys::EDITOR_EMPTY_BROKER),
+            broker => say(keys::EDITOR_UNKNOWN_BROKER).name("broker", broker),
+        };
         html! {
             <p>
                 <button type="button" class="link" {onclick}>{ say(keys::EDITOR_LINE).count("line", at.line).text() }</button>{ " " }
