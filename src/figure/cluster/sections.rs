@@ -315,7 +315,10 @@ impl Section<'_> {
     fn heading(&self, is_first: bool, width: i32) -> (Option<Text>, i32) {
         let stayed = (!is_first).then_some(&self.stayed);
         let text = self.heading.as_ref().or(stayed);
-        let text = text.map(|text| text.clone().wrap(width - TEXT_INSET, HEADING_LINES_MAX));
+        let text = text.map(|text| {
+            text.clone()
+                .wrap_after(", ", width - TEXT_INSET, HEADING_LINES_MAX)
+        });
         let height = text.as_ref().map_or(0, |text| text.height() + HEADING_GAP);
         (text, height)
     }

@@ -11,9 +11,10 @@ use orrery_model::kaas::routing;
 use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::protocol::rules::Divisor;
 use orrery_session::view::inspect::fallback_rule;
-use orrery_session::{Scene, broker_order};
+use orrery_session::{Decider, Scene, broker_order};
 
 use super::{Former, Route, Stage, modulo, naming};
+use crate::cluster::decided_by;
 use crate::draw::Colour;
 use crate::keys;
 
@@ -110,6 +111,8 @@ impl<'v> Lookup<'v> {
 
     fn pin_stage(self, old: Self, is_by_controller: bool, scene: &Scene) -> Stage {
         let is_recorded = is_by_controller && self.owner.agrees();
+        let moved_by = scene.group(self.group).and_then(|group| group.moved_by);
+        let moved_by = moved_by.filter(|decider| *decider != Decider::Pin);
         let (words, colour) = match (old.pin.filter(|pin| !pin.is_empty()), self.pin) {
             (_, Some("")) => (keys::FIGURE_PIN_EMPTY.into(), Colour::ERROR),
             (_, Some(new)) if scene.broker(new).is_none() => {
@@ -125,6 +128,10 @@ impl<'v> Lookup<'v> {
             }
             (None, _) if is_recorded => (keys::FIGURE_PIN_RECORDS.into(), Colour::DIM),
             (Some(old), _) if is_recorded => (naming(keys::FIGURE_PIN_REPLACED, old), Colour::DIM),
+            (None, Some(new)) if is_by_controller && let Some(decider) = moved_by => {
+                let words = naming(keys::FIGURE_PINNED_AFTER_MOVE, new);
+                (words.with("cause", vec![decided_by(decider)]), Colour::PIN)
+            }
             (None, Some(new)) if is_by_controller => {
                 (naming(keys::FIGURE_PINNED_EARLIER, new), Colour::PIN)
             }

@@ -62,6 +62,7 @@ fn a_card_says_what_decided_when_the_group_moved() {
         arrivals(&twice),
         [1, 2, 0, 0, 2].map(|from| format!("from kaas-{from}, by hash"))
     );
+    assert!(says(&twice, "Moved by hash, and then pinned to kaas-0"));
     let killed = after(&example(), [kill("kaas-1")]);
     assert_eq!(arrivals(&killed), ["from kaas-1, by fallback"]);
     let kafka = after(&shown(&example(), Systems::Kafka), [kill("kaas-2")]);

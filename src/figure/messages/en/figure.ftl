@@ -63,6 +63,7 @@ figure-pinned = Pinned to { $broker }
 figure-pin-unknown = Pinned to { $broker }, which is not a broker
 figure-pin-empty = Its pin names no broker
 figure-pinned-earlier = The controller has pinned it to { $broker }
+figure-pinned-after-move = Moved { $cause }, and then pinned to { $broker }
 figure-pin-moved = A new pin moved it to { $broker }
 figure-pin-removed = Was pinned to { $broker }, but that pin was removed
 figure-pin-replaced = Was pinned to { $broker }; the controller used the hash again

@@ -58,6 +58,7 @@ figure-pinned = 已固定到 { $broker }
 figure-pin-unknown = 已固定到 { $broker }，但它不是 broker
 figure-pin-empty = 它的固定项没有指定 broker
 figure-pinned-earlier = 控制器已将其固定到 { $broker }
+figure-pinned-after-move = 先{ $cause }迁移，随后固定到 { $broker }
 figure-pin-moved = 新的固定项把它移到 { $broker }
 figure-pin-removed = 原先固定到 { $broker }，该固定项已被移除
 figure-pin-replaced = 原先固定到 { $broker }，控制器重新按哈希选择
