@@ -52,10 +52,11 @@ impl Broker {
         }
     }
 
-    /// Removes a deleted topic's offsets from every group that this broker coordinates.
+    /// Removes a deleted topic's offsets from every group that this broker coordinates, if the group is
+    /// in memory or has a file.
     pub(crate) fn purge(&mut self, context: &mut HandlerContext<'_>, topic: &str) {
         let fence = self.fence();
-        let mut groups = self.offsets.groups();
+        let mut groups = Vec::from_iter(self.resident.keys().cloned());
         groups.extend(context.env.files.offsets_groups());
         let groups: BTreeSet<Arc<str>> = groups
             .into_iter()

@@ -85,7 +85,7 @@ impl OffsetStore {
         match (context.env.design.offsets_load, next) {
             (Always, _) => self.reload(context, group),
             (_, FirstJoin) => self.load(context, group),
-            (IfUncached | AfterMove, Commit | Fetch) | (_, TopicPurge) if !self.has(group) => {
+            (IfUncached | AfterMove, Commit | Fetch) if !self.has(group) => {
                 self.load(context, group)
             }
             _ => {}
@@ -114,21 +114,9 @@ impl OffsetStore {
 
     /// Loads the group's offsets file. A missing or invalid file leaves the cache unchanged.
     fn load(&mut self, context: &mut HandlerContext<'_>, group: &Arc<str>) {
-        let path = context.env.files.offsets_path(group);
-        let Some(text) = path.and_then(|path| context.read(&path)) else {
+        let Some(mut read) = Offsets::read(context, group) else {
             return;
         };
-        let Ok(file) = OffsetsFile::parse(&text) else {
-            return context.emit(Some(group), EventKind::OffsetsIgnored, rules::LOAD_OFFSETS);
-        };
-        let mut read = Offsets::default();
-        for committed in file.offsets {
-            read.offsets.insert(committed.key.clone(), committed.offset);
-            if let Some(metadata) = committed.metadata {
-                read.metadata.insert(committed.key, metadata);
-            }
-        }
-        read.metadata.extend(file.stray_metadata);
         let cached = self.cached(group);
         if read.metadata.is_empty() {
             read.metadata = std::mem::take(&mut cached.offsets.metadata);
@@ -225,7 +213,7 @@ impl OffsetStore {
         }
     }
 
-    /// Removes a topic's offsets.
+    /// Removes a topic's offsets. The file of a group that is not cached is rewritten without caching it.
     pub(crate) fn purge(
         &mut self,
         context: &mut HandlerContext<'_>,
@@ -234,31 +222,15 @@ impl OffsetStore {
         fence: Fence,
     ) {
         self.prepare(context, group, CacheUse::TopicPurge);
-        let Some(cached) = self.cache.get(group) else {
-            return;
-        };
-        let keys = cached
-            .offsets
-            .offsets
-            .keys()
-            .chain(cached.offsets.metadata.keys());
-        let is_of_topic = |key: &&String| key.rsplit_once('/').is_some_and(|(own, _)| own == topic);
-        let keys: Vec<String> = keys.filter(is_of_topic).cloned().collect();
-        if keys.is_empty() {
-            return;
+        if self.has(group) {
+            self.cached(group).purge(context, group, topic, fence);
+        } else if let Some(offsets) = Offsets::read(context, group) {
+            let mut uncached = Cached {
+                offsets,
+                ..Cached::default()
+            };
+            uncached.purge(context, group, topic, fence);
         }
-        let offsets = &mut self.cached(group).offsets;
-        for key in &keys {
-            offsets.remove(key);
-        }
-        let offsets = keys.iter().map(|key| removed_offset(key)).collect();
-        context.emit(
-            Some(group),
-            EventKind::OffsetsRemoved { offsets },
-            rules::TOPIC_PURGE,
-        );
-        self.cached(group)
-            .save(context, group, &keys, fence, rules::TOPIC_PURGE);
     }
 
     /// Returns whether this process has read or written the group's offsets.
@@ -293,7 +265,7 @@ impl OffsetStore {
         Arc::make_mut(&mut self.cache).remove(group);
     }
 
-    /// Adds offsets to a producer's open transaction.
+    /// Adds offsets to a producer's open transaction. kaas drops their metadata.
     pub(crate) fn stage(
         &mut self,
         context: &mut HandlerContext<'_>,
@@ -310,7 +282,6 @@ impl OffsetStore {
             .entry((group.clone(), producer))
             .or_default();
         staged.offsets.extend(offsets.offsets);
-        staged.metadata.extend(offsets.metadata);
     }
 
     /// Commits or discards the producer's offsets that are pending on this broker.
@@ -366,6 +337,34 @@ impl OffsetStore {
 }
 
 impl Cached {
+    /// Removes a topic's offsets, and writes the file if there were any.
+    fn purge(
+        &mut self,
+        context: &mut HandlerContext<'_>,
+        group: &Arc<str>,
+        topic: &str,
+        fence: Fence,
+    ) {
+        let is_of_topic = |key: &&String| {
+            key.rsplit_once('/')
+                .is_some_and(|(own, partition)| own == topic && partition.parse::<i32>().is_ok())
+        };
+        let keys = Vec::from_iter(self.offsets.offsets.keys().filter(is_of_topic).cloned());
+        if keys.is_empty() {
+            return;
+        }
+        for key in &keys {
+            self.offsets.remove(key);
+        }
+        let offsets = keys.iter().map(|key| removed_offset(key)).collect();
+        context.emit(
+            Some(group),
+            EventKind::OffsetsRemoved { offsets },
+            rules::TOPIC_PURGE,
+        );
+        self.save(context, group, &keys, fence, rules::TOPIC_PURGE);
+    }
+
     /// Writes the cached offsets, unless the file has a newer fence. An unfenced or invalid file may
     /// be overwritten. `requested` has the keys that the caller means to change.
     fn save(
@@ -432,6 +431,25 @@ impl Cached {
 }
 
 impl Offsets {
+    /// Reads a group's offsets file. `None` if it is missing or invalid.
+    fn read(context: &mut HandlerContext<'_>, group: &Arc<str>) -> Option<Self> {
+        let path = context.env.files.offsets_path(group)?;
+        let text = context.read(&path)?;
+        let Ok(file) = OffsetsFile::parse(&text) else {
+            context.emit(Some(group), EventKind::OffsetsIgnored, rules::LOAD_OFFSETS);
+            return None;
+        };
+        let mut read = Self::default();
+        for committed in file.offsets {
+            read.offsets.insert(committed.key.clone(), committed.offset);
+            if let Some(metadata) = committed.metadata {
+                read.metadata.insert(committed.key, metadata);
+            }
+        }
+        read.metadata.extend(file.stray_metadata);
+        Some(read)
+    }
+
     /// Collects the offsets of a commit request. Empty metadata is dropped, so it never clears
     /// stored metadata.
     pub(crate) fn of(topics: &[Topic<CommittedOffset>]) -> Self {

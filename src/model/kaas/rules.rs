@@ -130,7 +130,8 @@ define_rules! {
     LOAD_OFFSETS = "load-offsets", "offset_store.rs", ByDesign;
     /// OffsetDelete rewrites the file from the cache, even if it removed nothing.
     OFFSET_DELETE = "offset-delete", "offset_store.rs, gh #240";
-    /// Deleting a topic removes its offsets from every group that the broker coordinates.
+    /// Deleting a topic removes its offsets from every group that the broker coordinates, and
+    /// loads none into the cache.
     TOPIC_PURGE = "topic-purge", "offset_store.rs, gh #240";
 
     /// Only the broker selected by hash placement serves a transactional id.

@@ -107,6 +107,7 @@ const SETS: &[&str] = &[
     "kaas",
     "kaas-sharp-edges",
     "kaas-edges",
+    "kaas-deviations",
     "kaas-recorded",
     "kaas-rule-variants",
     "kaas-proposals",

@@ -4,15 +4,18 @@
 //! group's first JoinGroup fills. It ignores `requireStable` and cannot list all of a group's
 //! offsets.
 //!
+//! A broker that does not coordinate the group lists each requested partition with offset -1 and no
+//! error. Only the group's error code says NOT_COORDINATOR, and v1 does not send that field.
+//!
 //! Not modelled: the member id and epoch of v9.
 //!
-//! Source: kaas-rs/kaas 44f5471, manager.rs, offset_store.rs.
+//! Source: kaas-rs/kaas 44f5471, handlers/offset_fetch.rs, manager.rs, offset_store.rs.
 
 use crate::kaas::context::HandlerContext;
 use crate::kaas::coordinator::Broker;
 use crate::kaas::offset_store::CacheUse;
 use crate::kaas::rules;
-use crate::protocol::api::{ErrorCode, GroupOffsets, OffsetFetch, Response, Topic};
+use crate::protocol::api::{ErrorCode, FetchedOffset, GroupOffsets, OffsetFetch, Response, Topic};
 use crate::protocol::design::OffsetsLoad;
 use crate::protocol::rules::RuleRef;
 
@@ -33,13 +36,16 @@ impl Broker {
                 };
             }
             // kaas returns only the requested partitions, so a request for all topics returns none.
-            let topics = requested.topics.iter().flatten().filter(|_| is_own);
+            let topics = requested.topics.iter().flatten();
             let topics = topics.map(|topic| Topic {
                 name: topic.name.clone(),
                 partitions: topic
                     .partitions
                     .iter()
                     .map(|&partition| {
+                        if !is_own {
+                            return no_offset(partition);
+                        }
                         let losses = &mut context.env.files.lost_offsets;
                         losses.on_fetch(&requested.group_id, &topic.name, partition);
                         self.offsets
@@ -59,5 +65,15 @@ impl Broker {
         });
         let groups = groups.collect();
         (Response::OffsetFetch(groups), rule)
+    }
+}
+
+const fn no_offset(partition_index: i32) -> FetchedOffset {
+    FetchedOffset {
+        partition_index,
+        committed_offset: -1,
+        committed_leader_epoch: -1,
+        metadata: None,
+        error_code: ErrorCode::None,
     }
 }

@@ -1,9 +1,9 @@
 //! TxnOffsetCommit (API key 28), versions 0 to 3.
 //!
-//! Unlike Kafka, kaas keeps pending offsets only in memory and validates neither the member nor the
-//! producer epoch.
+//! Unlike Kafka, kaas keeps pending offsets only in memory, drops their metadata, and validates
+//! neither the member nor the producer epoch.
 //!
-//! Source: kaas-rs/kaas 44f5471, manager.rs, offset_store.rs.
+//! Source: kaas-rs/kaas 44f5471, handlers/txn_offset_commit.rs, manager.rs, offset_store.rs.
 
 use super::offset_commit::commit_results;
 use crate::kaas::context::HandlerContext;
