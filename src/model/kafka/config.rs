@@ -174,7 +174,9 @@ pub enum MigrationPolicy {
 }
 
 impl MigrationPolicy {
-    pub(crate) const fn allows_upgrade(self) -> bool {
+    /// Returns whether a classic group with members may become a consumer group.
+    #[must_use]
+    pub const fn allows_upgrade(self) -> bool {
         matches!(self, Self::Bidirectional | Self::Upgrade)
     }
 

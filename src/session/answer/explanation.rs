@@ -3,17 +3,21 @@
 use std::sync::Arc;
 
 use orrery_analysis::answer::then;
+use orrery_model::assignor::Assignor;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
+use orrery_model::client::{GroupProtocol, OffsetReset};
 use orrery_model::protocol::api::ErrorCode;
 use orrery_model::protocol::event::RejectionReason;
 use orrery_scenario::Flavor;
 
 use super::harm::SwitchedOff;
-use super::words::{brokers, consumer_failure, consumers_from_first, count, groups, named, time};
+use super::words::{
+    brokers, consumer_failure, consumers_from_first, count, groups, named, time, topics,
+};
 use crate::keys;
 
 /// The reason of an answer, or one of its notes.
@@ -27,13 +31,38 @@ pub(super) enum Explanation {
     },
     /// kaas cannot store the offsets of the group with this id.
     UnstorableId(Arc<str>),
+    OffsetsExpired(Expiry, OffsetReset),
+    /// This consumer has `auto.offset.reset=none`, and found no offset.
+    NoOffset(Arc<str>),
     NoAutoCommit(Arc<str>),
     Uncommitted(Origin),
     UnsupportedProtocol,
     ConsumersFailed(Vec<Arc<str>>, ErrorCode),
+    AssignorsDiffer {
+        consumer: Arc<str>,
+        offered: Vec<Assignor>,
+        /// Those that all earlier members offer.
+        common: Vec<Assignor>,
+    },
+    /// kaas completes a rebalance whose members share no assignor.
+    NoAssignorChosen,
+    UnknownAssignor(Arc<str>),
+    /// A consumer with this protocol may not join the members that have the other.
+    MigrationRefused(GroupProtocol),
+    /// This consumer has joined with that instance id.
+    InstanceTaken(Arc<str>, Arc<str>),
+    /// The member of this consumer still has that instance id.
+    InstanceHeld(Arc<str>, Arc<str>),
 
     // Why partitions were paused.
     Waited(Origin, Wait),
+    StaticMember {
+        consumer: Arc<str>,
+        instance: Arc<str>,
+        has_closed: bool,
+        successor: Option<Successor>,
+    },
+    Eager(EagerRebalance),
     Startup,
     /// The possible causes of a harm that no single cause explains.
     Incidents(Vec<Origin>),
@@ -129,6 +158,35 @@ pub(super) enum Explanation {
     Both(Box<Self>, Box<Self>),
 }
 
+/// Why Kafka has removed committed offsets of a group.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Expiry {
+    pub(super) group: Arc<str>,
+    /// `offsets.retention.minutes`.
+    pub(super) minutes: u32,
+    /// Whether the group had no members. Otherwise, none of them subscribed to the topic.
+    pub(super) was_empty: bool,
+}
+
+/// The consumer that started while a static member without a consumer was still in the group.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Successor {
+    Replaces(Arc<str>),
+    /// It became a member beside the old one.
+    Added(Arc<str>),
+}
+
+/// What members with an eager assignor have given up before they rejoined.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct EagerRebalance {
+    pub(super) assignor: Assignor,
+    pub(super) members: usize,
+    pub(super) partitions: usize,
+    pub(super) topics: Vec<Arc<str>>,
+    /// Whether time has passed until a member got its next assignment.
+    pub(super) has_paused: bool,
+}
+
 /// The root cause of a harm.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Origin {
@@ -141,6 +199,7 @@ pub(super) struct Origin {
 #[strum(serialize_all = "lowercase")]
 pub(super) enum Fault {
     Join,
+    Subscription,
     Close,
     Crash,
     Freeze,
@@ -238,6 +297,14 @@ impl Explanation {
         Self::Both(self.into(), next.into())
     }
 
+    /// The fact that the others add to.
+    pub(super) fn first(&self) -> &Self {
+        match self {
+            Self::Both(first, _) => first.first(),
+            only => only,
+        }
+    }
+
     pub(super) fn message(self, flavor: Flavor) -> Message {
         let of_group = |key, group: &str| Message::new(key).with("group", shown(group));
         let on_broker =
@@ -249,6 +316,18 @@ impl Explanation {
             Self::NewPartitionsMissed => keys::OUTCOME_WHY_MISSED.into(),
             Self::ResetToEnd { group } => named(keys::OUTCOME_WHY_SKIPPED, &group),
             Self::UnstorableId(group) => named(keys::OUTCOME_WHY_UNSTORABLE, &group),
+            Self::OffsetsExpired(expiry, policy) => {
+                let policy = match policy {
+                    OffsetReset::Earliest => "earliest",
+                    OffsetReset::Latest => "latest",
+                    OffsetReset::None => "none",
+                };
+                named(keys::OUTCOME_WHY_EXPIRED, &expiry.group)
+                    .with("minutes", expiry.minutes.to_string())
+                    .with("members", if expiry.was_empty { "none" } else { "some" })
+                    .with("policy", policy)
+            }
+            Self::NoOffset(consumer) => named(keys::OUTCOME_WHY_NO_OFFSET, &consumer),
             Self::NoAutoCommit(consumer) => named(keys::OUTCOME_WHY_NO_COMMIT, &consumer),
             Self::Uncommitted(Origin {
                 names,
@@ -257,6 +336,52 @@ impl Explanation {
             Self::Uncommitted(origin) => origin.named_in(keys::OUTCOME_WHY_REPEATED, flavor),
             Self::UnsupportedProtocol => keys::OUTCOME_UNSUPPORTED.into(),
             Self::ConsumersFailed(ids, error) => consumer_failure(&ids, error),
+            Self::AssignorsDiffer {
+                consumer,
+                offered,
+                common,
+            } => {
+                let names =
+                    |all: Vec<Assignor>| Vec::from_iter(all.into_iter().map(Assignor::as_str));
+                named(keys::OUTCOME_WHY_ASSIGNORS, &consumer)
+                    .with("offered", names(offered).join(", "))
+                    .with("common", names(common).join(", "))
+            }
+            Self::NoAssignorChosen => keys::OUTCOME_WHY_NO_ASSIGNOR.into(),
+            Self::UnknownAssignor(name) => named(keys::OUTCOME_WHY_UNKNOWN_ASSIGNOR, &name),
+            Self::MigrationRefused(protocol) => {
+                Message::new(keys::OUTCOME_WHY_MIGRATION).with("protocol", protocol.as_str())
+            }
+            Self::InstanceTaken(by, instance) => {
+                named(keys::OUTCOME_WHY_INSTANCE_TAKEN, &by).with("instance", shown(&instance))
+            }
+            Self::InstanceHeld(by, instance) => {
+                named(keys::OUTCOME_WHY_INSTANCE_HELD, &by).with("instance", shown(&instance))
+            }
+            Self::StaticMember {
+                consumer,
+                instance,
+                has_closed,
+                successor,
+            } => {
+                let member = named(keys::OUTCOME_WHY_STATIC, &consumer)
+                    .with("instance", shown(&instance))
+                    .with("end", if has_closed { "close" } else { "crash" });
+                let successor = match (successor, flavor) {
+                    (None, Flavor::Kaas) => return member,
+                    (None, Flavor::Kafka) => keys::OUTCOME_STATIC_VACANT.into(),
+                    (Some(Successor::Replaces(id)), _) => named(keys::OUTCOME_STATIC_REPLACED, &id),
+                    (Some(Successor::Added(id)), _) => {
+                        named(keys::OUTCOME_STATIC_ADDED, &id).with("system", flavor.as_str())
+                    }
+                };
+                then(member, successor)
+            }
+            Self::Eager(eager) => count(keys::OUTCOME_EAGER, eager.partitions)
+                .with("assignor", eager.assignor.as_str())
+                .with("members", u64_of(eager.members))
+                .with("topics", topics(&eager.topics))
+                .with("pause", if eager.has_paused { "some" } else { "none" }),
             Self::Waited(origin, wait) => {
                 let (is_classic, ms) = match wait {
                     Wait::Session { is_classic, ms }

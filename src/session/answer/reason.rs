@@ -3,8 +3,9 @@
 use std::sync::Arc;
 
 use orrery_model::base::messages::Message;
+use orrery_model::client::OffsetReset;
 use orrery_model::kaas::assignment::Health;
-use orrery_model::protocol::event::EventKind;
+use orrery_model::protocol::event::{Cause, EventKind};
 use orrery_scenario::Flavor;
 
 use super::chain::{Chain, commits, overruns};
@@ -34,21 +35,26 @@ impl RunSummary {
         {
             remarks.insert(0, Some(Explanation::Incidents(origins)));
         }
-        let addition = match cause {
-            Some(Explanation::Waited(..) | Explanation::Startup) => {
-                remarks.pop_if(|last| matches!(last, Some(Explanation::NoAutoCommit(_))))
-            }
+        let first = cause.as_ref().map(Explanation::first);
+        let addition = match first {
+            Some(Explanation::Waited(..) | Explanation::Startup) => remarks
+                .pop_if(|last| matches!(last, Some(Explanation::NoAutoCommit(_))))
+                .flatten()
+                .or_else(|| self.expiry_in_pause()),
+            // Offsets expire only while no member wants their partitions, which explains the pause too.
+            None if worst == Some(Harm::Paused) => self.expiry_in_pause(),
             _ => None,
         };
-        let handover = match cause {
+        let handover = match first {
             Some(Explanation::Waited(_, Wait::Heartbeat { .. })) => self.reconciliation(),
+            _ if worst.is_none() => self.eager_rebalance(),
             _ => None,
         };
         let change = self
             .conversion()
             .or(handover)
             .filter(|_| !self.is_series || worst.is_none());
-        let addition = addition.flatten().or(change);
+        let addition = addition.or(change);
         cause = cause
             .into_iter()
             .chain(addition.clone())
@@ -133,12 +139,23 @@ impl RunSummary {
     /// The cause of a harm.
     pub(super) fn why(&self, harm: Harm) -> Option<Explanation> {
         let disruption = self.harms.disruption.as_ref();
-        self.harms.reason(harm).or_else(|| match harm {
+        let general = self.harms.reason(harm);
+        if harm == Harm::Stopped {
+            return general
+                .into_iter()
+                .chain(self.failure())
+                .reduce(Explanation::and);
+        }
+        general.or_else(|| match harm {
             Harm::NoCoordinator => self.no_move().or_else(|| unavailable(self.run.scene())),
             Harm::Skipped => {
                 let group = disruption?.skipping.first()?;
                 self.unstorable_id(group)
                     .or_else(|| self.reset_to_end(group))
+                    .or_else(|| {
+                        Chain::of(&self.run, group)
+                            .explain_reset(self.start.., &[OffsetReset::Latest])
+                    })
             }
             Harm::StillPaused | Harm::Paused => self.why_paused(harm)?.ok(),
             Harm::Repeated => match disruption?.rewind.as_ref()? {
@@ -161,6 +178,36 @@ impl RunSummary {
             _ => return None,
         };
         Some(Chain::of(&self.run, &pause.group).explain_pause(&pause.time, harm.is_lasting()))
+    }
+
+    /// What has caused the error of the first consumer that one has stopped.
+    fn failure(&self) -> Option<Explanation> {
+        let (id, _) = self.harms.stopped.first()?;
+        let settings = self.run.simulation().clients().get(id)?.settings();
+        Chain::of(&self.run, &settings.group).explain_failure(id)
+    }
+
+    /// That the consumers which ended the longest pause found their offsets expired.
+    fn expiry_in_pause(&self) -> Option<Explanation> {
+        let pause = self.harms.disruption.as_ref()?.longest.as_ref()?;
+        let policies = [OffsetReset::Earliest, OffsetReset::Latest];
+        Chain::of(&self.run, &pause.group)
+            .explain_reset(pause.time.start..=pause.time.end, &policies)
+    }
+
+    /// What an eager rebalance has revoked, if it has taken place in only one group.
+    fn eager_rebalance(&self) -> Option<Explanation> {
+        let mut revocations = self.run.recent_events().iter().filter(|event| {
+            matches!(event.what, EventKind::PartitionsGivenUp { .. })
+                && event.because == Cause::Join
+        });
+        let first = revocations.next().filter(|_| self.is_measured)?;
+        if revocations.any(|other| other.group != first.group) {
+            return None;
+        }
+        let time = first.at..self.run.simulation().now();
+        let eager = Chain::of(&self.run, first.group.as_ref()?).eager_rebalance(&time);
+        eager.map(Explanation::Eager)
     }
 
     /// Why a group whose commits were only in memory has skipped records, if a coordinator has since created it anew.

@@ -32,6 +32,10 @@ pub(super) fn groups(ids: &[Arc<str>]) -> Vec<Message> {
     list(ids, keys::OUTCOME_GROUP_COUNT)
 }
 
+pub(super) fn topics(names: &[Arc<str>]) -> Vec<Message> {
+    list(names, keys::OUTCOME_TOPIC_COUNT)
+}
+
 /// Names the first consumer even if there are many.
 pub(super) fn consumers_from_first(ids: &[Arc<str>]) -> Vec<Message> {
     match ids {

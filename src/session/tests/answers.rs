@@ -413,11 +413,15 @@ fn a_rebalance_that_waits_for_a_batch_names_its_consumer() {
         json!({"client": "start", "id": "etl", "group": "search", "pollMs": 200_000}),
         json!({"at": 20_000, "client": "stop", "id": "c-1"}),
     ];
-    for flavor in ["kaas", "kafka"] {
+    let eager = " With an eager assignor (range), 2 members gave up all their partitions to rejoin: 3 partitions of t.";
+    // In kaas, the longest pause is a later one, in which c-0 has lost its partitions with its session.
+    for (flavor, revoked) in [("kaas", ""), ("kafka", eager)] {
         let answer = told(&file(json!({"flavor": flavor}), &steps)).answer;
         assert_eq!(
             reason(&answer),
-            "Consumer etl had a batch to finish (pollMs), and the rebalance waited for that."
+            format!(
+                "Consumer etl had a batch to finish (pollMs), and the rebalance waited for that.{revoked}"
+            )
         );
     }
 }

@@ -43,6 +43,7 @@ mod phases;
 mod playing;
 mod ranking;
 mod reason_judge;
+mod reasons;
 mod review;
 mod saving;
 mod story;

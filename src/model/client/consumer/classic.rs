@@ -227,8 +227,7 @@ impl Consumer {
     }
 
     pub(super) fn is_cooperative(&self) -> bool {
-        let mut assignors = self.settings.assignors.iter();
-        assignors.all(|one| *one == Assignor::CooperativeSticky)
+        self.settings.eager_assignor().is_none()
     }
 }
 

@@ -111,6 +111,13 @@ impl Settings {
         }
     }
 
+    /// Returns the first assignor that makes a classic consumer revoke all partitions before it rejoins.
+    #[must_use]
+    pub fn eager_assignor(&self) -> Option<Assignor> {
+        let mut assignors = self.assignors.iter().copied();
+        assignors.find(|one| *one != Assignor::CooperativeSticky)
+    }
+
     /// Returns the settings for one consumer of a batch, with a unique instance id and
     /// transactional id.
     pub fn numbered(&self, number: u64) -> Self {

@@ -29,6 +29,9 @@ impl<'r> Chain<'r> {
         pause: &Range<Millis>,
         is_open: bool,
     ) -> Result<Explanation, Vec<Origin>> {
+        if let Some(failure) = self.explain_last_failure(pause, is_open) {
+            return Ok(failure);
+        }
         let mut root_causes =
             BTreeSet::from_iter(self.faults_outside_group(pause.start, pause.end));
         let is_undisturbed = self.first_change.is_some_and(|at| pause.end < at)
@@ -75,7 +78,16 @@ impl<'r> Chain<'r> {
         match (origins.as_slice(), major.pop_last()) {
             (&[Origin { fault, .. }], Some((wait, names))) => {
                 let wait = self.with_both_timers(wait, &names, pause);
-                Ok(Explanation::Waited(Origin { names, fault }, wait))
+                let origin = Origin { names, fault };
+                let member = self.explain_static_member(&origin, wait, pause);
+                // A revocation that has paused nothing matters only if the pause is that of the rebalance itself.
+                let eager = self.eager_rebalance(pause).filter(|eager| match wait {
+                    Wait::Rebuild => false,
+                    Wait::Heartbeat { .. } => true,
+                    _ => eager.has_paused,
+                });
+                let details = member.into_iter().chain(eager.map(Explanation::Eager));
+                Ok(details.fold(Explanation::Waited(origin, wait), Explanation::and))
             }
             _ => Err(origins),
         }
@@ -125,6 +137,9 @@ impl<'r> Chain<'r> {
         events: &[Event],
     ) -> Option<Explanation> {
         let (id, Range { start, end }) = (&*rewind.consumer, rewind.time.clone());
+        if let expiry @ Some(_) = self.explain_reset(start..=end, &[OffsetReset::Earliest]) {
+            return expiry;
+        }
         let mut others = self.polling.iter().filter(|other| **other != id);
         if self
             .faults_outside_group(0, Millis::MAX)

@@ -6,16 +6,14 @@ use orrery_model::base::time::Millis;
 use orrery_model::client::{Command, GroupProtocol, MemberState, Pause, numbered};
 use orrery_model::protocol::Timer;
 use orrery_model::protocol::api::{ApiKey, ErrorCode};
-use orrery_model::protocol::event::{Cause, Event, EventKind as Kind};
+use orrery_model::protocol::event::{Event, EventKind as Kind};
 use orrery_model::protocol::group::GroupState;
 use orrery_scenario::{Action, Flavor};
 
-use super::{Chain, Source};
+use super::{Chain, OPEN, Source, requester};
 use crate::Run;
 use crate::answer::explanation::{Fault, Wait};
 
-/// The end time of a fault or a wait that is still in progress.
-const OPEN: Millis = Millis::MAX;
 /// No step of a rebalance needs more batches, so a longer wait has another cause.
 const BATCHES_MAX: Millis = 4;
 /// Members learn of a change within a default heartbeat interval, so changes this close share a rebalance.
@@ -30,9 +28,14 @@ impl<'r> Chain<'r> {
                 chain.follow_step(&step.action, step.at);
             }
         }
-        for event in run.events() {
+        let is_own = |event: &&Event| event.group.as_deref().is_none_or(|id| id == group);
+        for event in run.events().iter().filter(is_own) {
+            // These see the members as they were before the event.
+            chain.follow_static_member(event);
+            chain.follow_revocation(event);
+            chain.follow_expiry(run, event);
+            chain.follow_failure(run, event);
             _ = match event.client.as_deref() {
-                _ if event.group.as_deref().is_some_and(|id| id != group) => None,
                 Some(id) => chain.follow_consumer(run, id, event),
                 None => chain.follow_broker(run, event),
             };
@@ -76,6 +79,7 @@ impl<'r> Chain<'r> {
                     Command::StartAll(settings, count) => {
                         (0..*count).for_each(|n| start(numbered(id, n.into()), settings))
                     }
+                    Command::Stop { leaves: Some(true) } => self.explicit_leaves.push((id, at)),
                     _ => {}
                 }
                 match **command {
@@ -183,7 +187,11 @@ impl<'r> Chain<'r> {
                 }
                 None
             }
-            Kind::ClientSubscribed => self.trigger.take().map(drop),
+            Kind::ClientSubscribed => {
+                let is_alone = self.last_change.is_none_or(|last| last + NOTICE_MS < at);
+                self.trigger = is_alone.then_some(((id, Fault::Subscription), at));
+                None
+            }
             _ => None,
         }
     }
@@ -213,11 +221,14 @@ impl<'r> Chain<'r> {
                 self.trigger.replace(((topic, Fault::Topic), at)).map(drop)
             }
             Kind::MemberAdded { member } | Kind::MemberReplaced { member, .. } => {
-                let Cause::Request { request } = &event.because else {
-                    return None;
-                };
-                let id = sender(request)?;
+                let id = requester(event)?;
                 self.settings(id, at)?;
+                if let Kind::MemberReplaced { old, .. } = &event.what
+                    && let Some((former, _)) = self.members.remove(&**old)
+                    && former != id
+                {
+                    self.release(former, at);
+                }
                 self.members.insert(member, (id, at));
                 // A consumer that was removed joins again without having started.
                 let is_new = self.starts.get(id)?.iter().any(|(start, _)| *start == at);

@@ -1,7 +1,11 @@
 //! Follows one group's events from a harm back to the member, broker or topic that caused it.
 
+mod eager;
+mod expiry;
 mod explain;
+mod failure;
 mod follow;
+mod static_member;
 
 pub(super) use self::follow::sender;
 
@@ -9,9 +13,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use orrery_model::base::time::Millis;
-use orrery_model::client::Settings;
+use orrery_model::client::{OffsetReset, Settings};
+use orrery_model::protocol::event::{Cause, Event};
 
-use super::explanation::{Fault, Wait};
+use self::eager::Revocation;
+use self::static_member::Vacancy;
+use super::explanation::{Expiry, Explanation, Fault, Wait};
+
+/// The end time of a fault or a wait that is still in progress.
+const OPEN: Millis = Millis::MAX;
 
 type Source<'r> = (&'r str, Fault);
 
@@ -42,6 +52,18 @@ pub(super) struct Chain<'r> {
     last_change: Option<Millis>,
     /// When a session first expired.
     first_expiry: Option<Millis>,
+    /// The consumers that were told to leave as they closed, and when.
+    explicit_leaves: Vec<(&'r str, Millis)>,
+    vacancies: Vec<Vacancy<'r>>,
+    revocations: Vec<Revocation<'r>>,
+    /// The partitions whose offsets have expired, and have not been committed since.
+    expired: BTreeMap<(&'r str, i32), Expiry>,
+    /// When a consumer got such a partition, and its policy.
+    resets: Vec<(Millis, OffsetReset, Expiry)>,
+    /// Why each consumer has stopped by itself, or is about to.
+    failures: BTreeMap<&'r str, Explanation>,
+    /// The times without a consumer that polls which began with such a failure.
+    all_failed: Vec<(Range<Millis>, Explanation)>,
 }
 
 impl<'r> Chain<'r> {
@@ -60,6 +82,14 @@ impl<'r> Chain<'r> {
         let (id, faults) = self.faults.get_key_value(id)?;
         let meets = |time: &Range<Millis>| time.start <= within.end && within.start <= time.end;
         Some((*id, faults.iter().rfind(|(_, time)| meets(time))?.0))
+    }
+}
+
+/// The simulated consumer whose request has caused an event.
+fn requester(event: &Event) -> Option<&str> {
+    match &event.because {
+        Cause::Request { request } => sender(request),
+        _ => None,
     }
 }
 

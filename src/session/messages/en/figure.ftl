@@ -608,6 +608,7 @@ outcome-milestone-error = a request fails with { $error }
 
 outcome-clauses = { $first }; { $second }
 outcome-group-count = { $count } groups
+outcome-topic-count = { $count } topics
 outcome-consumer-count = { $count } consumers
 outcome-requests = { $count ->
     [0] The scenario changes nothing
@@ -695,6 +696,15 @@ outcome-read-from-start =
     .note = The group then also rereads any partition whose offset it loses.
 outcome-why-skipped = { $name } never commits, because autoCommitIntervalMs is not set, so with auto.offset.reset=latest each new owner starts at the end.
 outcome-why-unstorable = kaas cannot use the group id { $name } as the name of an offsets file, so that group lost its offsets when its coordinator moved or restarted. auto.offset.reset=latest then started its consumers at the end.
+outcome-why-expired = { $members ->
+    [none] { $name } had no members, so its committed offsets expired
+   *[some] No member of { $name } subscribed to a topic, so the offsets for that topic expired
+} after offsets.retention.minutes ({ $minutes }). With auto.offset.reset={ $policy }, its consumers then { $policy ->
+    [earliest] read those partitions again from the start
+    [latest] started at the end of those partitions
+   *[none] stopped with NoOffsetForPartitionException
+}.
+outcome-why-no-offset = { $name } found no valid committed offset, so with auto.offset.reset=none it stopped with an exception.
 outcome-why-repeated = { $origin }, which left processed records uncommitted.
 brief-skipped = records skipped
 brief-repeated = records processed twice
@@ -741,6 +751,7 @@ outcome-why-waited = { $wait ->
 }
 outcome-why-origin = { $fault ->
     [join] { $names } joined
+    [subscription] The subscription of { $names } changed
     [close] { $names } shut down
     [freeze] { $names } froze
     [stall] { $names } stopped polling
@@ -755,11 +766,37 @@ outcome-why-origin = { $fault ->
     [topic] Topic { $names } changed
    *[crash] { $names } crashed
 }
+outcome-why-static = { $end ->
+    [close] { $name } is a static member (group.instance.id={ $instance }), so it keeps its partitions when it closes.
+   *[crash] { $name } is a static member (group.instance.id={ $instance }).
+}
+outcome-static-vacant = No consumer took its place under that id.
+outcome-static-replaced = Its partitions waited until { $name } started with that id.
+outcome-static-added = { $system ->
+    [kaas] kaas does not replace static members, so { $name } joined as an additional member.
+   *[kafka] { $name } started without that id, so it joined as an additional member.
+}
+outcome-eager = With an eager assignor ({ $assignor }), { $members ->
+    [one] 1 member gave up all its partitions
+   *[other] { $members } members gave up all their partitions
+} to rejoin: { $count ->
+    [one] 1 partition
+   *[other] { $count } partitions
+} of { $topics }.{ $pause ->
+    [none] {" "}The new assignment followed at once.
+   *[some] {""}
+}
 outcome-incidents = No single event explains the pause.
 outcome-incident = { $origin }.
 outcome-why-no-commit = Consumer { $name } did not commit what it processed: auto-commit is off unless autoCommitIntervalMs is set.
 outcome-unsupported = kaas does not support group.protocol=consumer (KIP-848): it does not serve ConsumerGroupHeartbeat.
 outcome-failed = { $consumers } stopped with { $error }.
+outcome-why-assignors = The assignors do not overlap (partition.assignment.strategy): { $name } offers only { $offered }, and the group supports only { $common }.
+outcome-why-no-assignor = kaas completed the rebalance without an assignor, so the Java consumers in it stopped with an exception.
+outcome-why-unknown-assignor = group.remote.assignor is { $name }, and the broker has no such assignor (group.consumer.assignors).
+outcome-why-migration = group.consumer.migration.policy does not let a consumer with group.protocol={ $protocol } join members that use the other protocol.
+outcome-why-instance-taken = { $name } joined with the same group.instance.id ({ $instance }), and replaced that static member.
+outcome-why-instance-held = The static member { $name } still held group.instance.id={ $instance }. With KIP-848, a member releases that id only when it closes or its session expires.
 outcome-converted = { $name } now uses the { $type } protocol.
 outcome-reconciling = { $count ->
     [one] 1 group is

@@ -471,6 +471,7 @@ outcome-milestone-error = 请求返回 { $error } 错误
 
 outcome-clauses = { $first }；{ $second }
 outcome-group-count = { $count } 个组
+outcome-topic-count = { $count } 个主题
 outcome-consumer-count = { $count } 个消费者
 outcome-requests = { $count ->
     [0] 该场景没有任何改动
@@ -527,6 +528,15 @@ outcome-read-from-start =
     .note = 此后，消费者组若丢失某个分区的 Offset，也会从头重读该分区。
 outcome-why-skipped = 未设置 autoCommitIntervalMs，{ $name } 从不提交，因此在 auto.offset.reset=latest 下，每个新的所有者都从末尾开始读取。
 outcome-why-unstorable = kaas 无法把组 ID { $name } 用作 Offset 文件名，因此协调器迁移或重启时，该组丢失了 Offset。随后 auto.offset.reset=latest 使其消费者从末尾开始读取。
+outcome-why-expired = { $members ->
+    [none] { $name } 没有成员，因此其已提交的 Offset
+   *[some] { $name } 没有成员订阅某个主题，因此该主题的 Offset
+} 在 offsets.retention.minutes（{ $minutes }）之后过期。在 auto.offset.reset={ $policy } 下，其消费者随后{ $policy ->
+    [earliest] 从头重读了这些分区
+    [latest] 从这些分区的末尾开始读取
+   *[none] 因 NoOffsetForPartitionException 而停止
+}。
+outcome-why-no-offset = { $name } 没有找到有效的已提交 Offset，因此在 auto.offset.reset=none 下因异常而停止。
 outcome-why-repeated = { $origin }，已处理的记录因此未能提交。
 brief-skipped = 条记录被跳过
 brief-repeated = 条记录被重复处理
@@ -564,6 +574,7 @@ outcome-why-waited = { $wait ->
 }
 outcome-why-origin = { $fault ->
     [join] { $names } 加入了组
+    [subscription] { $names } 的订阅发生了变化
     [close] { $names } 已关闭
     [freeze] { $names } 的进程冻结
     [stall] { $names } 停止了轮询
@@ -578,11 +589,31 @@ outcome-why-origin = { $fault ->
     [topic] Topic { $names } 发生了变化
    *[crash] { $names } 崩溃
 }
+outcome-why-static = { $end ->
+    [close] { $name } 是静态成员（group.instance.id={ $instance }），因此关闭时仍保留其分区。
+   *[crash] { $name } 是静态成员（group.instance.id={ $instance }）。
+}
+outcome-static-vacant = 没有消费者以该 ID 接替它。
+outcome-static-replaced = 它的分区一直等到 { $name } 以该 ID 启动。
+outcome-static-added = { $system ->
+    [kaas] kaas 不会替换静态成员，因此 { $name } 作为额外的成员加入。
+   *[kafka] { $name } 启动时没有使用该 ID，因此作为额外的成员加入。
+}
+outcome-eager = 由于使用 eager 分配器（{ $assignor }），{ $members } 个成员为重新加入而放弃了全部分区：{ $topics } 的 { $count } 个分区。{ $pause ->
+    [none] 新的分配随即完成。
+   *[some] {""}
+}
 outcome-incidents = 这次暂停无法归因于单个事件。
 outcome-incident = { $origin }。
 outcome-why-no-commit = 消费者 { $name } 没有提交已处理的记录：未设置 autoCommitIntervalMs 时，自动提交是关闭的。
 outcome-unsupported = kaas 不支持 group.protocol=consumer（KIP-848）：它不处理 ConsumerGroupHeartbeat。
 outcome-failed = { $consumers } 因 { $error } 而停止。
+outcome-why-assignors = 分配器没有交集（partition.assignment.strategy）：{ $name } 只提供 { $offered }，而该组只支持 { $common }。
+outcome-why-no-assignor = kaas 在没有分配器的情况下完成了重平衡，参与其中的 Java 消费者因此因异常而停止。
+outcome-why-unknown-assignor = group.remote.assignor 是 { $name }，而 broker 没有这个分配器（group.consumer.assignors）。
+outcome-why-migration = group.consumer.migration.policy 不允许 group.protocol={ $protocol } 的消费者加入使用另一种协议的成员。
+outcome-why-instance-taken = { $name } 以相同的 group.instance.id（{ $instance }）加入，替换了该静态成员。
+outcome-why-instance-held = 静态成员 { $name } 仍占用 group.instance.id={ $instance }。在 KIP-848 下，成员只有在关闭或会话过期时才会释放该 ID。
 outcome-converted = { $name } 现在使用 { $type } 协议。
 outcome-reconciling = { $count } 个消费者组正在向新的目标分配方案过渡。
 outcome-revoked = { $count ->
