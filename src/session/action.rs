@@ -39,8 +39,7 @@ pub enum ActionKind {
     MoveController(Arc<str>),
     AddGroups(usize),
     RemoveGroups(usize),
-    /// A topic is created or expanded.
-    Topic(Arc<str>),
+    Topic(TopicChange),
     DeleteTopic(Arc<str>),
     AddConsumers {
         group: Arc<str>,
@@ -70,6 +69,15 @@ pub enum ActionKind {
         command: Arc<str>,
         subject: Option<Arc<str>>,
     },
+}
+
+/// How the topic with this name gets new partitions.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum TopicChange {
+    /// It is created, for the first time or after its deletion.
+    Create(Arc<str>),
+    /// Partitions are added to it.
+    Expand(Arc<str>),
 }
 
 /// What happens to one consumer.
@@ -189,7 +197,8 @@ impl ActionKind {
             Remove(_) => Self::RemoveBrokers(brokers()),
             MoveController { to, .. } => Self::MoveController(name(&to.0)),
             AddGroups { groups, .. } => Self::AddGroups(groups.0.len()),
-            CreateTopic { topic, .. } | AddPartitions { topic, .. } => Self::Topic(name(&topic.0)),
+            CreateTopic { topic, .. } => Self::Topic(TopicChange::Create(name(&topic.0))),
+            AddPartitions { topic, .. } => Self::Topic(TopicChange::Expand(name(&topic.0))),
             DeleteTopic { topic } => Self::DeleteTopic(name(&topic.0)),
             Lose(_) | Delay(_) | Fail { .. } | Cut(_) => Self::NetworkFault,
             Heal(_) => Self::Heal,

@@ -7,7 +7,7 @@ use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;
 use orrery_scenario::Flavor;
 
-use super::{ActionKind, Session};
+use super::{ActionKind, Session, TopicChange};
 use crate::keys;
 
 impl Session {
@@ -67,7 +67,8 @@ impl ActionKind {
             Self::RemoveGroups(count) => {
                 Message::new(keys::ACTION_REMOVE_GROUPS).with("count", u64_of(*count))
             }
-            Self::Topic(id) => named(keys::ACTION_TOPIC, id),
+            Self::Topic(TopicChange::Create(id)) => named(keys::ACTION_CREATE_TOPIC, id),
+            Self::Topic(TopicChange::Expand(id)) => named(keys::ACTION_EXPAND_TOPIC, id),
             Self::DeleteTopic(id) => named(keys::ACTION_DELETE_TOPIC, id),
             Self::AddConsumers { group, count } => {
                 named(keys::ACTION_ADD_CONSUMERS, group).with("count", u64_of(*count))

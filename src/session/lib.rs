@@ -83,7 +83,7 @@ use orrery_scenario::Flavor;
 pub use orrery_scenario::Variation;
 
 pub use action::is_command;
-pub use action::{Action, ActionKind, ConsumerChange};
+pub use action::{Action, ActionKind, ConsumerChange, TopicChange};
 pub use answer::{
     Brief, Caption, Contrast, Headline, MainCost, ScenarioAnswer, SoleAction, consumer_failure,
     told_time,

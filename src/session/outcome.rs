@@ -27,8 +27,6 @@ pub struct Outcome {
     pub action: ActionKind,
     /// The earlier actions whose effects are included, except for steps of the same scaling.
     pub earlier: Vec<ActionKind>,
-    /// Whether there are more topics than before.
-    pub created_topic: bool,
     /// Whether nothing more happens before the next action or the end.
     pub finished: bool,
     /// Why the system could not apply the action.
@@ -154,7 +152,6 @@ impl Session {
             .filter_map(action_at)
             .map(|earlier| earlier.kind.clone())
             .filter(|earlier| !(earlier.scales() && kind.scales()));
-        let topics = |simulation: &Simulation| simulation.cluster().partition_counts().len();
         let empty_brokers = empty_brokers(run);
         Outcome {
             action: match (kind, last) {
@@ -164,7 +161,6 @@ impl Session {
                 (other, _) => other.clone(),
             },
             earlier: earlier.collect(),
-            created_topic: topics(run.simulation()) > topics(run.before()),
             finished,
             skipped: last.and_then(|index| skipped(run, *index)),
             brokers_before: run.before().cluster().all_brokers().len(),

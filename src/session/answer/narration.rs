@@ -8,7 +8,7 @@ use orrery_model::protocol::event::EventKind;
 
 use super::words::{consumer_failure, count, named, sentences};
 use crate::effects::failed_consumers;
-use crate::{Action, ActionKind, Session, keys};
+use crate::{Action, ActionKind, Session, TopicChange, keys};
 
 impl Session {
     /// Each action after the setup with its phases, and each consumer that an error has stopped.
@@ -57,6 +57,9 @@ impl Session {
                 group,
                 count: added,
             } => count(keys::TOLD_ADD_CONSUMERS, *added).with("name", shown(group)),
+            ActionKind::Topic(TopicChange::Create(name)) => named(keys::TOLD_CREATE_TOPIC, name),
+            ActionKind::Topic(TopicChange::Expand(name)) => named(keys::TOLD_EXPAND_TOPIC, name),
+            ActionKind::DeleteTopic(name) => named(keys::TOLD_DELETE_TOPIC, name),
             ActionKind::NetworkFault => keys::TOLD_NETWORK_FAULT.into(),
             ActionKind::Heal => keys::TOLD_HEAL.into(),
             other => sentence(Message::new(keys::TOLD_OTHER).with("action", vec![other.label()])),

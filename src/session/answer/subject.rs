@@ -6,7 +6,7 @@ use orrery_scenario::{Flavor, variant_names};
 
 use super::scope::{Extent, Scope};
 use super::words::{brokers, clauses, count, groups, named, share};
-use crate::{ActionKind, ConsumerChange, Outcome, Reason, Session, keys};
+use crate::{ActionKind, ConsumerChange, Outcome, Reason, Session, TopicChange, keys};
 
 impl Session {
     /// What a conclusion is about.
@@ -129,10 +129,8 @@ impl Outcome {
                 None => keys::OUTCOME_UNPIN.into(),
             }
             .with("groups", groups(ids)),
-            ActionKind::Topic(name) if self.created_topic => {
-                named(keys::OUTCOME_CREATE_TOPIC, name)
-            }
-            ActionKind::Topic(name) => named(keys::OUTCOME_EXPAND_TOPIC, name),
+            ActionKind::Topic(TopicChange::Create(name)) => named(keys::OUTCOME_CREATE_TOPIC, name),
+            ActionKind::Topic(TopicChange::Expand(name)) => named(keys::OUTCOME_EXPAND_TOPIC, name),
             ActionKind::DeleteTopic(name) => named(keys::OUTCOME_DELETE_TOPIC, name),
             ActionKind::WriteAssignment => self.with_file(keys::OUTCOME_WRITE),
             ActionKind::Recompute => self.with_file(keys::OUTCOME_RECOMPUTE),

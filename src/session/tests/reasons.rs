@@ -327,3 +327,50 @@ fn a_consumer_that_may_not_reset_says_why_it_stopped() {
         assert_says(&reason(flavor, &steps), "r found no valid committed offset");
     }
 }
+
+#[test]
+fn each_change_of_a_topic_is_named_by_its_own_step() {
+    let step = |command, topic, partitions| json!({"cluster": command, "topic": topic, "partitions": partitions});
+    let create = (
+        step("createTopic", "v", 1),
+        "Created topic v",
+        "Topic v is created.",
+    );
+    let again = (
+        step("createTopic", "u", 2),
+        "Created topic u",
+        "Topic u is created.",
+    );
+    let expand = (
+        step("addPartitions", "t", 8),
+        "Added partitions to topic t",
+        "Partitions are added to topic t.",
+    );
+    let delete = (
+        json!({"cluster": "deleteTopic", "topic": "u"}),
+        "Deleted topic u",
+        "Topic u is deleted.",
+    );
+    for flavor in BOTH {
+        for series in [
+            [&create, &expand],
+            [&expand, &create],
+            [&delete, &again],
+            [&create, &delete],
+            [&delete, &expand],
+        ] {
+            let mut steps = vec![start(0, "c", &json!({}))];
+            let timed = [30_000, 33_000].into_iter().zip(series);
+            steps.extend(timed.map(|(at, (step, ..))| merged(json!({"at": at}), step)));
+            let told = told(flavor, json!({}), &steps);
+            assert_says(
+                &told.answer.conclusion.text(),
+                &format!("{}; {}", series[0].1, series[1].1),
+            );
+            let phases = String::from_iter(told.phases().iter().map(|(_, text)| text.text()));
+            for (_, _, sentence) in series {
+                assert_says(&phases, sentence);
+            }
+        }
+    }
+}

@@ -143,6 +143,9 @@ told-add-consumers = { $count ->
 } in { $name }.
 told-network-fault = A network fault begins.
 told-heal = The network faults end.
+told-create-topic = Topic { $name } is created.
+told-expand-topic = Partitions are added to topic { $name }.
+told-delete-topic = Topic { $name } is deleted.
 told-other = The scenario takes the step “{ $action }”
 phase-text = { $kind ->
     [election] Only the controller writes assignment.json, so nothing could move until the old controller's lock, a Kubernetes Lease, had expired.
@@ -329,7 +332,8 @@ action-remove-groups = { $count ->
     [1] Remove 1 group
    *[other] Remove { $count } groups
 }
-action-topic = Create partitions of topic { $id }
+action-create-topic = Create topic { $id }
+action-expand-topic = Add partitions to topic { $id }
 action-delete-topic = Delete topic { $id }
 action-add-consumers = { $count ->
     [1] Start a consumer in { $id }
