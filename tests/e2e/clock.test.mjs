@@ -15,7 +15,7 @@ test("a kill rests where its effects end, and an outage of all brokers has its w
   assert.equal(await page.locator("[data-broker=kaas-0] :focus").count(), 1);
   await button(page, "Kill kaas-1").click();
   assert.deepEqual((await costs(page))["Records processed twice"], ["246", "984"]);
-  assert.equal(await page.getByRole("timer").textContent(), "00:16.0");
+  assert.equal(await page.getByRole("timer").textContent(), "00:46.0");
   assert.equal(await page.locator(".playhead").count(), 1);
   assert.equal(await button(page, "Show how").count(), 1);
   for (const action of ["Kill kaas-2", "Kill kaas-0", "Start kaas-1"]) {

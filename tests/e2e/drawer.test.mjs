@@ -74,13 +74,13 @@ test("events are filtered and searched, and lead to their time and group", async
   await search.fill("billing-1 returned");
   assert.match(
     (await texts(rows(page, "Event log"))).join(),
-    /^00:12.100 billing kaas-2 returned UNKNOWN_MEMBER_ID for Heartbeat Request billing-1\/\d+$/,
+    /^00:42.100 billing kaas-2 returned UNKNOWN_MEMBER_ID for Heartbeat Request billing-1\/\d+$/,
   );
   await page.getByRole("radio", { name: "All", exact: true }).click();
   await search.fill("BILLING StateChanged join phase");
   assert.deepEqual(await texts(rows(page, "Event log")), [
     "00:03.000 billing kaas-1 PreparingRebalance → CompletingRebalance, generation 1 End of the join phase",
-    "00:15.100 billing kaas-2 PreparingRebalance → CompletingRebalance, generation 1 End of the join phase",
+    "00:45.100 billing kaas-2 PreparingRebalance → CompletingRebalance, generation 1 End of the join phase",
   ]);
   await page.getByRole("group", { name: "Event log" }).press("ArrowDown");
   await page.keyboard.press("Enter");
@@ -88,7 +88,7 @@ test("events are filtered and searched, and lead to their time and group", async
   await button(page, "Only billing").waitFor();
   assert.equal(await rows(page, "Event log").first().getByRole("button").getAttribute("aria-current"), "time");
   await rows(page, "Event log").last().click();
-  assert.match(await position(page), /^00:15.100/);
+  assert.match(await position(page), /^00:45.100/);
 });
 
 test("of 20,000 events only those near the visible ones are mounted, and long names leave room", async (t) => {

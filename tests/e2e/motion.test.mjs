@@ -68,7 +68,7 @@ test("the user can skip to the result, and then play the order of requests that 
   await button(page, "Play").click();
   await button(page, "Skip to the result").click();
   await button(page, "Play").and(page.locator(":focus")).waitFor();
-  assert.equal(await page.getByRole("timer").innerText(), "00:16.0");
+  assert.equal(await page.getByRole("timer").innerText(), "00:46.0");
   assert.match(
     await page.locator(".story-risk").innerText(),
     /^4 groups can lose offsets on real kaas. They lost none/,

@@ -10,11 +10,11 @@ test("an action plays to its settled state, and Pause stops inside it", async (t
   await showTab(page, "Steps");
   await choose(page, "Speed 1×", "0.1×");
   await button(page, "Kill kaas-1").click();
-  await page.getByRole("timer").filter({ hasNotText: "00:10.0" }).waitFor();
+  await page.getByRole("timer").filter({ hasNotText: /00:[14]0.0/ }).waitFor();
   await button(page, "Pause").click();
   const slider = page.getByRole("slider", { name: "Time" });
   const [paused, end] = [await slider.inputValue(), await slider.getAttribute("max")];
-  assert.ok(Number(paused) > 10_000 && Number(paused) < Number(end), paused);
+  assert.ok(Number(paused) > 40_000 && Number(paused) < Number(end), paused);
   await choose(page, "Speed 0.1×", "10×");
   assert.equal(await slider.inputValue(), paused);
   await button(page, "Play").click();
@@ -40,27 +40,27 @@ test("the commands, the keys and the slider move through time", async (t) => {
   const page = await openPage(t);
   await kill(page, "kaas-1");
   await command(page, "Previous action");
-  assert.equal(await position(page), "00:10.000, Add 10 groups");
+  assert.equal(await position(page), "00:40.000, Add 10 groups");
   await page.getByLabel("Kill kaas-1", { exact: true }).waitFor();
   await command(page, "Next completed rebalance");
-  assert.equal(await position(page), "00:15.100, Kill kaas-1");
+  assert.equal(await position(page), "00:45.100, Kill kaas-1");
   await command(page, "Previous completed rebalance");
   assert.equal(await position(page), "00:03.000, Add 10 groups");
   const slider = page.getByRole("slider", { name: "Time" });
   for (const [key, expected] of [
-    [".", "00:10.000, Kill kaas-1"],
-    [".", "00:12.000, Kill kaas-1"],
-    [",", "00:10.000, Kill kaas-1"],
-    ["]", "00:12.000, Kill kaas-1"],
+    [".", "00:40.000, Kill kaas-1"],
+    [".", "00:42.000, Kill kaas-1"],
+    [",", "00:40.000, Kill kaas-1"],
+    ["]", "00:42.000, Kill kaas-1"],
     ["[", "00:00.000, Initial state"],
   ]) {
     await slider.press(key);
     assert.equal(await position(page), expected, key);
   }
-  await slider.fill("9500");
-  assert.equal(await page.getByRole("timer").innerText(), "00:09.5");
+  await slider.fill("39500");
+  assert.equal(await page.getByRole("timer").innerText(), "00:39.5");
   await slider.press("ArrowRight");
-  assert.equal(await position(page), "00:10.000, Kill kaas-1");
+  assert.equal(await position(page), "00:40.000, Kill kaas-1");
 });
 
 test("Wait extends the run, and Undo and Redo keep the focus", async (t) => {
