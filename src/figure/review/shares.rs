@@ -1,7 +1,7 @@
 //! Each broker's share of the groups as a bar, at each stage and on one scale.
 
 use orrery_analysis::answer::{Tone, sentence};
-use orrery_model::base::messages::{Locale, Message};
+use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_session::review::{Bar, Distribution, Shares};
 
@@ -22,8 +22,10 @@ const BAR_HEIGHT_MAX: i32 = 200;
 /// The room above the highest bar, and below all bars for the brokers and the note.
 const ABOVE: i32 = 32;
 const BELOW: i32 = 58;
-/// Bars with a lesser pitch have no names, and are sorted by their height.
-const NAMED_PITCH_MIN: i32 = 38;
+/// Up to this many bars keep their names, even if the stages must then stand one below the other.
+const NAMED_BARS_MAX: i32 = 7;
+/// The least room between two labels, and around all bars of a stage.
+const LABEL_SPACE: i32 = 3;
 const PITCH_MAX: i32 = 56;
 
 pub(super) fn draw(frame: Frame, (x, y): Point, shares: &Shares) -> Figure {
@@ -37,19 +39,26 @@ pub(super) fn draw(frame: Frame, (x, y): Point, shares: &Shares) -> Figure {
         .filter_map(|bar| bar.groups)
         .max()
         .unwrap_or_default();
+    let stages = shares.designs.iter().flat_map(|(_, stages)| stages);
+    let count = px(stages.map(|own| own.bars.len()).max().unwrap_or_default());
+    let labels = bars.clone().map(|bar| label(frame, bar).width());
+    let needed = count * (labels.max().unwrap_or_default() + LABEL_SPACE) + 2 * LABEL_SPACE;
+    let fits = |width: i32, columns: usize| width / px(columns).max(1) >= needed;
+    let [beside_names, below_names] =
+        [NAMES_WIDTH, 0].map(|names| fits(frame.width - names, shares.stages.len()));
+    let is_wide = frame.width >= WIDE_MIN && (below_names || count > NAMED_BARS_MAX);
     let mut plot = Plot {
         frame,
         most,
+        is_named: below_names || (!is_wide && fits(frame.width, shares.designs.len())),
         figure: Figure::new(Subject::Picture, Area::new(x, y, frame.width, 0)),
     };
-    if frame.width >= WIDE_MIN {
-        plot.wide(shares)
+    if is_wide {
+        plot.wide(shares, below_names && !beside_names)
     } else {
         plot.narrow(shares)
     }
-    if bars.clone().any(|bar| bar.moved > 0) {
-        plot.legend();
-    }
+    plot.legend(bars.clone().any(|bar| bar.moved > 0));
     plot.figure.description = description(frame, shares);
     plot.figure
 }
@@ -58,6 +67,8 @@ struct Plot {
     frame: Frame,
     /// The groups of the highest bar.
     most: u64,
+    /// Whether each bar has room for its label. Otherwise they have no names, and are sorted by their height.
+    is_named: bool,
     figure: Figure,
 }
 
@@ -90,11 +101,17 @@ impl Plot {
         area
     }
 
-    fn wide(&mut self, shares: &Shares) {
+    /// With `has_names_above`, the bars get the room that the names of the designs have on their left.
+    fn wide(&mut self, shares: &Shares, has_names_above: bool) {
+        let (left, top) = if has_names_above {
+            (0, LINE_HEIGHT)
+        } else {
+            (NAMES_WIDTH, 0)
+        };
         let head = self.strip(HEADING_HEIGHT);
-        let width = (head.width - NAMES_WIDTH) / px(shares.stages.len()).max(1);
+        let width = (head.width - left) / px(shares.stages.len()).max(1);
         let column = |index: usize, row: Area| Area {
-            x: row.x + NAMES_WIDTH + px(index) * width,
+            x: row.x + left + px(index) * width,
             width,
             ..row
         };
@@ -103,7 +120,8 @@ impl Plot {
             self.figure
                 .add(text.at(column(index, head).centre_x(), head.centre_y()));
         }
-        let fixed = HEADING_HEIGHT + LINE_HEIGHT + px(shares.designs.len()) * (ABOVE + BELOW + GAP);
+        let fixed =
+            HEADING_HEIGHT + LINE_HEIGHT + px(shares.designs.len()) * (top + ABOVE + BELOW + GAP);
         let room = (self.frame.height - fixed) / px(shares.designs.len()).max(1);
         let bar_height = if self.frame.height > 0 {
             room.clamp(BAR_HEIGHT_MIN, BAR_HEIGHT_MAX)
@@ -112,9 +130,18 @@ impl Plot {
         };
         for (index, (name, stages)) in shares.designs.iter().enumerate() {
             self.strip(if index > 0 { GAP } else { 0 });
-            let row = self.panel(bar_height);
-            self.figure
-                .add(self.name(index, name).at(row.x + GAP, row.centre_y()));
+            let panel = self.panel(top + bar_height);
+            let row = Area {
+                y: panel.y + top,
+                height: panel.height - top,
+                ..panel
+            };
+            let y = if has_names_above {
+                row.y
+            } else {
+                row.centre_y()
+            };
+            self.figure.add(self.name(index, name).at(row.x + GAP, y));
             for (index, stage) in stages.iter().enumerate() {
                 self.distribution(stage, column(index, row));
             }
@@ -150,8 +177,8 @@ impl Plot {
 
     fn distribution(&mut self, own: &Distribution, area: Area) {
         let count = px(own.bars.len()).max(1);
-        let pitch = ((area.width - 2 * LABEL_GAP) / count).clamp(1, PITCH_MAX);
-        let (is_named, mut bars) = (pitch >= NAMED_PITCH_MIN, Vec::from_iter(&own.bars));
+        let pitch = ((area.width - 2 * LABEL_SPACE) / count).clamp(1, PITCH_MAX);
+        let (is_named, mut bars) = (self.is_named, Vec::from_iter(&own.bars));
         if !is_named {
             bars.sort_by_key(|bar| std::cmp::Reverse(bar.groups));
         }
@@ -173,12 +200,7 @@ impl Plot {
                 height,
             );
             self.bar(bar, whole, scaled(bar.moved, self.most, room));
-            let label = Text::new(self.frame.say(bar.label.clone())).bold_if(bar.groups.is_some());
-            let label = label.colour(if bar.is_extreme {
-                Colour::ERROR
-            } else {
-                Colour::INK
-            });
+            let label = label(self.frame, bar);
             let above = whole.y - LINE_HEIGHT / 2 - 2;
             if is_named {
                 self.figure
@@ -189,42 +211,29 @@ impl Plot {
             } else if index == 0 {
                 self.figure.add(label.at(whole.x, above).class("share"));
             } else if Some(index) == lowest {
+                let right = whole.right().max(left + label.width());
                 self.figure.add(
                     label
                         .right()
-                        .at(whole.right(), base + LINE_HEIGHT - 4)
+                        .at(right, base + LINE_HEIGHT - 4)
                         .class("share"),
                 );
             }
         }
-        if !is_named {
-            let text = keys::SHARES_SORTED;
-            self.figure.add(
-                Text::new(self.frame.say(text))
-                    .dim()
-                    .at(left, base + LINE_HEIGHT - 4),
-            );
-        }
-        if let Some((note, tone)) = &own.note {
-            let text = Text::new(self.frame.say(note.clone()))
-                .bold()
-                .centred()
-                .wrap_after(
-                    if self.frame.locale == Locale::Chinese {
-                        "；"
-                    } else {
-                        "; "
-                    },
-                    area.width - 2,
-                    2,
-                );
-            let text = text.colour(match tone {
+        let lines = if own.notes.len() > 1 { 1 } else { 2 };
+        let notes = Vec::from_iter(own.notes.iter().map(|(note, tone)| {
+            let text = Text::new(self.frame.say(note.clone())).bold().centred();
+            text.wrap(area.width - 2, lines).colour(match tone {
                 Tone::Ok => Colour::OK,
                 Tone::Error | Tone::Warning => Colour::ERROR,
                 Tone::Neutral => Colour::DIM,
-            });
-            let y = base + (BELOW + 2 * LINE_HEIGHT - text.height()) / 2 + 1;
-            self.figure.add(text.at(area.centre_x(), y));
+            })
+        }));
+        let height: i32 = notes.iter().map(Text::height).sum();
+        let top = base + (BELOW + 2 * LINE_HEIGHT - height) / 2 + 1;
+        for (line, text) in (0..).zip(notes) {
+            self.figure
+                .add(text.at(area.centre_x(), top + line * LINE_HEIGHT));
         }
     }
 
@@ -247,14 +256,32 @@ impl Plot {
         }
     }
 
-    fn legend(&mut self) {
+    fn legend(&mut self, has_moves: bool) {
+        if self.is_named && !has_moves {
+            return;
+        }
         let strip = self.strip(LINE_HEIGHT + LABEL_GAP);
         let y = strip.bottom() - LINE_HEIGHT / 2;
-        self.figure
-            .add(moved_part(Area::around((strip.x + SWATCH_WIDTH / 2, y), 5)));
-        let text = Text::new(self.frame.say(keys::SHARES_MOVED)).dim();
-        self.figure.add(text.at(strip.x + SWATCH_WIDTH + 2, y));
+        let [moved, sorted] = [keys::SHARES_MOVED, keys::SHARES_SORTED]
+            .map(|key| Text::new(self.frame.say(key)).dim());
+        if has_moves {
+            self.figure
+                .add(moved_part(Area::around((strip.x + SWATCH_WIDTH / 2, y), 5)));
+            self.figure.add(moved.at(strip.x + SWATCH_WIDTH + 2, y));
+        }
+        if !self.is_named {
+            self.figure.add(sorted.right().at(strip.right(), y));
+        }
     }
+}
+
+fn label(frame: Frame, bar: &Bar) -> Text {
+    let text = Text::new(frame.say(bar.label.clone())).bold_if(bar.groups.is_some());
+    text.colour(if bar.is_extreme {
+        Colour::ERROR
+    } else {
+        Colour::INK
+    })
 }
 
 fn moved_part(area: Area) -> Shape {
@@ -285,15 +312,15 @@ fn description(frame: Frame, shares: &Shares) -> String {
             .bars
             .iter()
             .map(|bar| format!("{} {}", shown(&bar.broker), frame.say(bar.label.clone())));
-        let note = own
-            .note
+        let notes = own
+            .notes
             .iter()
             .map(|(note, _)| frame.say(sentence(note.clone())));
         let [name, stage] = [name, stage].map(|text| frame.say(text.clone()));
         format!(
             "{name}, {stage}: {}. {}",
             Vec::from_iter(bars).join(", "),
-            String::from_iter(note)
+            Vec::from_iter(notes).join(" ")
         )
     });
     Vec::from_iter(told).join(" ")

@@ -78,6 +78,58 @@ fn few_brokers_have_a_label_each_and_many_only_the_highest_and_the_lowest() {
 }
 
 #[test]
+fn up_to_six_brokers_keep_their_names_beside_the_form() {
+    for (brokers, rules) in [
+        (5, json!({"fallback": "by-id"})),
+        (5, json!({"placement": "rendezvous"})),
+        (6, json!({"placement": "rendezvous"})),
+    ] {
+        let shares = Shares::of(&cluster(brokers, rules), Population::Generated);
+        let shares = shares.unwrap().unwrap();
+        let stages = shares.designs.iter().flat_map(|(_, stages)| stages);
+        let bars: usize = stages.map(|stage| stage.bars.len()).sum();
+        for drawing in drawings(&Picture::Shares(shares)).skip(1).take(2) {
+            assert_eq!(drawing.of_class("share").count(), bars, "{brokers}");
+        }
+    }
+}
+
+#[test]
+fn no_label_covers_another_where_most_brokers_are_down() {
+    let shares = Shares::of(&cluster(12, json!({})), Population::Generated);
+    let mut shares = shares.unwrap().unwrap();
+    for stage in &mut shares.designs[0].1 {
+        stage.bars[3..].iter_mut().for_each(|bar| bar.groups = None);
+    }
+    for drawing in drawings(&Picture::Shares(shares)).take(3) {
+        let sorted = drawing.texts.iter().filter(|own| own.contains("sorted"));
+        assert_eq!(sorted.count(), 1);
+    }
+}
+
+#[test]
+fn the_bar_of_the_busiest_broker_has_the_percentage_of_the_table_of_costs() {
+    for brokers in [3, 4, 5, 7] {
+        let mut review = Review::new(&cluster(brokers, json!({"fallback": "by-id"})));
+        while review.comparison().events.is_empty() {
+            review.advance().unwrap();
+        }
+        let rows = review.comparison().events.remove(0).rows;
+        let shares = review.shares(Population::Generated).unwrap();
+        let busiest = shares.designs.iter().map(|(_, stages)| {
+            let bars = stages[1].bars.iter();
+            bars.max_by_key(|bar| bar.groups).unwrap().label.text()
+        });
+        let busiest = Vec::from_iter(busiest);
+        let mut rows = rows
+            .iter()
+            .filter(|row| row.label.text().contains("usiest"));
+        let values = &rows.next().unwrap().values;
+        assert_eq!(busiest, values.each_ref().map(|value| value.text.text()));
+    }
+}
+
+#[test]
 fn the_slides_of_a_review_have_its_verdict_its_table_and_the_selected_figure() {
     let session = cluster(3, json!({"offsetsLoad": "always"}));
     let mut review = Review::new(&session);

@@ -247,7 +247,7 @@ impl Picture {
                         .iter()
                         .map(|bar| format!("{}: {}", shown(&bar.broker), text(&bar.label)));
                     let note = own
-                        .note
+                        .notes
                         .iter()
                         .map(|(note, _)| format!(" ({})", text(note)));
                     Vec::from_iter(bars).join(", ") + &String::from_iter(note)

@@ -1,6 +1,5 @@
 //! Each broker's share of the groups at a few stages, in kaas and in a design.
 
-use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -47,8 +46,8 @@ pub struct Shares {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Distribution {
     pub bars: Vec<Bar>,
-    /// What has happened, in a few words.
-    pub note: Option<(Message, Tone)>,
+    /// What has happened, in a few words. A gain and a cost have a note each.
+    pub notes: Vec<(Message, Tone)>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -309,17 +308,19 @@ impl Played {
         step.load.iter().filter(is_shown).map(load).collect()
     }
 
-    fn amount(&self, groups: u64, percent: u64) -> Message {
+    /// Each share is rounded by itself, as in the table of costs, so the bars may not add up to 100 %.
+    fn amount(&self, groups: u64) -> Message {
         match self.groups > COUNTED_MAX {
-            true => Message::new(keys::REVIEW_VALUE).with("percent", percent),
+            true => {
+                Message::new(keys::REVIEW_VALUE).with("percent", share(groups, self.groups, 100))
+            }
             false => Amount::count(groups).text,
         }
     }
 
     fn distribution(&self, stage: Stage, kaas: &Self) -> Distribution {
         let loads = self.loads(stage);
-        let counts = Vec::from_iter(loads.iter().map(|(_, groups, _)| groups.unwrap_or(0)));
-        let bar = |((broker, groups, moved), percent): (&(Arc<str>, Option<u64>, u64), u64)| {
+        let bar = |(broker, groups, moved): &(Arc<str>, Option<u64>, u64)| {
             let others = loads.iter().filter(|(other, ..)| other != broker);
             let most = others.filter_map(|(_, groups, _)| *groups).max();
             let is_extreme = groups.zip(most).is_some_and(|(own, most)| {
@@ -329,15 +330,19 @@ impl Played {
                 broker: broker.clone(),
                 groups: *groups,
                 moved: *moved,
-                label: groups.map_or(keys::REVIEW_STAGE_DOWN.into(), |own| {
-                    self.amount(own, percent)
-                }),
+                label: groups.map_or(keys::REVIEW_STAGE_DOWN.into(), |own| self.amount(own)),
                 is_extreme,
             }
         };
-        let bars = Vec::from_iter(loads.iter().zip(percentages(&counts, self.groups)).map(bar));
+        let bars = Vec::from_iter(loads.iter().map(bar));
+        let is_left_empty =
+            |bar: &&Bar| stage == Stage::Restarted && bar.is_extreme && bar.groups == Some(0);
+        let empty = bars.iter().find(is_left_empty).map(|bar| {
+            let text = Message::new(keys::REVIEW_STAGE_EMPTY).with("broker", shown(&bar.broker));
+            (text, Tone::Error)
+        });
         Distribution {
-            note: self.note(stage, &bars, kaas),
+            notes: self.note(stage, kaas).into_iter().chain(empty).collect(),
             bars,
         }
     }
@@ -350,7 +355,7 @@ impl Played {
         BTreeSet::from_iter(moved.filter_map(|one| one.handover.to.as_ref())).len()
     }
 
-    fn note(&self, stage: Stage, bars: &[Bar], kaas: &Self) -> Option<(Message, Tone)> {
+    fn note(&self, stage: Stage, kaas: &Self) -> Option<(Message, Tone)> {
         let (moves, usual) = (self.moves(stage), kaas.moves(stage));
         let tone = match moves < usual {
             _ if is_within_chance(moves, usual) => Tone::Neutral,
@@ -379,22 +384,10 @@ impl Played {
                 let tenths = share(moves, self.groups, 10);
                 let text = Message::new(keys::REVIEW_STAGE_MOVES)
                     .with("moves", format!("{}.{}", tenths / 10, tenths % 10));
-                match bars
-                    .iter()
-                    .find(|bar| bar.is_extreme && bar.groups == Some(0))
-                {
-                    Some(empty) => {
-                        let text = Message::new(keys::REVIEW_STAGE_EMPTY).with("moves", vec![text]);
-                        (text.with("broker", shown(&empty.broker)), Tone::Error)
-                    }
-                    None => (text, tone),
-                }
+                (text, tone)
             }
             _ => (
-                Message::new(keys::REVIEW_STAGE_MOVED).with(
-                    "amount",
-                    vec![self.amount(moves, share(moves, self.groups, 100))],
-                ),
+                Message::new(keys::REVIEW_STAGE_MOVED).with("amount", vec![self.amount(moves)]),
                 tone,
             ),
         })
@@ -404,23 +397,4 @@ impl Played {
 /// `part / whole` in these units, rounded.
 pub(super) fn share(part: u64, whole: u64, units: u64) -> u64 {
     (units * part + whole / 2) / whole.max(1)
-}
-
-/// Percentages whose sum is that of the counts. Those with the largest remainders are rounded up.
-fn percentages(counts: &[u64], whole: u64) -> Vec<u64> {
-    let whole = whole.max(1);
-    let mut all = Vec::from_iter(
-        counts
-            .iter()
-            .map(|count| (100 * count / whole, 100 * count % whole)),
-    );
-    let missing =
-        share(counts.iter().sum(), whole, 100) - all.iter().map(|(floor, _)| floor).sum::<u64>();
-    let mut by_remainder = Vec::from_iter(&mut all);
-    by_remainder.sort_by_key(|(_, remainder)| Reverse(*remainder));
-    by_remainder
-        .into_iter()
-        .zip(0..missing)
-        .for_each(|((percent, _), _)| *percent += 1);
-    all.into_iter().map(|(percent, _)| percent).collect()
 }

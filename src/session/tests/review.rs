@@ -333,16 +333,12 @@ fn groups_that_stay_on_their_fallback_leave_a_broker_empty() {
     let [kaas, own] = &labels(&all)[..] else {
         panic!("{all:?}")
     };
-    assert_eq!(kaas, "33/34/33 33/down/67! 33/34/33 33/34/33");
-    assert_eq!(own, "33/34/33 33/down/67! 33/0!/67! 0!/33/67!");
-    assert!(
-        all.designs[1].1[3]
-            .note
-            .as_ref()
-            .unwrap()
-            .0
-            .text()
-            .ends_with("kaas-0 stays empty")
+    assert_eq!(kaas, "33/34/33 33/down/68! 33/34/33 33/34/33");
+    assert_eq!(own, "33/34/33 33/down/68! 33/0!/68! 0!/33/68!");
+    let notes = all.designs[1].1[3].notes.iter();
+    assert_eq!(
+        Vec::from_iter(notes.map(|(note, tone)| format!("{}: {tone:?}", note.text()))),
+        ["1.3 moves per group: Ok", "kaas-0 stays empty: Error"]
     );
 }
 

@@ -639,6 +639,6 @@ slide-again = { $title } ({ $count ->
 })
 sequence-refused = refused
 shares-moved = moved in this step
-shares-sorted = sorted by size
+shares-sorted = brokers sorted by size
 slide-situation = { $design }: stored offsets are { $outcome } if { $clause }
 slide-condition = That happens only { $condition }.

@@ -594,6 +594,6 @@ slide-system = { $system }：{ $title }
 slide-again = { $title }（第 { $count } 次）
 sequence-refused = 被拒绝
 shares-moved = 在这一步迁移
-shares-sorted = 按大小排序
+shares-sorted = broker 按组数排序
 slide-situation = { $design }：如果{ $clause }，已保存的 Offset { $outcome }
 slide-condition = 前提：{ $condition }。

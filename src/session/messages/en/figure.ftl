@@ -1048,7 +1048,7 @@ review-stage-all-back = All groups move back
 review-stage-none-back = No group moves back
 review-stage-moved = Moved: { $amount }
 review-stage-moves = { $moves } moves per group
-review-stage-empty = { $moves }; { $broker } stays empty
+review-stage-empty = { $broker } stays empty
 review-stage-down = down
 
 review-event = { $event ->

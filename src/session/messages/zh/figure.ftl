@@ -817,7 +817,7 @@ review-stage-all-back = 所有组都迁回
 review-stage-none-back = 没有组迁回
 review-stage-moved = 迁移：{ $amount }
 review-stage-moves = 每个组迁移 { $moves } 次
-review-stage-empty = { $moves }；{ $broker } 没有组
+review-stage-empty = { $broker } 没有组
 review-stage-down = 宕机
 
 review-event = { $event ->
