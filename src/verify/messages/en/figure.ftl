@@ -117,7 +117,7 @@ situation-real-details = The last row is from recorded runs of kaas, patched wit
 trade = Compared with kaas up to depth { $depth }, this design repairs { $repaired } of { $count } guarantees and breaks { $broken } that kaas keeps. Both break { $both }
 trade-of-kaas = kaas breaks { $both } of { $count } guarantees
 guarantee-fault = { $id ->
-    [transaction-is-stored] a transaction's offsets can be dropped
+    [transaction-is-stored] a transaction can commit without storing its new offsets
     [fetch-returns-stored-offsets] OffsetFetch can return wrong offsets
     [deleted-offsets-are-gone] deleted offsets can remain
     [former-member-cannot-commit] a former member can commit

@@ -117,7 +117,7 @@ situation-real-details = 最后一行来自打上各个修复补丁的 kaas 的�
 trade = 在最多 { $depth } 个事件的顺序中与 kaas 相比，此设计修复了 { $count } 个不变式中的 { $repaired } 个，破坏了 kaas 满足的 { $broken } 个。两者都违反的有 { $both } 个
 trade-of-kaas = kaas 违反了 { $count } 个不变式中的 { $both } 个
 guarantee-fault = { $id ->
-    [transaction-is-stored] 事务的 Offset 可能被丢弃
+    [transaction-is-stored] 事务提交后，它的新 Offset 可能没有被保存
     [fetch-returns-stored-offsets] OffsetFetch 可能返回错误的 Offset
     [deleted-offsets-are-gone] 已删除的 Offset 可能仍然存在
     [former-member-cannot-commit] 前成员仍可提交
