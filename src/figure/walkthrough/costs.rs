@@ -28,7 +28,17 @@ const NARROW_HEADING_LINES_MAX: usize = 5;
 const CELL_LINES_MAX: usize = 3;
 
 /// A row per metric, with the value of each run.
-pub(super) type Table = Vec<(Message, Vec<Option<(Message, Tone)>>)>;
+pub(super) type Table = Vec<Row>;
+type Row = (Message, Vec<Option<(Message, Tone)>>);
+
+/// A count for each run, in this tone unless it is 0. `None` if all are.
+fn count_row((label, counts, tone): (Message, Vec<usize>, Tone)) -> Option<Row> {
+    let values = counts.iter().map(|count| {
+        let tone = if *count == 0 { Tone::Neutral } else { tone };
+        Some((Amount::count(u64_of(*count)).text, tone))
+    });
+    (counts.iter().any(|count| *count > 0)).then(|| (label, values.collect()))
+}
 
 pub(super) fn are_in(step: &Step) -> bool {
     has(step, PLACEHOLDER) || has(step, GROUP_PLACEHOLDER)
@@ -138,16 +148,15 @@ impl ShownStep {
                         .for_each(|value| value.1 = Tone::Ok);
                 }
             }
-            if let Some(at_risk) = self.contrast().and_then(|contrast| contrast.at_risk) {
-                let values = at_risk.map(|count| {
-                    let tone = if count == 0 {
-                        Tone::Neutral
-                    } else {
-                        Tone::Warning
-                    };
-                    Some((Amount::count(u64_of(count)).text, tone))
-                });
-                some.insert(0, (keys::SLIDE_AT_RISK.into(), values.into()));
+            if self.contrast().is_some_and(|own| own.at_risk.is_some()) {
+                let (lost, exposed): (Vec<_>, Vec<_>) = (self.runs.iter())
+                    .map(|run| <(usize, usize)>::from(run.session.lost_and_exposed()))
+                    .unzip();
+                let rows = [
+                    (Metric::GroupsWithLostOffsets.into(), lost, Tone::Error),
+                    (keys::SLIDE_AT_RISK.into(), exposed, Tone::Warning),
+                ];
+                some.splice(..0, rows.into_iter().filter_map(count_row));
             } else if let Some(contrast) = self
                 .contrast()
                 .filter(|contrast| contrast.is_within_brokers)

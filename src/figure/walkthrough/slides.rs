@@ -233,7 +233,10 @@ impl ShownStep {
         })?;
         let group = self.own_group(&shown.step);
         let (subject, contrast) = (shown.total_of(group), shown.contrast());
+        let has_lost = |run: &ShownRun| !matches!(run.session.lost_and_exposed(), [0, _]);
         let answer = match ranking {
+            // A loss that has happened matters more than any difference, and only its run's answer names it.
+            None if self.compares_variants() && shown.runs.iter().any(has_lost) => None,
             None if self.compares_variants() => contrast.map(|contrast| contrast.answer.clone()),
             None if self.runs.len() > 1 => {
                 session.slide_answer(true, true, group, &|_| subject.clone())

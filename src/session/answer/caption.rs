@@ -153,6 +153,13 @@ impl Session {
         (!exposed.is_empty()).then(|| keys::OUTCOME_OFFSETS_CONDITION.into())
     }
 
+    /// How many groups have lost offsets in the actions so far, and how many others can lose them.
+    #[must_use]
+    pub fn lost_and_exposed(&self) -> [usize; 2] {
+        let run_summary = self.slide_summary(true, None);
+        run_summary.map_or([0; 2], |own| [own.harms.lost.len(), own.exposed.len()])
+    }
+
     /// The last action's longest pause, in one group or in any, if that is its worst harm.
     #[must_use]
     pub fn longest_pause(&self, group: Option<&str>) -> Option<Range<Millis>> {

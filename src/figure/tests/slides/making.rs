@@ -3,6 +3,8 @@
 use orrery_figure::walkthrough::{MadeSlides, ShownStep, add_slides, export, set_figure};
 use orrery_model::base::messages::Locale::English;
 use orrery_scenario::walkthrough::{Comparison, FigureKind, STEPS_MAX, Step, Text};
+use orrery_session::review::Review;
+use orrery_verify::offsets::situation::Situation;
 
 use super::cases::{beside, faulty_rules, history};
 use super::{has_costs, presented};
@@ -457,4 +459,43 @@ fn the_costs_of_a_repair_begin_with_the_groups_at_risk() {
     let svg = show(slides.last().unwrap()).svg(English);
     assert!(svg.contains(">Groups that can lose offsets<"), "{svg}");
     assert!(!svg.contains("Stale groups"));
+}
+
+#[test]
+fn the_last_slide_of_a_repair_names_the_group_that_has_lost_offsets_in_kaas() {
+    let repaired = after(&example(), [rule("offsetsLoad", "always")]);
+    let mut review = Review::new(&repaired);
+    while review.comparison().events.is_empty() {
+        review.advance().unwrap();
+    }
+    let script = review.script_of_loss(Situation::FirstCommit).unwrap();
+    let session = repaired.watch(&script).unwrap().finish().unwrap();
+    let view = Step {
+        compare: vec![session.comparison_with_kaas()],
+        ..Step::default()
+    };
+    let played = history("loss", session, &view, 1);
+    let (slides, show) = presented(&played);
+    let last = show(slides.last().unwrap());
+    let (title, text) = (last.title(English), last.text(English));
+    assert!(
+        title.contains("(kaas' rules): billing lost committed offsets"),
+        "{title}"
+    );
+    assert!(text.contains("3 groups can lose offsets"), "{text}");
+    let frame = orrery_figure::Frame {
+        width: 900,
+        height: 600,
+        locale: English,
+    };
+    let (_, costs) = last.draw(frame, &[0, 1]).figures.pop().unwrap();
+    let ends = [" 1", " 3"];
+    for (row, end) in costs.parts.iter().zip(ends) {
+        assert!(row.description.ends_with(end), "{}", row.description);
+    }
+    assert!(
+        costs.parts[1]
+            .description
+            .starts_with("Groups that can lose")
+    );
 }
