@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use orrery_model::base::hash::fnv1a_32;
 use orrery_model::base::messages::Locale;
 use orrery_model::base::time::Millis;
 use serde::{Deserialize, Serialize};
@@ -18,6 +19,8 @@ pub const COMPARED_MAX: usize = 3;
 pub const ANSWERS_MAX: usize = 6;
 /// The most characters of a caption.
 pub const TEXT_MAX: usize = 600;
+/// The most characters of a [`Made::subject`].
+pub const SUBJECT_MAX: usize = 100;
 
 /// One figure of the run at one time, with a caption.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -70,6 +73,41 @@ pub struct Step {
     /// Log lines and commands, which take the figure's place.
     #[serde(skip_serializing_if = "is_default")]
     pub code: Vec<String>,
+    /// Set if the page has computed the step from the run.
+    #[serde(skip_serializing_if = "is_default")]
+    pub made: Option<Made>,
+}
+
+/// What a step was computed from. A part that no longer has its [`digest`] has been edited.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Made {
+    /// Names the action or other part of the history that the step is about.
+    pub subject: String,
+    /// The digest of the design and the cluster that the step showed.
+    pub run: u32,
+    /// The digest of the computed title.
+    pub title: u32,
+    /// The digest of the computed text.
+    pub text: u32,
+    /// The digest of the chosen figure and its group.
+    pub figure: u32,
+    /// The digest of the compared runs.
+    pub compare: u32,
+    /// The group that was open.
+    #[serde(skip_serializing_if = "is_default")]
+    pub group: Option<String>,
+    /// Whether the run has changed since the caption was edited.
+    #[serde(skip_serializing_if = "is_default")]
+    pub outdated: bool,
+    /// The subjects of other steps that the user has dropped.
+    #[serde(skip_serializing_if = "is_default")]
+    pub dropped: Vec<String>,
+}
+
+/// The hash of a value's JSON.
+pub fn digest(value: &impl Serialize) -> u32 {
+    fnv1a_32(&serde_json::to_vec(value).unwrap_or_default())
 }
 
 /// The figures that a step can show.
@@ -281,8 +319,15 @@ impl Scenario {
 
 /// Whether steps from a link or from storage stay within a file's counts.
 pub fn is_within_limits(steps: &[Step]) -> bool {
-    let fits =
-        |step: &Step| step.compare.len() <= COMPARED_MAX && step.answers.len() <= ANSWERS_MAX;
+    let is_short = |made: &Made| {
+        let mut subjects = made.dropped.iter().chain([&made.subject]);
+        made.dropped.len() <= STEPS_MAX && subjects.all(|own| own.len() <= SUBJECT_MAX)
+    };
+    let fits = |step: &Step| {
+        step.compare.len() <= COMPARED_MAX
+            && step.answers.len() <= ANSWERS_MAX
+            && step.made.as_ref().is_none_or(is_short)
+    };
     steps.len() <= STEPS_MAX && steps.iter().all(fits)
 }
 

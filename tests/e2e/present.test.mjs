@@ -4,6 +4,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
+import { openDesign, showSection } from "./support/design.mjs";
 import { temporaryFolder } from "./support/documents.mjs";
 import {
   assertAccessible,
@@ -251,4 +252,31 @@ test("an edited slide stays when its action is undone, and the others follow the
   await slides(page).nth(3).waitFor();
   const titles = await slides(page).allTextContents();
   assert.match(titles.join("|"), /\|2We lose kaas-1\|3kaas-2 crashed[^|]*\|4In total[^|]*$/);
+});
+
+test("after a reload and a change of design, computed captions follow and an edited one is marked", async (t) => {
+  const page = await presentKill(await openPage(t));
+  await button(page, "Edit").click();
+  await field(page, "Title").fill("Our cluster");
+  await button(page, "Close the walkthrough").click();
+  await page.reload();
+  await openDesign(page);
+  await showSection(page, "Where groups go");
+  await page.getByRole("radio", { name: "Fallback by the group's id" }).click();
+  await button(page, "Back to the cluster").click();
+  await idle(page);
+  await button(page, "Present").click();
+  await atStep(page, 1);
+  const mark = page.getByText("The run has changed since this caption was written.");
+  assert.deepEqual([await stepTitle(page).innerText(), await mark.count()], ["Our cluster", 1]);
+  await goToStep(page, 2);
+  assert.match(await page.locator(".present-step .present-caption").innerText(), /Fallback by the group's id/);
+  assert.match(await page.locator(".present-room").innerText(), /kaas' rules.*Fallback by the group's id/s);
+  assert.doesNotMatch(await stepTitle(page).innerText(), /4 of 10 groups moved to kaas-2/);
+  assert.equal(await mark.count(), 0);
+  await goToStep(page, 1);
+  await button(page, "Edit").click();
+  await assertAccessible(page);
+  await button(page, "The caption is still right").click();
+  await mark.waitFor({ state: "detached" });
 });

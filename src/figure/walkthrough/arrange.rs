@@ -2,7 +2,7 @@
 
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Locale, Message};
-use orrery_scenario::walkthrough::{STEPS_MAX, Step, TEXT_MAX, Text};
+use orrery_scenario::walkthrough::{STEPS_MAX, Step, TEXT_MAX, Text, digest};
 
 use super::costs;
 use crate::keys;
@@ -48,27 +48,36 @@ pub(super) fn insert(steps: &mut Vec<Step>, index: usize, mut new: Vec<Step>) ->
     let concludes = |steps: &[Step]| steps.last().is_some_and(costs::are_in);
     let end = steps.len() - usize::from(concludes(steps) && !concludes(&new));
     let added = new.len();
-    for (index, mut step) in (index.min(end)..).zip(new) {
-        let (first, mut count) = (step.title.clone(), 1);
-        let is_same = |one: &Step, other: &Step| {
-            [Locale::English, Locale::Chinese]
-                .iter()
-                .any(|locale| one.title.get(*locale) == other.title.get(*locale))
-        };
-        while steps.iter().any(|other| is_same(other, &step)) {
-            count += 1;
-            step.title = Text::translated(|locale| {
-                let title = String::from_iter(
-                    first
-                        .get(locale)
-                        .chars()
-                        .take(TEXT_MAX - TITLE_SUFFIX_CHARS),
-                );
-                let again = Message::new(keys::SLIDE_AGAIN).with("title", title);
-                again.with("count", u64_of(count)).text_in(locale)
-            });
-        }
-        steps.insert(index, step);
+    for (index, step) in (index.min(end)..).zip(new) {
+        steps.insert(index, numbered(step, steps));
     }
     added
+}
+
+/// A new slide, with a number after its title if another slide has the same.
+pub(super) fn numbered(mut step: Step, others: &[Step]) -> Step {
+    let (first, mut count) = (step.title.clone(), 1);
+    let is_same = |one: &Step, other: &Step| {
+        [Locale::English, Locale::Chinese]
+            .iter()
+            .any(|locale| one.title.get(*locale) == other.title.get(*locale))
+    };
+    while others.iter().any(|other| is_same(other, &step)) {
+        count += 1;
+        step.title = Text::translated(|locale| {
+            let title = String::from_iter(
+                first
+                    .get(locale)
+                    .chars()
+                    .take(TEXT_MAX - TITLE_SUFFIX_CHARS),
+            );
+            let again = Message::new(keys::SLIDE_AGAIN).with("title", title);
+            again.with("count", u64_of(count)).text_in(locale)
+        });
+    }
+    // The number is no edit.
+    if let Some(made) = &mut step.made {
+        made.title = digest(&step.title);
+    }
+    step
 }

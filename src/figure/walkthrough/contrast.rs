@@ -57,7 +57,8 @@ impl ShownStep {
             .filter(|_| !self.compares_actions())?
             .clone();
         let ([_, baseline], answer) = (self.pair()?, contrast.answer.clone());
-        if !contrast.has_difference() {
+        // The baseline's caption is true of both runs only if they place every group alike.
+        if !contrast.has_difference() && self.example().is_none() {
             let (title, _) = baseline.action_caption(false)?;
             return Some((title, vec![sentence(answer.conclusion)]));
         }

@@ -126,6 +126,7 @@ impl ShownStep {
         let lines = self
             .paragraphs(locale)
             .into_iter()
+            .chain(self.outdated_notice(locale))
             .map(|text| Block::line(text, None));
         let image = figure.map(|path| Block::Image {
             text: self.title(locale),

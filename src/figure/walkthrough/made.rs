@@ -1,158 +1,281 @@
-//! Makes slides follow a changing history, without losing what a user has done to them.
+//! Makes slides follow a changing run, without losing what a user has done to them.
+//!
+//! Each slide stores what it was made from, so this also works after a reload, in a link and in a file.
 
-use orrery_model::base::time::Millis;
-use orrery_scenario::walkthrough::Step;
-use orrery_session::{ActionKind, Session};
+use std::collections::BTreeMap;
 
-use super::arrange::{add_slides, insert, place};
-use super::costs;
+use orrery_model::base::messages::Locale;
+use orrery_model::kaas::assignment::Health;
+use orrery_scenario::walkthrough::{
+    Comparison, FigureKind, Made, STEPS_MAX, SUBJECT_MAX, Step, TEXT_MAX, Text, digest,
+};
+use orrery_session::Session;
 
-/// The slides as they were made, which tells what has been edited since.
-#[derive(Clone, Debug, Default)]
-pub struct MadeSlides {
-    slides: Vec<Slide>,
-    /// The slides of phases, each with the subject of the slide that was opened.
-    details: Vec<Slide>,
+use super::arrange::{add_slides, insert, numbered, place};
+use super::slides::shortened;
+use super::{ShownStep, costs, positioned, split_costs};
+
+/// In the subject of a phase's slide, it follows that of the slide that was opened.
+const DETAIL: char = '/';
+
+/// The parts of a slide that the user has changed.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+struct Edits {
+    title: bool,
+    text: bool,
+    figure: bool,
+    compare: bool,
 }
 
-#[derive(Clone, Debug)]
-struct Slide {
-    step: Step,
-    subject: Subject,
-}
+impl Edits {
+    /// `None` for a slide that was written by hand.
+    fn of(step: &Step) -> Option<Self> {
+        Some(Self::between(step.made.as_ref()?, &digests(step)))
+    }
 
-#[derive(Clone, Debug, PartialEq)]
-enum Subject {
-    Costs,
-    /// An action and its time.
-    Action(ActionKind, Millis),
-    /// A finding, or the cluster before any action.
-    Start(Option<String>),
-}
-
-impl Subject {
-    fn of(session: &Session, step: &Step) -> Self {
-        let mut session = session.clone();
-        session.seek_step(step);
-        let action = session
-            .actions()
-            .iter()
-            .take(session.actions_started())
-            .next_back();
-        match action.zip(step.from) {
-            _ if costs::are_in(step) => Self::Costs,
-            Some((action, at)) => Self::Action(action.kind.clone(), at),
-            None => Self::Start(step.group.clone()),
+    const fn between(one: &Made, other: &Made) -> Self {
+        Self {
+            title: one.title != other.title,
+            text: one.text != other.text,
+            figure: one.figure != other.figure,
+            compare: one.compare != other.compare,
         }
     }
 }
 
-impl MadeSlides {
-    /// Whether no slide has been made.
-    #[must_use]
-    pub const fn is_empty(&self) -> bool {
-        self.slides.is_empty()
+/// The placeholder of the costs ends the text, but belongs to the figure.
+fn digests(step: &Step) -> Made {
+    let [(english, costs), (chinese, _)] =
+        [Locale::English, Locale::Chinese].map(|locale| split_costs(step.text.get(locale)));
+    Made {
+        title: digest(&step.title),
+        text: digest(&[english, chinese]),
+        figure: digest(&(step.figure, &step.group, costs)),
+        compare: digest(&step.compare),
+        ..Made::default()
     }
+}
 
-    /// Whether these are exactly the slides that were made.
-    #[must_use]
-    pub fn are(&self, steps: &[Step]) -> bool {
-        self.slides.iter().map(|slide| &slide.step).eq(steps)
+/// The digest of the design, and of the cluster at the session's position. Every stored form of a session keeps both.
+fn run_digest(session: &Session) -> u32 {
+    let (run, changes) = (session.primary(), session.timed_design().changes());
+    let (brokers, groups) = (run.scene().brokers.iter(), run.scene().groups.iter());
+    let brokers = brokers.map(|own| (&*own.id, own.health == Health::Alive));
+    let groups = groups.map(|own| (&*own.id, own.coordinator.as_deref()));
+    digest(&(
+        Vec::from_iter(changes.iter().map(|own| (own.rule, &own.value))),
+        BTreeMap::from_iter(brokers),
+        BTreeMap::from_iter(groups),
+    ))
+}
+
+/// Whether a computed slide's caption is about another run than the session at its position.
+pub(super) fn is_outdated(step: &Step, at_step: &Session) -> bool {
+    (step.made.as_ref()).is_some_and(|made| made.outdated || made.run != run_digest(at_step))
+}
+
+/// Notes that the user has written or checked a slide's caption for the present run.
+pub fn confirm_caption(session: &Session, step: &mut Step) {
+    let run = run_digest(&positioned(session, step));
+    if let Some(made) = &mut step.made {
+        (made.run, made.outdated) = (run, false);
     }
+}
 
-    /// Brings `steps` up to date. `suggested` are the slides of the session's history as it is now.
+/// Whether the user has changed, dropped or written any slide.
+#[must_use]
+pub fn is_edited(steps: &[Step]) -> bool {
+    let has_dropped = |made: &Made| !made.dropped.is_empty();
+    !steps.iter().all(is_as_made) || steps.iter().flat_map(|step| &step.made).any(has_dropped)
+}
+
+fn is_as_made(step: &Step) -> bool {
+    Edits::of(step) == Some(Edits::default())
+}
+
+/// The open group and the compared runs with which the slides were made. `None` if all were written by hand.
+#[must_use]
+pub fn made_view(steps: &[Step]) -> Option<(Option<&str>, &[Comparison])> {
+    let made = steps.iter().find_map(|step| step.made.as_ref())?;
+    let has_own = |step: &&Step| Edits::of(step).is_some_and(|edits| !edits.compare);
+    let compare = steps.iter().find(has_own).map(|step| &*step.compare);
+    Some((made.group.as_deref(), compare.unwrap_or_default()))
+}
+
+fn subject(step: &Step) -> Option<&str> {
+    Some(&step.made.as_ref()?.subject)
+}
+
+fn is_detail_of(step: &Step, parent: &str) -> bool {
+    let rest = subject(step).and_then(|own| own.strip_prefix(parent));
+    rest.is_some_and(|rest| rest.starts_with(DETAIL))
+}
+
+/// Notes in new slides what they are made from. `parent` is the subject of the slide whose details they are.
+fn stamp(session: &Session, steps: &mut [Step], parent: Option<&str>, group: Option<&str>) {
+    let mut counts = BTreeMap::<String, usize>::new();
+    for step in steps {
+        let at_step = positioned(session, step);
+        let mut started = at_step.actions().iter().take(at_step.actions_started());
+        let name = match (started.next_back(), step.phase) {
+            _ if costs::are_in(step) => "costs".to_owned(),
+            (_, Some(phase)) if parent.is_some() => <&str>::from(phase).to_owned(),
+            // If a release prints the kind otherwise, an older slide is only taken for that of an undone action.
+            (Some(action), phase) if step.from.is_some() || phase.is_some() => {
+                format!("{:x}", digest(&(action.at, format!("{:?}", action.kind))))
+            }
+            _ => "start".to_owned(),
+        };
+        let count = counts.entry(name.clone()).or_default();
+        *count += 1;
+        let parent = parent.map(|own| format!("{own}{DETAIL}"));
+        let subject = format!("{}{name}-{count}", parent.unwrap_or_default());
+        step.made = (subject.len() <= SUBJECT_MAX).then(|| Made {
+            subject,
+            run: run_digest(&at_step),
+            group: group.map(str::to_owned),
+            ..digests(step)
+        });
+    }
+}
+
+/// Inserts the details of the slide with this index before it.
+pub fn open_slide(session: &Session, steps: &mut Vec<Step>, index: usize, mut details: Vec<Step>) {
+    if let Some(made) = steps.get(index).and_then(|step| step.made.as_ref()) {
+        stamp(
+            session,
+            &mut details,
+            Some(&made.subject),
+            made.group.as_deref(),
+        );
+    }
+    add_slides(steps, index, details);
+}
+
+/// Removes the slide with this index. [`ShownStep::follow`] does not add it again.
+pub fn drop_slide(steps: &mut Vec<Step>, index: usize) {
+    let mut dropped = take_dropped(steps);
+    if index < steps.len() {
+        dropped.extend(steps.remove(index).made.map(|made| made.subject));
+    }
+    keep_dropped(steps, dropped);
+}
+
+/// Forgets which slides were dropped, and returns their subjects.
+pub fn take_dropped(steps: &mut [Step]) -> Vec<String> {
+    let all = steps.iter_mut().filter_map(|step| step.made.as_mut());
+    all.flat_map(|made| std::mem::take(&mut made.dropped))
+        .collect()
+}
+
+fn keep_dropped(steps: &mut [Step], mut dropped: Vec<String>) {
+    dropped.retain(|subject| !subject.contains(DETAIL));
+    dropped.sort();
+    dropped.dedup();
+    dropped.truncate(STEPS_MAX);
+    if let Some(made) = steps.iter_mut().find_map(|step| step.made.as_mut()) {
+        made.dropped = dropped;
+    }
+}
+
+impl ShownStep {
+    /// Brings `steps` up to date. `suggested` are the slides of the history as it is now, with this step's comparison.
     ///
     /// Edits and the order stay, and dropped slides do not return. Returns the index of the first
     /// edited slide whose action is gone. Such a slide is kept.
-    pub fn follow(
-        &mut self,
-        session: &Session,
-        steps: &mut Vec<Step>,
-        suggested: Vec<Step>,
-    ) -> Option<usize> {
-        let mut new = Vec::new();
-        add_slides(&mut new, 0, suggested);
-        let slide = |step: &Step| Slide {
-            subject: Subject::of(session, step),
-            step: step.clone(),
+    pub fn follow(&self, steps: &mut Vec<Step>, suggested: Vec<Step>) -> Option<usize> {
+        let new = self.stamped(suggested, steps)?;
+        let successor = |step: &Step| {
+            let own = subject(step)?;
+            new.iter().find(|other| subject(other) == Some(own))
         };
-        let is_unedited = self.are(steps);
-        let old = std::mem::replace(&mut self.slides, new.iter().map(slide).collect());
-        if is_unedited {
-            steps.clear();
-        }
-        if is_unedited || old.is_empty() {
-            add_slides(steps, usize::MAX, new);
-            return None;
-        }
-        let mut added = self.slides.clone();
-        let mut pairs = Vec::from_iter(old.into_iter().map(|old| {
-            let index = added.iter().position(|slide| slide.subject == old.subject);
-            (old, index.map(|index| added.remove(index).step))
-        }));
-        // An edited slide is matched first against the old slides that no longer occur unedited.
-        pairs.sort_by_key(|(old, _)| steps.contains(&old.step));
-        let is_gone = |detail: &Slide| self.slides.iter().all(|new| new.subject != detail.subject);
-        let gone = Vec::from_iter(self.details.extract_if(.., |detail| is_gone(detail)));
-        steps.retain(|step| gone.iter().all(|detail| detail.step != *step));
-        let mut orphans = Vec::new();
-        steps.retain_mut(|step| {
-            let same = pairs.iter().find(|(old, _)| old.step == *step);
-            let edited = || {
-                pairs
-                    .iter()
-                    .find(|(old, _)| place(&old.step) == place(step))
-            };
-            match same.or_else(edited) {
-                Some((old, Some(new))) => merge(step, &old.step, new),
-                Some(_) if same.is_some() => return false,
-                Some((old, None)) => {
-                    // The old slide is remembered, so that it matches again if its action is redone.
-                    self.slides.push(old.clone());
-                    orphans.push(step.clone());
-                }
-                None => {}
+        let is_gone = |step: &Step| step.made.is_some() && successor(step).is_none();
+        let mut dropped = take_dropped(steps);
+        dropped.retain(|own| new.iter().any(|step| subject(step) == Some(own)));
+        steps.retain(|step| !(is_gone(step) && is_as_made(step)));
+        for step in steps.iter_mut() {
+            if let Some(merged) = successor(step).and_then(|new| merged(step, new)) {
+                *step = merged;
             }
-            true
-        });
-        let added = added.into_iter().map(|slide| slide.step);
-        insert(steps, usize::MAX, added.collect());
-        steps.iter().position(|step| orphans.contains(step))
+        }
+        add_missing(steps, &new, &dropped);
+        keep_dropped(steps, dropped);
+        steps.iter().position(is_gone)
     }
 
-    /// Inserts the details of the slide with this index before it.
-    pub fn open(
-        &mut self,
-        session: &Session,
-        steps: &mut Vec<Step>,
-        index: usize,
-        details: Vec<Step>,
-    ) {
-        let Some(subject) = steps.get(index).map(|step| Subject::of(session, step)) else {
-            return;
-        };
-        let count = add_slides(steps, index, details);
-        let added = steps.iter().skip(index).take(count).map(|step| Slide {
-            step: step.clone(),
-            subject: subject.clone(),
-        });
-        self.details.extend(added);
+    /// The suggested slides, and then the details of those that are opened in `steps`.
+    fn stamped(&self, suggested: Vec<Step>, steps: &[Step]) -> Option<Vec<Step>> {
+        let session = &self.runs.first()?.session;
+        let group = (self.step.group.as_deref()).filter(|_| self.step.figure == FigureKind::Group);
+        let (mut new, mut index) = (Vec::new(), 0);
+        add_slides(&mut new, 0, suggested);
+        stamp(session, &mut new, None, group);
+        while let Some(slide) = new.get(index) {
+            let is_opened = |own: &&str| steps.iter().any(|step| is_detail_of(step, own));
+            if let Some(parent) = subject(slide).filter(is_opened) {
+                let shown = self.moved_to(slide.clone());
+                let mut details = Vec::from_iter(shown.iter().flat_map(Self::details));
+                stamp(session, &mut details, Some(parent), group);
+                for detail in details {
+                    new.push(numbered(detail, &new));
+                }
+            }
+            index += 1;
+        }
+        Some(new)
     }
 }
 
-/// Takes from `new` what the user has left as it was in `old`.
-fn merge(step: &mut Step, old: &Step, new: &Step) {
-    if step == old {
-        return step.clone_from(new);
+/// Inserts each new slide before the one that follows it in the history, unless it is there or was dropped.
+fn add_missing(steps: &mut Vec<Step>, new: &[Step], dropped: &[String]) {
+    let mut missing = Vec::new();
+    for slide in new {
+        let Some(own) = subject(slide).filter(|own| !own.contains(DETAIL)) else {
+            continue;
+        };
+        let is_own = |step: &Step| match subject(step) {
+            Some(other) => other == own || is_detail_of(step, own),
+            None => place(step) == place(slide),
+        };
+        let has_slide = |step: &Step| is_own(step) && !is_detail_of(step, own);
+        let is_missing = !steps.iter().any(has_slide) && !dropped.iter().any(|other| other == own);
+        match steps.iter().position(is_own) {
+            _ if is_missing => missing.push(slide.clone()),
+            // The user may have moved the conclusion to the front.
+            Some(index) if !costs::are_in(slide) || index + 1 == steps.len() => {
+                insert(steps, index, std::mem::take(&mut missing));
+            }
+            _ => {}
+        }
     }
-    (step.at, step.actions) = (new.at, new.actions);
-    if step.title == old.title {
-        step.title.clone_from(&new.title);
-    }
-    if step.text == old.text {
-        step.text.clone_from(&new.text);
-    }
-    if (step.figure, &step.group) == (old.figure, &old.group) {
-        (step.figure, step.group) = (new.figure, new.group.clone());
-    }
+    insert(steps, usize::MAX, missing);
+}
+
+/// The new slide, with the parts that the user has edited in the old one.
+fn merged(old: &Step, new: &Step) -> Option<Step> {
+    let (edits, before, mut made) = (Edits::of(old)?, old.made.as_ref()?, new.made.clone()?);
+    let changes = Edits::between(before, &made);
+    let has_changed = before.outdated || before.run != made.run || changes.title || changes.text;
+    made.outdated = (edits.title || edits.text) && has_changed;
+    let [title, text, figure, compare] = [edits.title, edits.text, edits.figure, edits.compare]
+        .map(|is_edited| if is_edited { old } else { new });
+    let with_costs = |locale| {
+        let [(words, _), (_, costs)] = [text, figure].map(|own| split_costs(own.text.get(locale)));
+        let whole = shortened(words, TEXT_MAX - costs.len()) + &costs;
+        whole.trim().to_owned()
+    };
+    Some(Step {
+        title: title.title.clone(),
+        text: match edits.text == edits.figure {
+            true => text.text.clone(),
+            false => Text::translated(with_costs),
+        },
+        figure: figure.figure,
+        group: figure.group.clone(),
+        parts: figure.parts.clone(),
+        compare: compare.compare.clone(),
+        label: compare.label.clone(),
+        made: Some(made),
+        ..new.clone()
+    })
 }

@@ -45,7 +45,7 @@ pub use self::{
     code::{CodeBlock, CodeKind, code_blocks, marked_parts},
     costs::{figure_of, set_figure, split_costs},
     draw::Fitted,
-    made::MadeSlides,
+    made::{confirm_caption, drop_slide, is_edited, made_view, open_slide, take_dropped},
     picture::review_slides,
     slides::plain,
 };
@@ -65,6 +65,7 @@ pub struct ShownStep {
     /// The selected group, or else [`ClusterState::notable_group`].
     group: Option<Arc<str>>,
     needs_brokers: bool,
+    is_outdated: bool,
     /// It takes the place of the runs' figures.
     picture: Option<Arc<Picture>>,
     /// So does this.
@@ -161,6 +162,7 @@ impl ShownStep {
             runs: runs.collect(),
             group,
             needs_brokers: draw::needs_brokers(&at_step, step),
+            is_outdated: made::is_outdated(step, &at_step),
             picture: Placeholder::of(step)
                 .and_then(|own| own.picture(session))
                 .map(Arc::new),
@@ -197,6 +199,13 @@ impl ShownStep {
             .iter()
             .map(|text| caption::filled(self, text, 0, locale));
         filled.filter(|text| !text.is_empty()).collect()
+    }
+
+    /// Says that the run has changed since the caption was computed or edited.
+    #[must_use]
+    pub fn outdated_notice(&self, locale: Locale) -> Option<String> {
+        self.is_outdated
+            .then(|| Message::new(keys::SLIDE_OUTDATED).text_in(locale))
     }
 
     /// Fills the placeholders of any text.

@@ -366,7 +366,7 @@ impl ShownStep {
     }
 
     /// Another step of the same runs. Before its group exists, it shows the cluster.
-    fn moved_to(&self, step: Step) -> Option<Self> {
+    pub(super) fn moved_to(&self, step: Step) -> Option<Self> {
         let (first, others) = self.runs.split_first()?;
         let show = |step: Step| {
             let step = Step {

@@ -8,7 +8,7 @@ use super::types::{GroupId, Ms, Object, RuleVariants};
 use crate::Flavor;
 use crate::value::is_object;
 use crate::walkthrough::{
-    ANSWERS_MAX, COMPARED_MAX, FigureKind, Part, PhaseKind, STEPS_MAX, TEXT_MAX,
+    ANSWERS_MAX, COMPARED_MAX, FigureKind, Part, PhaseKind, STEPS_MAX, SUBJECT_MAX, TEXT_MAX,
 };
 
 pub(super) fn steps(node: Node<'_>) {
@@ -37,9 +37,33 @@ fn step(node: Node<'_>) {
             ("code", |node| {
                 list(node, 20, |line| string(line, 0..=1_000))
             }),
+            ("made", made),
         ],
     );
     require(node, &["title"]);
+}
+
+fn made(node: Node<'_>) {
+    fn subject(node: Node<'_>) {
+        string(node, 0..=u64_of(SUBJECT_MAX).into());
+    }
+    fn digest(node: Node<'_>) {
+        integer(node, 0..=u32::MAX.into());
+    }
+    record(
+        node,
+        &[
+            ("subject", subject),
+            ("run", digest),
+            ("title", digest),
+            ("text", digest),
+            ("figure", digest),
+            ("compare", digest),
+            ("group", check::<GroupId>),
+            ("outdated", check::<bool>),
+            ("dropped", |node| list(node, STEPS_MAX, subject)),
+        ],
+    );
 }
 
 fn comparison(node: Node<'_>) {

@@ -17,6 +17,7 @@ present-print = Print, a step per page
 present-edit = Edit
 present-title = Title
 present-text = Text
+present-confirm = The caption is still right
 present-figure-cluster = Brokers and groups
 present-figure-placement = Placement chart
 present-figure-group = Consumers and partitions

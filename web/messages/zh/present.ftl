@@ -17,6 +17,7 @@ present-print = 打印，每页一步
 present-edit = 编辑
 present-title = 标题
 present-text = 正文
+present-confirm = 这段说明仍然正确
 present-figure-cluster = Broker 和消费者组
 present-figure-placement = 协调器分布图
 present-figure-group = 消费者和分区

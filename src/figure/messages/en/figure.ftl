@@ -621,6 +621,7 @@ slide-total = { $count ->
 }
 slide-total-group = In total, for { $group }
 slide-no-action = no action
+slide-outdated = The run has changed since this caption was written.
 slide-run = { $action } ({ $run })
 slide-for-group = { $action }, for { $group }
 slide-after = { $title } (after “{ $action }”)

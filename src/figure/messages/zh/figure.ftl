@@ -580,6 +580,7 @@ slide-total = { $count ->
 }
 slide-total-group = { $group } 总计
 slide-no-action = 没有操作
+slide-outdated = 写下这段说明之后，运行已经改变。
 slide-run = { $action }（{ $run }）
 slide-for-group = { $action }，对 { $group } 的影响
 slide-after = { $title }（“{ $action }”之后）

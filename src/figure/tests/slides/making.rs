@@ -1,6 +1,6 @@
 //! Which slides are made, and where they are inserted.
 
-use orrery_figure::walkthrough::{MadeSlides, ShownStep, add_slides, export, set_figure};
+use orrery_figure::walkthrough::{ShownStep, add_slides, export, set_figure};
 use orrery_model::base::messages::Locale::English;
 use orrery_scenario::walkthrough::{Comparison, FigureKind, STEPS_MAX, Step, Text};
 use orrery_session::review::Review;
@@ -110,75 +110,6 @@ fn a_slide_of_branches_tells_its_own_action_and_the_last_one_the_difference() {
     );
     let undone = titles(&example());
     assert!(undone[1].contains("instead of"), "{undone:?}");
-}
-
-fn made_for(session: &Session) -> Vec<Step> {
-    presented(&history("made", session.clone(), &Step::default(), 0)).0
-}
-
-/// Histories of one, two and three actions.
-fn growing() -> [Session; 3] {
-    let one = after(&example(), [kill("kaas-1")]);
-    let two = after(&one, [Edit::Start("kaas-1".into())]);
-    let three = after(&two, [kill("kaas-2")]);
-    [one, two, three]
-}
-
-fn first_slides(session: &Session) -> (MadeSlides, Vec<Step>) {
-    let (mut made, mut steps) = (MadeSlides::default(), Vec::new());
-    made.follow(session, &mut steps, made_for(session));
-    (made, steps)
-}
-
-#[test]
-fn slides_follow_the_history_and_keep_what_was_done_to_them() {
-    let [one, two, three] = growing();
-    let changes: [fn(&mut Vec<Step>); 6] = [
-        |_| {},
-        |steps| steps[1].title = Text::Plain("Edited".into()),
-        |steps| steps.last_mut().unwrap().title = Text::Plain("Edited".into()),
-        |steps| drop(steps.remove(0)),
-        |steps| drop(steps.remove(1)),
-        |steps| drop(steps.pop()),
-    ];
-    for (change, new) in changes
-        .iter()
-        .flat_map(|change| [(change, &one), (change, &three)])
-    {
-        let ((mut made, mut steps), mut expected) = (first_slides(&two), made_for(new));
-        change(&mut steps);
-        change(&mut expected);
-        assert_eq!(made.follow(new, &mut steps, made_for(new)), None);
-        assert_eq!(steps, expected);
-    }
-}
-
-#[test]
-fn an_edited_slide_is_not_taken_for_that_of_another_action_at_its_time() {
-    let [one, other] = ["kaas-1", "kaas-2"].map(|id| after(&example(), [kill(id)]));
-    let (mut made, mut steps) = first_slides(&one);
-    steps[1].title = Text::Plain("Edited".into());
-    let edited = steps.clone();
-    assert_eq!(made.follow(&other, &mut steps, made_for(&other)), Some(1));
-    assert_eq!(
-        (&steps[..2], &steps[2..]),
-        (&edited[..2], &made_for(&other)[1..])
-    );
-    assert_eq!(made.follow(&one, &mut steps, made_for(&one)), None);
-    assert_eq!(steps, edited);
-}
-
-#[test]
-fn the_slides_of_phases_go_with_their_action() {
-    let [one, two, three] = growing();
-    let (mut made, mut steps) = first_slides(&two);
-    let history = history("phases", two.clone(), &Step::default(), 2);
-    let phases = Vec::from_iter(presented(&history).1(&steps[2]).details());
-    made.open(&two, &mut steps, 2, phases.clone());
-    made.follow(&three, &mut steps, made_for(&three));
-    assert_eq!(steps.len(), 5 + phases.len());
-    made.follow(&one, &mut steps, made_for(&one));
-    assert_eq!(steps, made_for(&one));
 }
 
 #[test]
@@ -439,7 +370,8 @@ fn the_costs_are_whole_on_a_phone() {
 fn a_returning_group_continues_its_stale_copy_as_the_deck_says() {
     let [_, sweep] = faulty_rules();
     assert!(exported(&sweep)[0].contains("outdated state is served again"));
-    let [stale, swept] = [&sweep.session, &growing()[1]].map(|session| {
+    let restarted = after(&example(), [kill("kaas-1"), Edit::Start("kaas-1".into())]);
+    let [stale, swept] = [&sweep.session, &restarted].map(|session| {
         let returned = after(session, [pin("billing", Some("kaas-2"))]);
         let cluster = returned.primary().simulation().cluster();
         cluster.resident_group("billing").unwrap().generation()

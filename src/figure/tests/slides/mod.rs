@@ -4,6 +4,7 @@
 mod cases;
 mod code;
 mod figure;
+mod following;
 mod making;
 mod title;
 

@@ -1,6 +1,6 @@
 //! Edits the presented step, below the overview of all.
 
-use orrery_figure::walkthrough::{ShownStep, figure_of, set_figure, split_costs};
+use orrery_figure::walkthrough::{ShownStep, confirm_caption, figure_of, set_figure, split_costs};
 use orrery_scenario::walkthrough::{Comparison, FigureKind, Step, TEXT_MAX, Text};
 use yew::prelude::*;
 
@@ -38,11 +38,20 @@ pub fn Editor(editor: &EditorProps) -> Html {
     let step = &props.document.walkthrough()[index];
     let (words, costs) = split_costs(step.text.get(locale()));
     let text = |field: fn(&mut Step) -> &mut Text, end: String| {
+        let document = props.document.clone();
         changing(props, move |steps, event: InputEvent| {
             field(&mut steps[index]).set(locale(), dom::value(&event) + &end);
+            confirm_caption(&document, &mut steps[index]);
             index
         })
     };
+    let document = props.document.clone();
+    let confirm = changing(props, move |steps, _: MouseEvent| {
+        dom::focus(".present-fields textarea");
+        confirm_caption(&document, &mut steps[index]);
+        index
+    });
+    let notice = (editor.shown.as_ref()).and_then(|shown| shown.outdated_notice(locale()));
     let figures = FIGURES.map(|(kind, label)| (<&str>::from(kind).to_owned(), t(label)));
     let figures = [
         &figures[..],
@@ -60,6 +69,7 @@ pub fn Editor(editor: &EditorProps) -> Html {
                 <label>{ t(keys::PRESENT_TEXT) }
                     <textarea rows="3" maxlength={(TEXT_MAX - costs.len()).to_string()} value={words.to_owned()} oninput={text(|step| &mut step.text, costs.clone())} />
                 </label>
+                if notice.is_some() { <button type="button" class="btn small" onclick={confirm}>{ t(keys::PRESENT_CONFIRM) }</button> }
                 { choice(props, keys::STORY_FIGURE, figures, figure, |step, name| set_figure(step, name.parse().ok())) }
                 { group(props, step) }
                 { comparison(props, step) }

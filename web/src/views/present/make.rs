@@ -1,9 +1,9 @@
 //! Makes a walkthrough of what the page shows: the history, a volume's findings, a plan or a diagnosis.
 
-use std::cell::RefCell;
+use std::cell::Cell;
 use std::sync::Arc;
 
-use orrery_figure::walkthrough::{MadeSlides, ShownStep, add_slides, plain};
+use orrery_figure::walkthrough::{ShownStep, is_edited, made_view, plain, take_dropped};
 use orrery_scenario::walkthrough::{COMPARED_MAX, Comparison, FigureKind, Step, Text};
 use orrery_session::Variation;
 use yew::Callback;
@@ -21,37 +21,20 @@ use crate::views::plan;
 
 const FINDINGS_MAX: usize = 5;
 
-/// The slides that were made last, with the id of their document and the view that they show.
-#[derive(Clone, Default)]
-struct Made {
-    document: u32,
-    route: Route,
-    slides: MadeSlides,
-}
-
-impl Made {
-    /// Once slides are edited, they keep their group and their comparison.
-    fn follows_view(&self, steps: &[Step]) -> bool {
-        self.slides.is_empty() || self.slides.are(steps)
-    }
-
-    fn is_for(&self, document: &Document) -> bool {
-        self.document == document.id() && !document.walkthrough().is_empty()
-    }
-}
-
 thread_local! {
-    static MADE: RefCell<Made> = RefCell::default();
+    /// The id of the document whose slides were last made from the Cluster view.
+    static MADE_FROM_VIEW: Cell<Option<u32>> = const { Cell::new(None) };
 }
 
-fn made_for(document: &Document) -> Made {
-    if MADE.with_borrow(|made| made.is_for(document)) {
-        return MADE.with_borrow(Made::clone);
-    }
-    Made {
-        document: document.id(),
-        ..Made::default()
-    }
+/// What the slides show.
+struct Focus {
+    options: ViewOptions,
+    /// It has consumers.
+    group: Option<String>,
+    /// The runs that the slides compare already and the view does not, such as a branch that a file lacks.
+    kept: Vec<Comparison>,
+    /// Whether all of it is from the Cluster view.
+    is_of_view: bool,
 }
 
 /// Presents the document's walkthrough, or else makes one.
@@ -90,25 +73,28 @@ pub fn start(
             on_open.emit(Open { document, route });
             return Ok(());
         }
-        let is_made = MADE.with_borrow(|made| made.is_for(&document) && !made.slides.is_empty());
-        if document.walkthrough().is_empty() || is_made {
+        if document.walkthrough().is_empty() || made_view(document.walkthrough()).is_some() {
             // Slides are steps of the document, so it must have the time that the comparison assumes.
-            if let (options, Some(group)) = in_view(&document, &route)
+            if let Focus {
+                options,
+                group: Some(group),
+                ..
+            } = focus(&document, &route)
                 && options.comparison.is_some_and(|own| own.is_of_consumers())
-                && made_for(&document).follows_view(document.walkthrough())
                 && let Some(ms) = options.takeover
                 && document.takeover_ms(&group) != (ms..=ms)
             {
                 let changed = document.apply(DocumentAction::SetTakeover(group, ms))?;
                 let changed = open::computed(changed, task).await?;
-                let (steps, _) = followed(&changed, &route, task).await?;
+                let steps =
+                    followed(&changed, changed.walkthrough().to_vec(), &route, task).await?;
                 let document = changed.apply(DocumentAction::SetWalkthrough(steps))?;
                 let route = route.after(Navigation::Present(None));
                 on_open.emit(Open { document, route });
                 notice::info(t(keys::PRESENT_TAKEOVER));
                 return Ok(());
             }
-            let (steps, _) = followed(&document, &route, task).await?;
+            let steps = followed(&document, document.walkthrough().to_vec(), &route, task).await?;
             on_action.emit(DocumentAction::SetWalkthrough(steps));
         }
         on_navigate.emit(Navigation::Present(None));
@@ -122,23 +108,71 @@ fn shows_review(document: &Document, route: &Route) -> bool {
         || (route.view == View::Cluster && editor == Some(Editor::Rules))
 }
 
-/// The options of the Cluster view, and its group if that has consumers.
-fn in_view(document: &Document, route: &Route) -> (ViewOptions, Option<String>) {
+/// The group and the comparison of the Cluster view.
+///
+/// Slides that were edited or stored keep their own, because the user may only have looked elsewhere. A comparison in the view still replaces theirs.
+fn focus(document: &Document, route: &Route) -> Focus {
     let mut options = ViewOptions::new(&route.options(View::Cluster), document);
     let mut group = match &route.selection {
         Some(Selection::Group(id)) => Some(Arc::<str>::from(&**id)),
         _ => None,
     };
-    if options.comparison.is_some_and(|own| own.is_of_consumers()) {
+    let is_edited = is_edited(document.walkthrough());
+    let is_stored = MADE_FROM_VIEW.get() != Some(document.id());
+    let own = made_view(document.walkthrough()).filter(|_| is_edited || is_stored);
+    let mut kept = Vec::new();
+    if let Some((open, compare)) = own {
+        let is_chosen = options.comparison.is_some_and(Compare::is_of_consumers)
+            || (options.group_figure && !is_edited);
+        if !is_chosen {
+            (group, options.group_figure) = (open.map(Arc::from), open.is_some());
+        }
+        if options.comparison.is_none() && document.runs().len() == 1 {
+            options.comparison = compare.iter().find_map(kind_of);
+            let flavor = Some(document.primary().flavor());
+            let is_kept = |other: &&Comparison| kind_of(other).is_none() && other.flavor != flavor;
+            kept.extend(compare.iter().filter(is_kept).cloned());
+        }
+    }
+    if options.comparison.is_some_and(Compare::is_of_consumers) {
         (group, options.group_figure) = (document.compared_group(group.as_ref()), true);
     }
     let group = group.filter(|id| !document.primary().consumers(id).is_empty());
-    (options, group.map(|id| id.to_string()))
+    Focus {
+        options,
+        group: group.map(|id| id.to_string()),
+        kept,
+        is_of_view: own.is_none(),
+    }
 }
 
-/// The setup, a slide per action and the conclusion, with the group and the comparison that the Cluster view shows.
-async fn suggested(document: &Document, route: &Route, task: &Task) -> TaskResult<Vec<Step>> {
-    let (options, group) = in_view(document, route);
+/// The comparison of the Cluster view from which a compared run can be made again.
+const fn kind_of(other: &Comparison) -> Option<Compare> {
+    match other {
+        Comparison { rules: Some(_), .. } => Some(Compare::Rules),
+        Comparison {
+            protocol: Some(_), ..
+        } => Some(Compare::Protocols),
+        Comparison {
+            is_static: Some(_), ..
+        } => Some(Compare::Membership),
+        _ => None,
+    }
+}
+
+/// Brings `steps` up to date with the history: the setup, a slide per action and the conclusion.
+async fn followed(
+    document: &Document,
+    mut steps: Vec<Step>,
+    route: &Route,
+    task: &Task,
+) -> TaskResult<Vec<Step>> {
+    let Focus {
+        options,
+        group,
+        kept,
+        is_of_view,
+    } = focus(document, route);
     let group = group.as_deref();
     let variations = options
         .comparison
@@ -154,9 +188,10 @@ async fn suggested(document: &Document, route: &Route, task: &Task) -> TaskResul
     });
     let branches = match options.comparison {
         Some(Compare::Branches) => branches(document)?,
-        _ => Vec::new(),
+        _ => kept,
     };
-    let label = (!branches.is_empty()).then(|| worded(keys::CLUSTER_RUN_CURRENT));
+    let has_labels = branches.iter().any(|other| other.label.is_some());
+    let label = has_labels.then(|| worded(keys::CLUSTER_RUN_CURRENT));
     let others = others
         .iter()
         .map(|other| comparison(document, other))
@@ -183,10 +218,18 @@ async fn suggested(document: &Document, route: &Route, task: &Task) -> TaskResul
     let mut runs = runs.into_iter();
     let mut next = |_: &Comparison| Ok(runs.next().expect("each comparison has its run"));
     let shown = ShownStep::new(document, 0, &step, &mut next).map_err(|error| tell(&error))?;
-    let mut steps = findings(document);
+    let mut suggested = findings(document);
     // The findings take the place of the setup.
-    let slides = shown.slides(ranking).skip(usize::from(!steps.is_empty()));
-    steps.extend(collected(slides, task).await?);
+    let slides = shown
+        .slides(ranking)
+        .skip(usize::from(!suggested.is_empty()));
+    suggested.extend(collected(slides, task).await?);
+    if let Some(index) = shown.follow(&mut steps, suggested) {
+        notice::info(say(keys::PRESENT_UNDONE).count("number", index + 1).text());
+    }
+    if is_of_view {
+        MADE_FROM_VIEW.set(Some(document.id()));
+    }
     Ok(steps)
 }
 
@@ -200,36 +243,11 @@ pub async fn collected(slides: impl Iterator<Item = Step>, task: &Task) -> TaskR
     Ok(all)
 }
 
-/// The document's walkthrough, brought up to date with its history, and all slides of that history.
-async fn followed(
-    document: &Document,
-    route: &Route,
-    task: &Task,
-) -> TaskResult<(Vec<Step>, Vec<Step>)> {
-    let (mut made, mut steps) = (made_for(document), document.walkthrough().to_vec());
-    if made.follows_view(&steps) {
-        made.route = route.clone();
-    }
-    let all = suggested(document, &made.route, task).await?;
-    if let Some(index) = made.slides.follow(document, &mut steps, all.clone()) {
-        notice::info(say(keys::PRESENT_UNDONE).count("number", index + 1).text());
-    }
-    MADE.set(made);
-    Ok((steps, all))
-}
-
-/// The same walkthrough, with the slides that were dropped.
+/// The document's walkthrough, brought up to date and with the slides that were dropped.
 pub async fn completed(document: &Document, route: &Route, task: &Task) -> TaskResult<Vec<Step>> {
-    let (mut steps, all) = followed(document, route, task).await?;
-    add_slides(&mut steps, usize::MAX, all);
-    Ok(steps)
-}
-
-/// Inserts the details of the slide with this index before it.
-pub fn open_slide(document: &Document, steps: &mut Vec<Step>, index: usize, details: Vec<Step>) {
-    let mut made = made_for(document);
-    made.slides.open(document, steps, index, details);
-    MADE.set(made);
+    let mut steps = document.walkthrough().to_vec();
+    take_dropped(&mut steps);
+    followed(document, steps, route, task).await
 }
 
 /// The latest branches, which leave room for Apache Kafka.

@@ -124,6 +124,7 @@ fn caption(step: &ShownStep) -> Html {
     html! {
         <>
             <h1 class={classes!(is_long.then_some("long"))}>{ flowing(&title) }</h1>
+            if let Some(notice) = step.outdated_notice(locale()) { <p class="callout warn">{ notice }</p> }
             for paragraph in step.paragraphs(locale()) { <p>{ flowing(&paragraph) }</p> }
             if let Some(warning) = step.warning(locale()) { <p><span class="pill warn">{ warning }</span></p> }
         </>

@@ -1,11 +1,12 @@
 //! All slides at once, to drop or reorder them and to open an action into its phases.
 
+use orrery_figure::walkthrough::{drop_slide, open_slide};
 use orrery_model::base::names::visible;
 use orrery_scenario::walkthrough::{STEPS_MAX, Step};
 use yew::prelude::*;
 
 use super::editor::{EditorProps, changing};
-use super::make::{collected, completed, open_slide};
+use super::make::{collected, completed};
 use crate::app::messages::{Key, keys, locale, t};
 use crate::app::progress;
 use crate::platform::dom;
@@ -44,7 +45,7 @@ pub fn Overview(editor: &EditorProps) -> Html {
         html! { <button type="button" class="btn ghost icon small" aria-label={t(label)} title={t(label)} {disabled} {onclick}>{ icon }</button> }
     };
     let drop = changing(props, move |steps, _: MouseEvent| {
-        steps.remove(current);
+        drop_slide(steps, current);
         current
     });
     let count = steps.len();

@@ -46,7 +46,8 @@ pub fn Printout(PrintoutProps { document, compared }: &PrintoutProps) -> Html {
                 locale: locale(),
             };
             let drawn = shown.draw(frame, &Vec::from_iter(0..shown.run_count()));
-            let warnings = usize::from(shown.warning(locale()).is_some());
+            let warnings = [shown.warning(locale()), shown.outdated_notice(locale())];
+            let warnings = warnings.iter().flatten().count();
             let paragraphs = shown.paragraphs(locale()).len() + warnings;
             let further = paragraphs.saturating_sub(USUAL_PARAGRAPHS);
             let height = PAPER.1 - PARAGRAPH_HEIGHT * further.min(FURTHER_PARAGRAPHS_MAX) as f64;
