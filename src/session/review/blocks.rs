@@ -183,7 +183,7 @@ fn judged(verdict: &Message, cause: &Option<Message>, layout: Layout) -> String 
 
 impl Picture {
     /// Its title, the headings of its columns, and its rows. Unless `all` are wanted, the repairs are only kaas and the design.
-    fn as_table(
+    pub(super) fn as_table(
         &self,
         text: &dyn Fn(&Message) -> String,
         all: bool,

@@ -5,6 +5,7 @@
 
 mod blocks;
 mod differences;
+mod entries;
 mod event;
 mod facts;
 mod generated;
@@ -35,6 +36,7 @@ use crate::design::TimedDesign;
 use crate::{Edit, Job, Progress, Session, SessionError, keys};
 
 pub use self::differences::Side;
+pub use self::entries::Entry;
 pub use self::event::{Event, Script};
 pub use self::facts::Trend;
 pub use self::lines::{Details, Line};

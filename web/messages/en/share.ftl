@@ -8,6 +8,7 @@ share-more = Other formats
 share-download-scenario = Download scenario
 share-download-assignment = Download assignment.json
 share-download-moves = Download moves (CSV)
+share-download-tables = Download tables (CSV)
 share-download-svg = Download image (SVG)
 share-download-png = Download image (PNG)
 share-copy-scenario = Copy as scenario

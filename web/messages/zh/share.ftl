@@ -8,6 +8,7 @@ share-more = 其他格式
 share-download-scenario = 下载场景
 share-download-assignment = 下载 assignment.json
 share-download-moves = 下载迁移记录（CSV）
+share-download-tables = 下载表格（CSV）
 share-download-svg = 下载图片（SVG）
 share-download-png = 下载图片（PNG）
 share-copy-scenario = 复制为场景

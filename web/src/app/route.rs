@@ -207,6 +207,13 @@ impl Route {
         self.step.is_some() && self.lesson.as_deref() == Some(REVIEW)
     }
 
+    /// Whether the view has tables in place of the document's runs, as Verify and the review of a design have.
+    pub fn shows_tables(&self) -> bool {
+        let is_review = self.options(View::Cluster).get("panel") == Some("rules");
+        self.step.is_none()
+            && (self.view == View::Verify || (self.view == View::Cluster && is_review))
+    }
+
     /// The route as names and values, without defaults.
     pub fn parameters(&self) -> Vec<(String, String)> {
         let view = (self.view != View::default()).then(|| ("view", self.view.name()));

@@ -1,8 +1,6 @@
 //! The pictures of a design review in the page, and the cells of its table of offsets.
 
-use std::cell::RefCell;
-
-use orrery_figure::{Palette, review};
+use orrery_figure::review;
 use orrery_session::review::Picture;
 use orrery_verify::counterexample::Counterexample;
 use orrery_verify::offsets::situation::Outcome;
@@ -12,25 +10,6 @@ use crate::app::messages::{keys, t, tell};
 use crate::widgets::figure::use_drawing;
 use crate::widgets::panel::Dialog;
 use crate::widgets::same::Same;
-
-thread_local! {
-    static IMAGE: RefCell<Option<Callback<Palette, String>>> = const { RefCell::new(None) };
-}
-
-/// The SVG file that the view offers in place of its mounted figures.
-pub fn image(palette: Palette) -> Option<String> {
-    IMAGE.with_borrow(|write| Some(write.as_ref()?.emit(palette)))
-}
-
-/// Offers an image to Share for as long as the component is mounted.
-#[hook]
-pub fn use_image(write: Option<Callback<Palette, String>>) {
-    use_effect_with(write, |write| {
-        IMAGE.set(write.clone());
-        let write = write.clone();
-        move || drop(IMAGE.with_borrow_mut(|own| own.take_if(|own| Some(&*own) == write.as_ref())))
-    });
-}
 
 #[derive(PartialEq, Properties)]
 pub struct PictureProps {

@@ -1050,6 +1050,7 @@ review-stage-moved = Moved: { $amount }
 review-stage-moves = { $moves } moves per group
 review-stage-empty = { $broker } stays empty
 review-stage-down = down
+review-named-design = Your design: { $names }
 
 review-event = { $event ->
     [crash] { $broker ->

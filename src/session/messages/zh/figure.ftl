@@ -819,6 +819,7 @@ review-stage-moved = 迁移：{ $amount }
 review-stage-moves = 每个组迁移 { $moves } 次
 review-stage-empty = { $broker } 没有组
 review-stage-down = 宕机
+review-named-design = 你的设计：{ $names }
 
 review-event = { $event ->
     [crash] { $broker ->

@@ -1,23 +1,29 @@
-//! The actions up to the playback position, each with the groups that it moved.
+//! The actions of each run on screen up to the playback position, each with the groups that it moved.
 
 use std::sync::Arc;
 
 use orrery_model::kaas::movement;
 use orrery_scenario::Flavor;
-use orrery_session::{Action, Run};
+use orrery_session::{Action, Run, Session};
 
-use crate::app::document::{Document, DocumentAction};
+use super::screen::Screen;
 use crate::app::messages::{keys, say, tell};
 use crate::app::progress::{Task, TaskResult};
 
+pub struct Journal {
+    /// The name of its system, design, protocol or branch.
+    pub variant: String,
+    pub system: Flavor,
+    pub entries: Vec<JournalEntry>,
+}
+
 pub struct JournalEntry {
     pub action: Arc<Action>,
-    /// In all systems that are shown.
+    pub label: String,
     pub moves: Vec<GroupMove>,
 }
 
 pub struct GroupMove {
-    pub system: Flavor,
     pub group: Arc<str>,
     pub from: Option<Arc<str>>,
     pub to: Option<Arc<str>>,
@@ -26,24 +32,55 @@ pub struct GroupMove {
     pub rule: &'static str,
 }
 
-pub async fn of(document: &Document, task: &Task) -> TaskResult<Vec<JournalEntry>> {
-    let started = document.actions_started();
-    let mut before = document.apply(DocumentAction::SeekAction(0))?;
-    let mut entries = Vec::new();
-    for (count, action) in (1..=started).zip(document.actions()) {
-        task.advance(count, started).await?;
-        let after = match count == started {
-            true => document.clone(),
-            false => before.apply(DocumentAction::SeekAction(count))?,
+pub async fn of(document: &Session, screen: &Screen, task: &Task) -> TaskResult<Vec<Journal>> {
+    let mut journals = Vec::new();
+    if let Screen::Compared(runs) = screen {
+        for (name, session) in runs {
+            let session = session.as_ref().unwrap_or(document);
+            journals.push(of_run(name.clone(), session, 0, task).await?);
+        }
+        return Ok(journals);
+    }
+    let design = document.timed_design();
+    for (index, run) in document.runs().iter().enumerate() {
+        let name = match run.flavor() {
+            Flavor::Kaas if !design.is_kaas() => tell(&design.title()),
+            flavor => flavor.name().to_owned(),
         };
-        let runs = before.runs().iter().zip(after.runs());
+        journals.push(of_run(name, document, index, task).await?);
+    }
+    Ok(journals)
+}
+
+/// `index` is that of the run in its session.
+async fn of_run(
+    variant: String,
+    session: &Session,
+    index: usize,
+    task: &Task,
+) -> TaskResult<Journal> {
+    let (started, mut before) = (session.actions_started(), session.clone());
+    before.seek_action(0);
+    let mut entries = Vec::new();
+    for (count, action) in (1..=started).zip(session.actions()) {
+        task.advance(count, started).await?;
+        let mut after = before.clone();
+        match count == started {
+            true => after.clone_from(session),
+            false => after.seek_action(count),
+        }
         entries.push(JournalEntry {
             action: action.clone(),
-            moves: runs.flat_map(|(old, new)| moves(old, new)).collect(),
+            label: tell(&session.label(&action.kind)),
+            moves: moves(&before.runs()[index], &after.runs()[index]),
         });
         before = after;
     }
-    Ok(entries)
+    Ok(Journal {
+        variant,
+        system: session.runs()[index].flavor(),
+        entries,
+    })
 }
 
 fn moves(before: &Run, after: &Run) -> Vec<GroupMove> {
@@ -69,7 +106,6 @@ fn moves(before: &Run, after: &Run) -> Vec<GroupMove> {
             ),
         };
         Some(GroupMove {
-            system: after.flavor(),
             group: group.id.clone(),
             from: old.coordinator.clone(),
             to: group.coordinator.clone(),

@@ -3,14 +3,14 @@
 use orrery_model::base::doc::Block;
 use orrery_model::base::markdown::text;
 
-use super::journal::{GroupMove, JournalEntry};
+use super::journal::Journal;
 use crate::app::document::Document;
-use crate::app::messages::{keys, locale, say, t, tell};
+use crate::app::messages::{keys, locale, say, t};
 use crate::app::names;
 use crate::widgets::ticket;
 
-/// The answers for the volume and for the run or its comparison, the latest actions, and the moves of the last one.
-pub(super) fn report(document: &Document, journal: &[JournalEntry]) -> String {
+/// The document's title and design.
+pub(super) fn heading(document: &Document) -> String {
     let mut start = vec![Block::title(document.title().to_string(), None)];
     // An answer names the rules only once there is an action, and never the timers.
     let changes = document.timed_design().changes();
@@ -22,7 +22,12 @@ pub(super) fn report(document: &Document, journal: &[JournalEntry]) -> String {
         text: format!("{} {changes}", t(keys::SHARE_DESIGN)),
         tone: None,
     }));
-    let mut parts = vec![text(start, 2)];
+    text(start, 2)
+}
+
+/// The answers for the volume and for the run or its comparison, and then what happened in each run.
+pub(super) fn report(document: &Document, journals: &[Journal]) -> String {
+    let mut parts = vec![heading(document)];
     parts.extend(
         document
             .volume()
@@ -40,7 +45,13 @@ pub(super) fn report(document: &Document, journal: &[JournalEntry]) -> String {
         )
     };
     parts.extend(ticket::markdown().or_else(own));
-    let actions = Vec::from_iter(journal.iter().filter(|entry| {
+    parts.push(text(journals.iter().flat_map(history), 2));
+    parts.join("\n")
+}
+
+/// The name of a run, its latest actions, and the moves of the last one.
+fn history(journal: &Journal) -> Vec<Block> {
+    let actions = Vec::from_iter(journal.entries.iter().filter(|entry| {
         !entry.action.is_setup()
             && (entry.action.is_edit
                 || entry.action.kind.appears_in_summary()
@@ -50,7 +61,7 @@ pub(super) fn report(document: &Document, journal: &[JournalEntry]) -> String {
         .zip(&actions)
         .skip(actions.len().saturating_sub(ACTIONS_MAX));
     let steps = numbered.map(|(number, entry)| {
-        let mut text = tell(&document.label(&entry.action.kind));
+        let mut text = entry.label.clone();
         if !entry.moves.is_empty() {
             text += &format!(
                 " ({})",
@@ -68,19 +79,9 @@ pub(super) fn report(document: &Document, journal: &[JournalEntry]) -> String {
             marks_code: false,
         }
     });
-    let last_moves = journal
-        .last()
-        .map(|entry| entry.moves.as_slice())
-        .unwrap_or_default();
-    parts.push(text(
-        steps.chain(
-            last_moves
-                .chunk_by(|a, b| a.system == b.system)
-                .flat_map(moves_table),
-        ),
-        2,
-    ));
-    parts.join("\n")
+    let name = (!actions.is_empty()).then(|| Block::heading(journal.variant.clone(), None));
+    let blocks = name.into_iter().chain(steps);
+    blocks.chain(moves_table(journal)).collect()
 }
 
 /// The last line of a report.
@@ -95,8 +96,8 @@ pub(super) fn link(url: String) -> String {
         )
 }
 
-/// The moves in one system.
-fn moves_table(moves: &[GroupMove]) -> [Block; 2] {
+fn moves_table(journal: &Journal) -> Option<Block> {
+    let moves = &journal.entries.last()?.moves;
     let headings = [
         keys::SHARE_GROUP,
         keys::SHARE_FROM,
@@ -105,7 +106,7 @@ fn moves_table(moves: &[GroupMove]) -> [Block; 2] {
     ];
     let rows = moves.iter().take(MOVES_MAX).map(|moved| {
         let [from, to] = [&moved.from, &moved.to].map(|id| {
-            moved
+            journal
                 .system
                 .broker_name(id.as_deref().unwrap_or("–"))
                 .to_string()
@@ -124,10 +125,7 @@ fn moves_table(moves: &[GroupMove]) -> [Block; 2] {
                 .text(),
         ]
     });
-    [
-        Block::heading(moves[0].system.name().to_owned(), None),
-        Block::table(headings.map(t), rows.chain(more)),
-    ]
+    (!moves.is_empty()).then(|| Block::table(headings.map(t), rows.chain(more)))
 }
 
 const ACTIONS_MAX: usize = 30;

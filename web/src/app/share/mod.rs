@@ -4,6 +4,7 @@ pub mod csv;
 mod html;
 mod journal;
 mod markdown;
+pub mod screen;
 mod svg;
 mod tables;
 
@@ -12,9 +13,10 @@ use orrery_model::kaas::cluster::ASSIGNMENT;
 use orrery_scenario::Flavor;
 use orrery_session::Systems;
 
+use self::screen::Screen;
 use crate::app::document::{Document, DocumentAction};
-use crate::app::messages::{keys, locale, t, tell};
-use crate::app::progress::{Task, TaskResult};
+use crate::app::messages::{keys, locale, t};
+use crate::app::progress::{Task, TaskError, TaskResult};
 use crate::app::route::{Route, View};
 use crate::app::{link, open};
 use crate::platform::{address, browser, raster};
@@ -33,13 +35,13 @@ pub enum Export {
     Walkthrough,
 }
 
-/// A text form of the document. In the Plan view, `Markdown` and `Moves` are those of its result.
+/// A text form of the document. `Markdown`, `Csv` and `Svg` have what the view shows.
 #[derive(Clone, Copy)]
 pub enum Format {
     Scenario,
     Assignment,
     Markdown,
-    Moves,
+    Csv,
     Svg,
 }
 
@@ -65,7 +67,7 @@ impl Export {
         match self {
             Self::Copy(format) => browser::copy(format.text(document, route, task).await?),
             Self::Download(format) => {
-                let (name, mime) = format.file(&stem);
+                let (name, mime) = format.file(&stem, route.shows_tables());
                 browser::download(&name, mime, &format.text(document, route, task).await?);
             }
             Self::Png => {
@@ -74,7 +76,10 @@ impl Export {
             }
             Self::Walkthrough => {
                 task.show().await?;
-                let steps = walkthrough::show_all(&document).map_err(|error| tell(&error))?;
+                let Screen::Slides(show_all) = screen::complete(task).await? else {
+                    return Err(TaskError::Cancelled);
+                };
+                let steps = show_all()?;
                 let files = walkthrough::export::files(&document.deck_title(), &steps, locale());
                 download_zip(&format!("{stem}.zip"), &files)?;
             }
@@ -95,32 +100,40 @@ impl Format {
             return Ok(text);
         }
         let document = open::computed(document, task).await?;
-        let journal = journal::of(&document, task);
         let shows_plan = route.view == View::Plan;
         let plan = |report| plan::export(report, &document, route.options(View::Plan), task);
         Ok(match self {
             Self::Scenario => document.scenario_text()?,
             Self::Assignment => assignment(&document, task).await?,
             Self::Markdown => {
-                let mut report = match shows_plan {
-                    true => plan(plan::Report::Markdown).await?,
-                    false => markdown::report(&document, &journal.await?),
+                let mut report = match screen::complete(task).await? {
+                    _ if shows_plan => plan(plan::Report::Markdown).await?,
+                    Screen::Report(report) => {
+                        markdown::heading(&document) + "\n" + &report.markdown()
+                    }
+                    screen => {
+                        markdown::report(&document, &journal::of(&document, &screen, task).await?)
+                    }
                 };
                 report.extend(url(&document, route).map(markdown::link));
                 report
             }
-            Self::Moves if shows_plan => plan(plan::Report::Csv).await?,
-            Self::Moves => tables::moves(&journal.await?),
-            Self::Svg => svg::image(&document.deck_title())?,
+            Self::Csv => match screen::complete(task).await? {
+                _ if shows_plan => plan(plan::Report::Csv).await?,
+                Screen::Report(report) => tables::entries(&report.entries()),
+                screen => tables::moves(&journal::of(&document, &screen, task).await?),
+            },
+            Self::Svg => svg::image(&document.deck_title(), &screen::complete(task).await?)?,
         })
     }
 
     /// The file name and media type.
-    fn file(self, stem: &str) -> (String, &'static str) {
+    fn file(self, stem: &str, shows_tables: bool) -> (String, &'static str) {
         match self {
             Self::Scenario => (format!("{stem}.json"), "application/json"),
             Self::Assignment => (ASSIGNMENT.to_owned(), "application/json"),
-            Self::Moves => (format!("{stem}-moves.csv"), "text/csv"),
+            Self::Csv if shows_tables => (format!("{stem}-tables.csv"), "text/csv"),
+            Self::Csv => (format!("{stem}-moves.csv"), "text/csv"),
             Self::Svg => (format!("{stem}.svg"), "image/svg+xml"),
             Self::Markdown => (format!("{stem}.txt"), "text/plain"),
         }

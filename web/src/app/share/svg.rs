@@ -5,23 +5,26 @@ use orrery_analysis::answer::{Answer, Tone, value};
 use orrery_figure::{Palette, Sheet};
 use web_sys::Element;
 
+use super::screen::Screen;
 use crate::app::messages::{keys, locale, t, tell};
 use crate::platform::dom;
-use crate::widgets::{answer, figure, picture};
+use crate::widgets::{answer, figure};
 
 /// What the page says about the figures, beside the answer.
 const MODES: &str = "main :is(.cluster-modes .pill.warn, .plan p.callout.warn)";
 const CAPTION: &str = "main .story-caption";
 
 /// Fails if the view has no figure. Before there is an answer, the image has this title.
-pub fn image(title: &str) -> Result<String, String> {
+pub fn image(title: &str, screen: &Screen) -> Result<String, String> {
     let page = document_element();
     let palette = match page.get_attribute("data-theme").as_deref() {
         Some("dark") => Palette::Dark,
         _ => Palette::Light,
     };
-    if let Some(image) = picture::image(palette) {
-        return Ok(image);
+    if let Screen::Report(report) = screen {
+        return report
+            .image(palette)
+            .ok_or_else(|| t(keys::SHARE_NO_FIGURE));
     }
     let placed = figure::mounted().into_iter().map(|(element, figure)| {
         let bounds = element.get_bounding_client_rect();

@@ -1,25 +1,38 @@
-//! Moves as CSV. Column names are the same in every language.
+//! Moves and tables as CSV. Column names are the same in every language.
+
+use orrery_session::review::Entry;
 
 use super::csv::Table;
-use super::journal::JournalEntry;
+use super::journal::Journal;
 
-pub fn moves(journal: &[JournalEntry]) -> String {
+pub fn moves(journals: &[Journal]) -> String {
     let mut table = Table::new(&[
-        "step", "ms", "group", "from", "to", "reason", "rule", "system",
+        "step", "ms", "group", "from", "to", "reason", "rule", "system", "variant",
     ]);
-    for (step, entry) in (1..).zip(journal) {
-        for moved in &entry.moves {
-            table.row(&[
-                &step.to_string(),
-                &entry.action.at.to_string(),
-                &moved.group,
-                moved.from.as_deref().unwrap_or_default(),
-                moved.to.as_deref().unwrap_or_default(),
-                &moved.reason,
-                moved.rule,
-                moved.system.name(),
-            ]);
+    for journal in journals {
+        for (step, entry) in (1..).zip(&journal.entries) {
+            for moved in &entry.moves {
+                table.row(&[
+                    &step.to_string(),
+                    &entry.action.at.to_string(),
+                    &moved.group,
+                    moved.from.as_deref().unwrap_or_default(),
+                    moved.to.as_deref().unwrap_or_default(),
+                    &moved.reason,
+                    moved.rule,
+                    journal.system.name(),
+                    &journal.variant,
+                ]);
+            }
         }
+    }
+    table.finish()
+}
+
+pub fn entries(entries: &[Entry]) -> String {
+    let mut table = Table::new(&["table", "row", "item", "variant", "value"]);
+    for own in entries {
+        table.row(&[&own.table, &own.row, &own.item, &own.variant, &own.value]);
     }
     table.finish()
 }

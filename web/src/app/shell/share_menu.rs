@@ -47,13 +47,14 @@ pub fn ShareMenu(props: &ShareMenuProps) -> Html {
             copy_link(document, route, on_problem.reform(Some));
         },
     );
+    let downloads = downloads(&props.route);
     use_commands(keys::SHELL_SECTION_DOCUMENT, {
         let (on_link, on_export) = (on_link.clone(), on_export.clone());
         move || {
             let link = Command::new(t(keys::SHARE_LINK), on_link.clone()).keys(&["C"]);
             let exports = [(keys::SHARE_HTML, Export::Html), PICTURE]
                 .into_iter()
-                .chain(DOWNLOADS)
+                .chain(downloads)
                 .chain(COPIES);
             let exports = exports
                 .map(|(label, export)| Command::new(t(label), on_export.reform(move |()| export)));
@@ -79,13 +80,13 @@ pub fn ShareMenu(props: &ShareMenuProps) -> Html {
                     { item(PICTURE) }
                     <hr />
                     <MenuMore label={t(keys::SHARE_MORE)}>
-                        { for DOWNLOADS.map(item) }
+                        { for downloads.map(item) }
                         <hr />
                         { for COPIES.map(item) }
                         <MenuItem label={t(keys::PRESENT_MAKE)} on_select={on_present} />
                     </MenuMore>
                 } else {
-                    { for [(keys::PRESENT_MARKDOWN, Export::Walkthrough), DOWNLOADS[0]].map(item) }
+                    { for [(keys::PRESENT_MARKDOWN, Export::Walkthrough), downloads[0]].map(item) }
                     <MenuItem label={t(keys::PRESENT_PRINT)} on_select={|()| browser::after_paint(|| drop(gloo::utils::window().print()))} />
                 }
             </Menu>
@@ -146,18 +147,24 @@ fn fallback(problem: &LinkProblem, on_html: Callback<()>, on_close: &Callback<()
 
 const PICTURE: (Key, Export) = (keys::SHARE_DOWNLOAD_PNG, Export::Png);
 
-const DOWNLOADS: [(Key, Export); 4] = [
-    (
-        keys::SHARE_DOWNLOAD_SCENARIO,
-        Export::Download(Format::Scenario),
-    ),
-    (
-        keys::SHARE_DOWNLOAD_ASSIGNMENT,
-        Export::Download(Format::Assignment),
-    ),
-    (keys::SHARE_DOWNLOAD_MOVES, Export::Download(Format::Moves)),
-    (keys::SHARE_DOWNLOAD_SVG, Export::Download(Format::Svg)),
-];
+fn downloads(route: &Route) -> [(Key, Export); 4] {
+    let csv = match route.shows_tables() {
+        true => keys::SHARE_DOWNLOAD_TABLES,
+        false => keys::SHARE_DOWNLOAD_MOVES,
+    };
+    [
+        (
+            keys::SHARE_DOWNLOAD_SCENARIO,
+            Export::Download(Format::Scenario),
+        ),
+        (
+            keys::SHARE_DOWNLOAD_ASSIGNMENT,
+            Export::Download(Format::Assignment),
+        ),
+        (csv, Export::Download(Format::Csv)),
+        (keys::SHARE_DOWNLOAD_SVG, Export::Download(Format::Svg)),
+    ]
+}
 
 const COPIES: [(Key, Export); 2] = [
     (keys::SHARE_COPY_SCENARIO, Export::Copy(Format::Scenario)),

@@ -15,7 +15,7 @@ use crate::app::progress::{self, Task, TaskResult};
 use crate::app::route::{Navigation, REVIEW, Route, Selection, View};
 use crate::app::{Open, notice, open};
 use crate::views::cluster::complete;
-use crate::views::cluster::state::{Comparison as Compare, Editor, ViewOptions};
+use crate::views::cluster::state::{Comparison as Compare, ViewOptions};
 use crate::views::diagnose::logs::lesson;
 use crate::views::plan;
 
@@ -54,7 +54,7 @@ pub fn start(
             return Ok(());
         }
         let document = open::computed(document, task).await?;
-        if shows_review(&document, &route) {
+        if route.shows_tables() {
             on_navigate.emit(Navigation::Present(Some(REVIEW)));
             return Ok(());
         }
@@ -100,12 +100,6 @@ pub fn start(
         on_navigate.emit(Navigation::Present(None));
         Ok(())
     });
-}
-
-fn shows_review(document: &Document, route: &Route) -> bool {
-    let editor = ViewOptions::new(&route.options(View::Cluster), document).editor;
-    (route.view == View::Verify && document.walkthrough().is_empty())
-        || (route.view == View::Cluster && editor == Some(Editor::Rules))
 }
 
 /// The group and the comparison of the Cluster view.

@@ -10,6 +10,8 @@ mod print;
 mod question;
 mod runs;
 
+use std::rc::Rc;
+
 use orrery_content::BuiltIn;
 use orrery_figure::walkthrough::ShownStep;
 pub use orrery_figure::walkthrough::plain;
@@ -27,6 +29,7 @@ use crate::app::commands::{Command, use_commands};
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{keys, locale, t};
 use crate::app::route::{Navigation, Route};
+use crate::app::share::screen::{Screen, use_screen};
 use crate::platform::dom;
 use crate::widgets::same::Same;
 use crate::widgets::ui::flowing;
@@ -77,6 +80,10 @@ pub fn Presenter(props: &PresenterProps) -> Html {
                 .map(|compared| compared.show(document, *index).map(Same::new))
         },
     );
+    use_screen(compared.clone().map_or(Screen::Pending, |compared| {
+        let document = document.clone();
+        Screen::Slides(Rc::new(move || compared.show_all(&document)))
+    }));
     use_commands(keys::PRESENT_NAME, {
         let props = props.clone();
         move || commands(&props)

@@ -31,6 +31,11 @@ impl Compared {
         ShownStep::new(document, index, &document.walkthrough()[index], &mut find)
             .map_err(|problem| tell(&problem))
     }
+
+    pub fn show_all(&self, document: &Document) -> Result<Vec<ShownStep>, String> {
+        let indexes = 0..document.walkthrough().len();
+        indexes.map(|index| self.show(document, index)).collect()
+    }
 }
 
 /// It stays equal while only captions and positions change.

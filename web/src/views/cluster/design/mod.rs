@@ -4,6 +4,7 @@ mod choices;
 mod details;
 mod labels;
 mod offsets;
+mod report;
 mod results;
 mod review;
 mod section;

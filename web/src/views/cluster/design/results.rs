@@ -1,27 +1,29 @@
 //! The comparison of a design with kaas: its conclusion, one figure, and a few lines that lead to the details.
 
+use std::rc::Rc;
+
 use orrery_analysis::answer::Tone;
-use orrery_figure::review::Image;
 use orrery_session::keys as core;
-use orrery_session::review::{Comparison, Details, Line, Picture, Review, Script, Shares};
+use orrery_session::review::{Details, Line, Picture, Review, Script, Shares};
 use yew::prelude::*;
 
 use super::details::{Opened, counterexample, dialog};
 use super::offsets;
+use super::report::Shown;
 use super::review::{Known, with_review};
 use super::section::Section;
 use super::selection::{Selection, select_population};
 use crate::app::document::DocumentAction;
-use crate::app::messages::{keys, locale, t, tell};
+use crate::app::messages::{keys, t, tell};
 use crate::app::route::Navigation;
+use crate::app::share::screen::{Screen, use_screen};
 use crate::platform::dom;
 use crate::views::background::use_background;
 use crate::views::cluster::ClusterViewProps;
 use crate::views::cluster::state::{self, Setting};
-use crate::widgets::picture::{DrawnPicture, use_image};
+use crate::widgets::picture::DrawnPicture;
 use crate::widgets::same::Same;
 use crate::widgets::tabs::Segmented;
-use crate::widgets::ticket::use_markdown;
 
 /// A conclusion with more bytes is set smaller, so that two lines take the room of one.
 const LARGE_TITLE_MAX: usize = 84;
@@ -83,18 +85,22 @@ pub fn Results(props: &ResultsProps) -> Html {
     );
     let shares = shares.and_then(|shares| Option::clone(&*shares.ok()?));
     let is_of_offsets = selection.section == Section::Offsets;
-    use_exports(
-        review,
-        if is_of_offsets {
-            (*events).clone()
-        } else {
-            shares.clone().filter(|_| !is_pending)
-        },
-        is_of_offsets,
-    );
     let title = (comparison.conclusion.as_ref()).map_or_else(|| t(keys::DESIGN_COMPARING), tell);
     let is_busy = !review.is_complete() && review.error.is_none();
-    let lines = lines_of(comparison, is_of_offsets);
+    let shown = Rc::new(Shown {
+        review: review.clone(),
+        picture: if is_of_offsets {
+            (*events).clone()
+        } else {
+            shares.clone()
+        },
+        is_of_offsets,
+    });
+    let lines = shown.lines();
+    use_screen(match is_busy || is_pending {
+        true => Screen::Pending,
+        false => Screen::Report(shown.clone()),
+    });
     html! {
         <>
             <header class="design-headline" aria-busy={is_busy.to_string()}>
@@ -118,49 +124,6 @@ pub fn Results(props: &ResultsProps) -> Html {
             if let Some(dialog) = counterexample(props) { { dialog } }
         </>
     }
-}
-
-fn lines_of(comparison: &Comparison, is_of_offsets: bool) -> &[Line] {
-    let [of_offsets, of_placement] = &comparison.lines;
-    if is_of_offsets {
-        of_offsets
-    } else {
-        of_placement
-    }
-}
-
-/// Offers what is on screen to Share, as an image and as Markdown, once all of it is known.
-#[hook]
-fn use_exports(review: &Same<Known>, picture: Option<Same<Picture>>, is_of_offsets: bool) {
-    let is_whole = review.is_complete() && picture.is_some();
-    let shown = use_memo(
-        (review.clone(), picture, is_of_offsets),
-        |(review, picture, is_of_offsets)| {
-            let table = is_of_offsets.then(|| Picture::Repairs(review.comparison.table.clone()));
-            let pictures = Vec::from_iter(table.into_iter().chain(picture.as_deref().cloned()));
-            (review.clone(), pictures, *is_of_offsets)
-        },
-    );
-    let markdown = use_callback(Same(shown.clone()), |(), shown| {
-        let (review, pictures, _) = &**shown;
-        review.comparison.markdown(3, pictures, locale())
-    });
-    use_markdown(is_whole.then_some(markdown));
-    let image = use_callback(Same(shown), |palette, shown| {
-        let (review, pictures, is_of_offsets) = &**shown;
-        let comparison = &review.comparison;
-        let lines = lines_of(comparison, *is_of_offsets)
-            .iter()
-            .filter_map(Line::whole);
-        let image = Image {
-            title: comparison.conclusion.as_ref().unwrap_or(&comparison.scope),
-            lead: &comparison.lead(),
-            pictures,
-            notes: &Vec::from_iter(lines.chain(comparison.notice())),
-        };
-        image.svg(palette, locale())
-    });
-    use_image(is_whole.then_some(image));
 }
 
 fn placement(props: &ResultsProps, picture: &Same<Picture>, is_outdated: bool) -> Option<Html> {

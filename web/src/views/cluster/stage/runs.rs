@@ -17,6 +17,7 @@ use super::{Figures, RunState, StageProps};
 use crate::app::document::Document;
 use crate::app::messages::{keys, t, tell};
 use crate::app::progress::{Task, TaskError, TaskResult};
+use crate::app::share::screen::{Screen, use_screen};
 use crate::views::background::use_background;
 use crate::views::cluster::drawer::branch_name;
 use crate::views::cluster::state::Comparison;
@@ -221,6 +222,11 @@ pub fn Compared(ComparedProps { stage, comparison }: &ComparedProps) -> Html {
     for (shown, summary) in runs.iter_mut().rev().zip(stated) {
         shown.summary = tell(summary);
     }
+    let named = |run: &ShownRun| (run.title.clone(), run.other.as_deref().cloned());
+    use_screen(match is_pending {
+        true => Screen::Pending,
+        false => Screen::Compared(runs.iter().map(named).collect()),
+    });
     html! {
         <>
             if let Some(Err(error)) = &result {

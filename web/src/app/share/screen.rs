@@ -1,0 +1,61 @@
+//! What the mounted view offers to Share, so that an export is made from the values on screen.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use orrery_figure::Palette;
+use orrery_figure::walkthrough::ShownStep;
+use orrery_session::Session;
+use orrery_session::review::Entry;
+use yew::prelude::*;
+
+use crate::app::progress::{Task, TaskResult};
+use crate::platform::browser;
+
+/// How long an export waits before it looks again whether the view has its results.
+const POLL_MS: u32 = 50;
+
+thread_local! {
+    static SCREEN: RefCell<Screen> = const { RefCell::new(Screen::Document) };
+}
+
+#[derive(Clone)]
+pub enum Screen {
+    /// The document's own runs.
+    Document,
+    /// The view is still computing.
+    Pending,
+    /// The name of each compared run, and its session unless that is the document's.
+    Compared(Vec<(String, Option<Session>)>),
+    /// Tables that take the place of the runs.
+    Report(Rc<dyn Report>),
+    Slides(Rc<dyn Fn() -> Result<Vec<ShownStep>, String>>),
+}
+
+pub trait Report {
+    /// Its title is a heading of level 3.
+    fn markdown(&self) -> String;
+    fn entries(&self) -> Vec<Entry>;
+    /// An SVG file, unless it has no figure.
+    fn image(&self, palette: Palette) -> Option<String>;
+}
+
+/// Offers what a component has rendered, until it renders again.
+#[hook]
+pub fn use_screen(screen: Screen) {
+    use_effect(move || {
+        SCREEN.set(screen);
+        || SCREEN.set(Screen::Document)
+    });
+}
+
+/// Waits until the view has its results.
+pub(super) async fn complete(task: &Task) -> TaskResult<Screen> {
+    loop {
+        match SCREEN.with_borrow(Screen::clone) {
+            Screen::Pending => browser::sleep(POLL_MS).await,
+            screen => return Ok(screen),
+        }
+        task.check()?;
+    }
+}
