@@ -9,6 +9,7 @@
 pub mod counterexample;
 pub mod explore;
 pub mod invariant;
+pub mod matrix;
 mod model;
 pub mod offsets;
 pub mod search;

@@ -4,7 +4,18 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
 import { assertNoHorizontalScroll, PHONE } from "./support/drawer.mjs";
-import { assertAccessible, assertInViewport, button, openPage, showView } from "./support/page.mjs";
+import { exportedCsv, exportedMarkdown } from "./support/exports.mjs";
+import {
+  assertAccessible,
+  assertInViewport,
+  button,
+  choose,
+  downloaded,
+  idle,
+  openPage,
+  showView,
+} from "./support/page.mjs";
+import { atStep, goToStep, stepTitle } from "./support/present.mjs";
 
 const claims = ["kaas", "kafka"].flatMap(
   (name) => JSON.parse(readFileSync(new URL(`../../src/content/claims/${name}.json`, import.meta.url), "utf8")).claims,
@@ -86,6 +97,45 @@ test("the chosen design is marked, and its cells have the words and the figures 
   await assertInViewport(page.getByRole("dialog").getByText("Partition 0 is rewound from 40 to 10").last());
 });
 
+test("the counts, the exports and the slides have the cells on screen", async (t) => {
+  const page = await openPage(t, { path: "/#verify.depth=2" });
+  await button(page, "Kill kaas-1").click();
+  await idle(page);
+  await showView(page, "Verify");
+  const csv = await exportedCsv(page, "Download tables (CSV)");
+  const rows = await page
+    .locator(".verify-table tbody tr")
+    .evaluateAll((all) => all.map((row) => [...row.children].map(({ textContent }) => textContent)));
+  const broken = rows.map(([, kaas]) => !["holds", "kept"].includes(kaas));
+  const count = (list) => list.filter(Boolean).length;
+  const title = `kaas breaks ${count(broken)} of 21 guarantees`;
+  assert.equal(await page.getByRole("heading", { level: 1 }).innerText(), title);
+  await page.getByText(`${9 - count(broken.slice(0, 9))} of 9 guarantees hold`).waitFor();
+
+  const markdown = await exportedMarkdown(page);
+  assert.ok(markdown.includes(`### ${title}`) && !markdown.includes("kaas-1 crashed"), markdown);
+  for (const [label, ...cells] of rows) {
+    assert.deepEqual(
+      csv.filter(({ row }) => row === label).map(({ value }) => value),
+      cells,
+    );
+    assert.ok(markdown.includes(` | ${cells.join(" | ")} |`), label);
+  }
+  const svg = (await downloaded(page, () => choose(page, "Share", "Download image (SVG)"))).text;
+  assert.equal(svg.match(/>broken</g).length, count(rows.flat().map((cell) => cell === "broken")));
+
+  await button(page, "Present").click();
+  await atStep(page, 1);
+  assert.equal(await stepTitle(page).innerText(), title);
+  await goToStep(page, 2);
+  assert.equal(
+    await page.locator(".present-room").getByText("broken", { exact: true }).count(),
+    count(broken.slice(9)),
+  );
+  const zip = await downloaded(page, () => choose(page, "Share", "Markdown with figures (zip)"));
+  assert.equal(zip.text.match(/>States explored</g).length, 2);
+});
+
 test("a stopped search does not claim that an invariant holds", async (t) => {
   const page = await openPage(t, { path: "/#view=verify&verify.depth=9", context: PHONE });
   await button(page, "Stop").click();
@@ -110,6 +160,11 @@ test("claims are filtered and searched, and the URL keeps both", async (t) => {
   await page.getByRole("radio", { name: `false ${refuted.length}` }).click();
   assert.deepEqual(await headings(page), statements(refuted));
   await assertAccessible(page);
+  const exported = await exportedCsv(page, "Download tables (CSV)");
+  assert.deepEqual(
+    exported.map(({ item }) => item),
+    refuted.map(({ id }) => id),
+  );
   await page.getByRole("searchbox").fill("MEMORY `__consumer_offsets`");
   await page.reload();
   await page.getByText(`1 of ${claims.length} claims`).waitFor();

@@ -1,17 +1,21 @@
-//! The pictures of a design review: the table of repairs, an order of events, and the brokers' shares.
+//! The pictures of a design review: the tables of repairs and of guarantees, an order of events, and the brokers' shares.
 
+mod guarantees;
 mod panel;
 mod repairs;
 mod sequence;
 mod shares;
+mod table;
 
 use orrery_model::base::messages::{Locale, Message};
 use orrery_session::review::Picture;
 
-use crate::draw::{Area, NARROW_WIDTH, PADDING, RUN_TITLE_HEIGHT, RUN_TITLE_SIZE, Shape, Text};
+use crate::draw::{Area, NARROW_WIDTH, PADDING, RUN_TITLE_HEIGHT, RUN_TITLE_SIZE, Shape, Text, px};
 use crate::{Figure, Frame, Palette, Sheet, Subject};
 
 const SHEET_WIDTH: i32 = 1_100;
+/// The width of an image for each column of guarantees, in which a word of its heading fits.
+const COLUMN_WIDTH: i32 = 140;
 const TITLE_LINES_MAX: usize = 3;
 
 /// The picture alone, for a page that has its title and its ground.
@@ -34,6 +38,7 @@ pub fn draw(frame: Frame, picture: &Picture) -> Figure {
     };
     let title = match picture {
         Picture::Repairs(_) => None,
+        Picture::Guarantees(matrix) => Some(frame.say(matrix.title())),
         Picture::Events(title, _) => Some(frame.say(title.clone())),
         Picture::Shares(shares) => {
             let parts = [&shares.title].into_iter().chain(shares.population_name());
@@ -77,6 +82,7 @@ pub fn draw(frame: Frame, picture: &Picture) -> Figure {
 fn content(frame: Frame, corner: (i32, i32), picture: &Picture) -> Figure {
     match picture {
         Picture::Repairs(table) => repairs::draw(frame, corner, table),
+        Picture::Guarantees(matrix) => guarantees::draw(frame, corner, matrix),
         Picture::Events(_, events) => sequence::draw(frame, corner, events),
         Picture::Shares(all) => shares::draw(frame, corner, all),
     }
@@ -93,12 +99,17 @@ pub struct Image<'a> {
 impl Image<'_> {
     #[must_use]
     pub fn svg(&self, palette: Palette, locale: Locale) -> String {
+        let widths = self.pictures.iter().map(|picture| match picture {
+            Picture::Guarantees(matrix) => COLUMN_WIDTH * px(matrix.columns.len()),
+            _ => 0,
+        });
+        let width = widths.fold(SHEET_WIDTH, i32::max);
         let frame = Frame {
-            width: SHEET_WIDTH,
+            width,
             height: 0,
             locale,
         };
-        let mut sheet = Sheet::new(&self.title.text_in(locale), SHEET_WIDTH, palette);
+        let mut sheet = Sheet::new(&self.title.text_in(locale), width, palette);
         self.lead
             .iter()
             .for_each(|text| sheet.note(&text.text_in(locale)));

@@ -46,7 +46,7 @@ pub use self::{
     costs::{figure_of, set_figure, split_costs},
     draw::Fitted,
     made::{confirm_caption, drop_slide, is_edited, made_view, open_slide, take_dropped},
-    picture::review_slides,
+    picture::{guarantee_slides, review_slides},
     slides::plain,
 };
 use crate::cluster::ClusterState;
@@ -177,6 +177,13 @@ impl ShownStep {
             checked.map_err(|error| problem(&format!("answers[{number}]"), error.0))?;
         }
         Ok(shown)
+    }
+
+    /// The step with a picture that a view has computed, in place of its figure.
+    #[must_use]
+    pub fn with_picture(mut self, picture: Picture) -> Self {
+        self.picture = Some(Arc::new(picture));
+        self
     }
 
     /// The title with its placeholders filled.

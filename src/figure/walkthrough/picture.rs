@@ -7,7 +7,9 @@ use orrery_model::protocol::rules::Rules;
 use orrery_scenario::walkthrough::{Step, Text};
 use orrery_session::Session;
 use orrery_session::review::{Comparison, Line, Picture, Population, Shares};
+use orrery_verify::matrix::{Matrix, conclusion};
 use orrery_verify::offsets::situation::{Column, Outcome, Situation, Table};
+use orrery_verify::search::Subject;
 use orrery_verify::sequence::design_name;
 
 use super::slides::{as_caption, plain};
@@ -125,4 +127,26 @@ pub fn review_slides(
     let placeholder = format!("situation {}{change}", <&str>::from(selected.situation));
     slides.push(slide(&title, condition.as_slice(), placeholder));
     slides
+}
+
+/// A slide for each table of Verify, with its picture. `None` until kaas and the chosen design have been searched.
+///
+/// The faulty variants have too many columns for a slide, so it compares only those two.
+#[must_use]
+pub fn guarantee_slides(matrices: &[Matrix]) -> Option<Vec<(Step, Picture)>> {
+    let title = plain(&conclusion(matrices)?);
+    let slide = |matrix: &Matrix| {
+        let summary = matrix.summary();
+        let step = Step {
+            title: title.clone(),
+            text: Text::translated(|locale| as_caption(summary.as_slice(), locale)),
+            ..Step::default()
+        };
+        let shown = match matrix.subject {
+            Subject::Offsets => matrix.clone(),
+            Subject::Ownership => matrix.compared(),
+        };
+        (step, Picture::Guarantees(shown))
+    };
+    Some(matrices.iter().map(slide).collect())
 }

@@ -4,6 +4,7 @@ use orrery_analysis::answer::Layout;
 use orrery_model::base::doc::{Block, Style, apart};
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names::shown;
+use orrery_verify::matrix::{Column, Matrix};
 use orrery_verify::offsets::situation::{Situation, Table};
 use orrery_verify::sequence::{Run, design_name};
 
@@ -54,13 +55,7 @@ impl Comparison {
             )
         });
         blocks.extend(layout.section(keys::REVIEW_DIFFERENCES, differences));
-        for picture in pictures {
-            let (title, columns, rows) = picture.as_table(&text, layout.all);
-            blocks.extend([Block::heading(title, None), Block::table(columns, rows)]);
-            if let Picture::Repairs(_) = picture {
-                blocks.extend(apart([layout.line(Table::real_details(), Style::Dim)]));
-            }
-        }
+        blocks.extend(pictures.iter().flat_map(|picture| picture.blocks(layout)));
         if layout.all {
             blocks.extend(
                 self.event_blocks(layout)
@@ -182,6 +177,20 @@ fn judged(verdict: &Message, cause: &Option<Message>, layout: Layout) -> String 
 }
 
 impl Picture {
+    /// Its title, its table, and what the table is based on.
+    #[must_use]
+    pub fn blocks(&self, layout: Layout) -> Vec<Block> {
+        let (title, columns, rows) = self.as_table(&|own| own.text_in(layout.locale), layout.all);
+        let basis = match self {
+            Self::Repairs(_) => Some(Table::real_details()),
+            Self::Guarantees(matrix) => matrix.summary(),
+            Self::Events(..) | Self::Shares(_) => None,
+        };
+        let mut blocks = vec![Block::heading(title, None), Block::table(columns, rows)];
+        blocks.extend(apart(basis.map(|own| layout.line(own, Style::Dim))));
+        blocks
+    }
+
     /// Its title, the headings of its columns, and its rows. Unless `all` are wanted, the repairs are only kaas and the design.
     pub(super) fn as_table(
         &self,
@@ -214,6 +223,20 @@ impl Picture {
                     text(&keys::REVIEW_STORED_OFFSETS.into()),
                     row(text(&heading), names.collect()),
                     rows.collect(),
+                )
+            }
+            Self::Guarantees(matrix) => {
+                let ([heading, states], columns) = (Matrix::labels(), matrix.columns.iter());
+                let rows = matrix.rows.iter().map(|own| {
+                    let cells = own.cells.iter().map(|cell| text(&cell.text()));
+                    row(text(&own.label), cells.collect())
+                });
+                let states = row(text(&states), columns.clone().map(Column::states).collect());
+                let names = columns.map(|own| text(&own.heading()));
+                (
+                    text(&matrix.title()),
+                    row(text(&heading), names.collect()),
+                    rows.chain([states]).collect(),
                 )
             }
             Self::Events(title, sequence) => {

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::protocol::rules::Rules;
+use orrery_verify::matrix::Matrix;
 use orrery_verify::offsets::Names;
 use orrery_verify::offsets::situation::{Column, Outcome, Table};
 use orrery_verify::sequence::Sequence;
@@ -19,6 +20,8 @@ pub enum Picture {
     /// An order of events, with its title.
     Events(Message, Sequence),
     Shares(Shares),
+    /// A table of Verify.
+    Guarantees(Matrix),
 }
 
 impl Picture {

@@ -15,6 +15,7 @@
 mod checker;
 mod explore;
 mod generations;
+mod matrix;
 mod offsets;
 mod situations;
 mod walks;

@@ -8,25 +8,11 @@ verify-groups = Groups
 verify-depth = Steps
 verify-check = Check
 verify-stop = Stop
-verify-summary = With kaas' rules, { $hold } of { $count } guarantees hold. Searched: any number of steps for one group on up to two brokers, and { $depth } steps for this cluster ({ $states } states).
 verify-stopped-early = Stopped before kaas' rules were fully checked.
-verify-offsets = Committed offsets, with kaas' rules and with each proposed repair
-verify-ownership = Coordinators, with kaas' rules and with each faulty variant
-verify-offsets-summary = With kaas' rules, { $hold } of { $count } guarantees hold. Searched: { $depth } steps for one group with two partitions on two brokers ({ $states } states). An order ends at its first violation.
-verify-invariant = Guarantee
 verify-kaas = kaas' rules
-verify-states = States explored
 verify-holds = holds
 verify-running = running
-verify-not-run = not run
-verify-stopped = stopped
-verify-violated = broken
 verify-legend = Select a cell to see its order of events. Larger clusters are not covered.
-verify-trade = Your design repairs { $repaired } of the { $broken } guarantees that kaas breaks, and breaks { $more ->
-    [0] no other
-    [one] 1 other
-   *[other] { $more } others
-}
 verify-no-scenario = This state exists only between a broker's load and its sweep. Use manual mode in Cluster to reproduce it.
 
 # Claims
@@ -55,8 +41,4 @@ verify-movement = { $moved } of { $count } groups move when the alive brokers go
 verify-claims-title = { $refuted } of { $count } documented claims are false
 
 # Conclusions
-verify-broken = { $broken ->
-    [0] kaas keeps all { $count } guarantees within these bounds
-   *[other] kaas breaks { $broken } of { $count } guarantees
-}
 verify-show = Show how

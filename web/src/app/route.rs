@@ -10,6 +10,8 @@ use yew::AttrValue;
 
 /// The name of the slides of a design review. They are made whenever they are presented.
 pub const REVIEW: &str = "review";
+/// The same for the slides of Verify.
+pub const GUARANTEES: &str = "guarantees";
 /// The option of the Cluster view that shows a counterexample: `kaas:ID` or `design:ID`.
 pub const COUNTEREXAMPLE: &str = "how";
 
@@ -110,7 +112,7 @@ impl Options {
 pub struct Route {
     pub view: View,
     pub selection: Option<Selection>,
-    /// The name of a built-in walkthrough, or [`REVIEW`].
+    /// The name of a built-in walkthrough, [`REVIEW`] or [`GUARANTEES`].
     pub lesson: Option<AttrValue>,
     /// The presented step of that walkthrough, or else of the document's, from 1.
     pub step: Option<usize>,
@@ -202,9 +204,9 @@ impl Route {
         BuiltIn::named(name?)
     }
 
-    /// Whether the review of the document's design is presented.
+    /// Whether the review of the document's design is presented, or its guarantees.
     pub fn presents_review(&self) -> bool {
-        self.step.is_some() && self.lesson.as_deref() == Some(REVIEW)
+        self.step.is_some() && matches!(self.lesson.as_deref(), Some(REVIEW | GUARANTEES))
     }
 
     /// Whether the view has tables in place of the document's runs, as Verify and the review of a design have.

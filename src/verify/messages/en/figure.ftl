@@ -116,6 +116,26 @@ situation-real-runs = { $lost } of { $all }
 situation-real-details = The last row is from recorded runs of kaas, patched with each repair. Each run had seven groups of Java consumers, and deleted their coordinator's pod. These were plain failovers, without a transaction, which is why “Read after each move” passed them. With “Check who commits”, only the consumers that use assign() lost offsets.
 trade = Compared with kaas up to depth { $depth }, this design repairs { $repaired } of { $count } guarantees and breaks { $broken } that kaas keeps. Both break { $both }
 trade-of-kaas = kaas breaks { $both } of { $count } guarantees
+matrix-offsets = Committed offsets, with kaas' rules and with each proposed repair
+matrix-ownership = Coordinators, with kaas' rules and with variants of them
+matrix-offsets-summary = With kaas' rules, { $hold } of { $count } guarantees hold. Searched: { $depth } steps for one group with two partitions on two brokers ({ $states } states). An order ends at its first violation. Losses of stored offsets come from known orders, which can be longer.
+matrix-ownership-summary = With kaas' rules, { $hold } of { $count } guarantees hold. Searched: any number of steps for one group on up to two brokers, and { $depth } steps for this cluster ({ $states } states).
+matrix-guarantee = Guarantee
+matrix-states = States explored
+matrix-holds = holds
+matrix-broken = broken
+matrix-running = running
+matrix-not-run = not run
+matrix-stopped = stopped
+matrix-kaas = { $broken ->
+    [0] kaas keeps all { $count } guarantees within these bounds
+   *[other] kaas breaks { $broken } of { $count } guarantees
+}
+matrix-trade = Your design repairs { $repaired } of the { $broken } guarantees that kaas breaks, and breaks { $more ->
+    [0] no other
+    [one] 1 other
+   *[other] { $more } others
+}
 guarantee-fault = { $id ->
     [transaction-is-stored] a transaction can commit without storing its new offsets
     [fetch-returns-stored-offsets] OffsetFetch can return wrong offsets

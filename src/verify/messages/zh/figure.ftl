@@ -116,6 +116,22 @@ situation-real-runs = { $lost }/{ $all }
 situation-real-details = 最后一行来自打上各个修复补丁的 kaas 的运行记录，每次运行都删除七个 Java 消费者组的协调器 Pod。这些是不含事务的普通故障转移，所以“每次迁移后读取”能够通过。使用“校验提交者”时，只有使用 assign() 的消费者丢失了 Offset。
 trade = 在最多 { $depth } 个事件的顺序中与 kaas 相比，此设计修复了 { $count } 个不变式中的 { $repaired } 个，破坏了 kaas 满足的 { $broken } 个。两者都违反的有 { $both } 个
 trade-of-kaas = kaas 违反了 { $count } 个不变式中的 { $both } 个
+matrix-offsets = 已提交的 Offset：kaas 的规则与各个修复提案
+matrix-ownership = 协调器：kaas 的规则及其变体
+matrix-offsets-summary = 在 kaas 的规则下，{ $count } 项保证中有 { $hold } 项成立。已搜索：两个 broker 上一个有两个分区的组，{ $depth } 步（{ $states } 个状态）。每种顺序在第一次违反时结束。已保存的 Offset 的丢失来自已知的事件顺序，它们可能更长。
+matrix-ownership-summary = 按 kaas 的规则，{ $count } 项保证中有 { $hold } 项成立。已搜索：一个组、至多两个 broker 时的任意步数，以及此集群的 { $depth } 步（{ $states } 个状态）。
+matrix-guarantee = 保证
+matrix-states = 已探索的状态
+matrix-holds = 成立
+matrix-broken = 不成立
+matrix-running = 运行中
+matrix-not-run = 未运行
+matrix-stopped = 已停止
+matrix-kaas = { $broken ->
+    [0] 在此范围内，kaas 的 { $count } 条保证全部成立
+   *[other] kaas 违反了 { $count } 条保证中的 { $broken } 条
+}
+matrix-trade = kaas 违反 { $broken } 项保证，你的设计修复了其中 { $repaired } 项，另外违反 { $more } 项
 guarantee-fault = { $id ->
     [transaction-is-stored] 事务提交后，它的新 Offset 可能没有被保存
     [fetch-returns-stored-offsets] OffsetFetch 可能返回错误的 Offset

@@ -6,7 +6,7 @@ use super::Callbacks;
 use crate::app::document::{DocumentAction, Stopped};
 use crate::app::logs::{self, Logs};
 use crate::app::messages::{Key, keys, t};
-use crate::app::route::{Navigation, View};
+use crate::app::route::{GUARANTEES, Navigation, View};
 use crate::app::state::State;
 use crate::platform::dom;
 use crate::views::cluster::ClusterView;
@@ -17,7 +17,7 @@ use crate::views::diagnose::pair::PairView;
 use crate::views::learn::LearnView;
 use crate::views::plan::PlanView;
 use crate::views::present::{PresentBuiltIn, Presenter};
-use crate::views::verify::VerifyView;
+use crate::views::verify::{PresentGuarantees, VerifyView};
 
 /// The view that the route names. The key resets a view's own state when another document opens.
 pub fn current(state: &State, callbacks: &Callbacks) -> Html {
@@ -31,6 +31,9 @@ pub fn current(state: &State, callbacks: &Callbacks) -> Html {
     let key = document.id();
     if let Some(built_in) = route.built_in() {
         return html! { <PresentBuiltIn key={built_in.name()} {built_in} route={route.clone()} {on_navigate} {on_open} /> };
+    }
+    if route.presents_review() && route.lesson.as_deref() == Some(GUARANTEES) {
+        return html! { <PresentGuarantees {key} {document} route={route.clone()} {on_navigate} {on_open} /> };
     }
     if route.presents_review() {
         return html! { <PresentReview {key} {document} route={route.clone()} {on_navigate} {on_open} /> };

@@ -12,7 +12,7 @@ use crate::app::document::{Document, DocumentAction};
 use crate::app::logs::Logs;
 use crate::app::messages::{Key, keys, say, t, tell};
 use crate::app::progress::{self, Task, TaskResult};
-use crate::app::route::{Navigation, REVIEW, Route, Selection, View};
+use crate::app::route::{GUARANTEES, Navigation, REVIEW, Route, Selection, View};
 use crate::app::{Open, notice, open};
 use crate::views::cluster::complete;
 use crate::views::cluster::state::{Comparison as Compare, ViewOptions};
@@ -55,7 +55,12 @@ pub fn start(
         }
         let document = open::computed(document, task).await?;
         if route.shows_tables() {
-            on_navigate.emit(Navigation::Present(Some(REVIEW)));
+            let name = if route.view == View::Verify {
+                GUARANTEES
+            } else {
+                REVIEW
+            };
+            on_navigate.emit(Navigation::Present(Some(name)));
             return Ok(());
         }
         if route.view == View::Plan

@@ -15,6 +15,7 @@ use std::rc::Rc;
 use orrery_content::BuiltIn;
 use orrery_figure::walkthrough::ShownStep;
 pub use orrery_figure::walkthrough::plain;
+use orrery_session::review::Picture;
 use yew::prelude::*;
 
 pub use self::built_in::{PresentBuiltIn, opened};
@@ -41,6 +42,9 @@ pub struct PresenterProps {
     pub route: Route,
     #[prop_or_default]
     pub built_in: Option<BuiltIn>,
+    /// One for each step, if a view has computed them.
+    #[prop_or_default]
+    pub pictures: Option<Same<Vec<Picture>>>,
     /// Set if `document` is the page's own, which the user can edit.
     #[prop_or_default]
     pub on_action: Option<Callback<DocumentAction>>,
@@ -71,7 +75,7 @@ impl PresenterProps {
 #[component]
 pub fn Presenter(props: &PresenterProps) -> Html {
     let (document, index) = (&props.document, props.index());
-    let compared = runs::use_compared(document);
+    let compared = runs::use_compared(document, props.pictures.clone());
     let shown = use_memo(
         (document.clone(), index, compared.clone()),
         |(document, index, compared)| {

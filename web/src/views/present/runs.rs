@@ -4,6 +4,7 @@ use orrery_figure::walkthrough::ShownStep;
 use orrery_model::base::messages::Message;
 use orrery_scenario::walkthrough::Comparison;
 use orrery_session::Session;
+use orrery_session::review::Picture;
 use yew::prelude::*;
 
 use crate::app::document::Document;
@@ -14,9 +15,9 @@ use crate::widgets::same::Same;
 
 type Runs = Vec<(Comparison, Result<Session, Message>)>;
 
-/// The finished runs, or why there are none.
+/// The finished runs or why there are none, and the picture of each step if a view has computed those.
 #[derive(Clone, PartialEq)]
-pub struct Compared(Result<Same<Runs>, String>);
+pub struct Compared(Result<Same<Runs>, String>, Option<Same<Vec<Picture>>>);
 
 impl Compared {
     pub fn show(&self, document: &Document, index: usize) -> Result<ShownStep, String> {
@@ -28,8 +29,10 @@ impl Compared {
                 .1
                 .clone()
         };
-        ShownStep::new(document, index, &document.walkthrough()[index], &mut find)
-            .map_err(|problem| tell(&problem))
+        let shown = ShownStep::new(document, index, &document.walkthrough()[index], &mut find)
+            .map_err(|problem| tell(&problem))?;
+        let picture = self.1.as_ref().and_then(|all| all.get(index)).cloned();
+        Ok(picture.into_iter().fold(shown, ShownStep::with_picture))
     }
 
     pub fn show_all(&self, document: &Document) -> Result<Vec<ShownStep>, String> {
@@ -52,7 +55,7 @@ impl PartialEq for Inputs {
 
 /// `None` while the document or the runs are being simulated.
 #[hook]
-pub fn use_compared(document: &Document) -> Option<Compared> {
+pub fn use_compared(document: &Document, pictures: Option<Same<Vec<Picture>>>) -> Option<Compared> {
     let mut wanted = Vec::new();
     for other in document.walkthrough().iter().flat_map(|step| &step.compare) {
         if !document.is_opening() && !wanted.contains(other) {
@@ -76,5 +79,5 @@ pub fn use_compared(document: &Document) -> Option<Compared> {
         },
     );
     runs.filter(|_| !is_pending && !document.is_opening())
-        .map(Compared)
+        .map(|runs| Compared(runs, pictures))
 }

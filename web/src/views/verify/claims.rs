@@ -7,11 +7,17 @@ use orrery_content as content;
 use orrery_content::{
     Check, Claim, Evidence, InvariantCheck, MovementCheck, SearchOutcome, Verdict,
 };
+use orrery_figure::Palette;
+use orrery_model::base::doc::Block;
+use orrery_model::base::markdown;
+use orrery_session::review::Entry;
 use orrery_verify::invariant::INVARIANTS;
 use yew::prelude::*;
 
 use super::VerifyProps;
 use crate::app::messages::{Key, keys, locale, say, t, tell};
+use crate::app::route::Options;
+use crate::app::share::screen::Report;
 use crate::platform::{browser, dom};
 use crate::widgets::tabs::Segmented;
 use crate::widgets::ui;
@@ -30,18 +36,81 @@ thread_local! {
     static REPRODUCED: RefCell<BTreeMap<&'static str, usize>> = RefCell::default();
 }
 
+/// The claims that the URL selects.
+pub struct Shown {
+    /// The index of their verdict, unless they have any.
+    selected: Option<usize>,
+    /// Each document that has any, with its title.
+    documents: Vec<(&'static str, Vec<&'static Claim>)>,
+}
+
+impl Shown {
+    pub fn of(options: &Options) -> Self {
+        let query = options.get("search").unwrap_or_default();
+        // The false ones come first, and a search covers all.
+        let verdict = options
+            .get("verdict")
+            .or(query.is_empty().then_some("false"));
+        let selected = VERDICTS.iter().position(|(name, ..)| verdict == Some(name));
+        let matches = |claim: &&Claim| {
+            selected.is_none_or(|index| claim.verdict == Verdict::ALL[index])
+                && has_words(claim, query)
+        };
+        let documents = content::documents().iter().map(|document| {
+            let claims = Vec::from_iter(document.claims.iter().filter(matches));
+            (document.title.get(locale()), claims)
+        });
+        let documents = documents.filter(|(_, claims)| !claims.is_empty()).collect();
+        Self {
+            selected,
+            documents,
+        }
+    }
+}
+
+fn verdict_of(claim: &Claim) -> String {
+    t(VERDICTS[claim.verdict as usize].3)
+}
+
+impl Report for Shown {
+    fn markdown(&self) -> String {
+        let mut blocks = vec![Block::title(headline(), None)];
+        for (title, claims) in &self.documents {
+            blocks.push(Block::heading((*title).to_owned(), None));
+            blocks.extend(claims.iter().map(|claim| {
+                let [says, why] = [&claim.says, &claim.why].map(|text| text.get(locale()));
+                let text = format!("{says} ({}) {why}", verdict_of(claim));
+                Block::Prose { text, tone: None }
+            }));
+        }
+        markdown::text(blocks, 3)
+    }
+
+    fn entries(&self) -> Vec<Entry> {
+        let entries = self.documents.iter().flat_map(|(title, claims)| {
+            claims.iter().map(|claim| Entry {
+                table: t(keys::VERIFY_CLAIMS),
+                row: claim.says.get(locale()).to_owned(),
+                item: claim.id.clone(),
+                variant: (*title).to_owned(),
+                value: verdict_of(claim),
+            })
+        });
+        entries.collect()
+    }
+
+    fn image(&self, _: Palette) -> Option<String> {
+        None
+    }
+}
+
 #[component]
 pub fn Claims(props: &VerifyProps) -> Html {
     let query = props.options.get("search").unwrap_or_default();
-    // The false ones come first, and a search covers all.
-    let verdict = props
-        .options
-        .get("verdict")
-        .or(query.is_empty().then_some("false"));
-    let selected = VERDICTS.iter().position(|(name, ..)| verdict == Some(name));
-    let matches = |claim: &&Claim| {
-        selected.is_none_or(|index| claim.verdict == Verdict::ALL[index]) && has_words(claim, query)
-    };
+    let Shown {
+        selected,
+        documents,
+    } = Shown::of(&props.options);
     let total = content::claims().count();
     let labels = Verdict::ALL
         .iter()
@@ -66,13 +135,6 @@ pub fn Claims(props: &VerifyProps) -> Html {
             .to_owned()
     });
     let on_open = props.open_scenario();
-    let documents = content::documents().iter().map(|document| {
-        (
-            &document.title,
-            document.claims.iter().filter(matches).collect::<Vec<_>>(),
-        )
-    });
-    let documents: Vec<_> = documents.filter(|(_, claims)| !claims.is_empty()).collect();
     let shown: usize = documents.iter().map(|(_, claims)| claims.len()).sum();
     html! {
         <>
@@ -84,7 +146,7 @@ pub fn Claims(props: &VerifyProps) -> Html {
             </div>
             for (title, claims) in documents {
                 <div class="stack">
-                    <h2>{ title.get(locale()) }</h2>
+                    <h2>{ title }</h2>
                     <ul class="verify-claims">for claim in claims { <Card key={claim.id.as_str()} {claim} on_open={&on_open} /> }</ul>
                 </div>
             }

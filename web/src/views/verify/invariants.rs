@@ -3,19 +3,17 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use orrery_model::base::messages::grouped;
 use orrery_model::protocol::rules::Rules;
 use orrery_session::review::Picture;
-use orrery_verify::counterexample::Trade;
-use orrery_verify::explore::{Bounds, Verdict};
-use orrery_verify::offsets::situation::{Outcome, Situation, Table};
-use orrery_verify::search::Subject;
-use orrery_verify::sequence::{chosen_name, design_name};
+use orrery_verify::explore::Bounds;
+use orrery_verify::matrix::{self, Cell, Matrix};
+use orrery_verify::offsets::situation::Outcome;
 use yew::prelude::*;
 
 use super::VerifyProps;
 use super::search::{Column, Search};
-use crate::app::messages::{Key, keys, say, t, tell};
+use crate::app::messages::{Key, keys, t, tell};
+use crate::app::route::Options;
 use crate::widgets::choice::Choice;
 use crate::widgets::picture::{self, EventsDialog, counterexample_dialog};
 use crate::widgets::same::Same;
@@ -32,12 +30,12 @@ const STATES_MAX: u32 = 2_000_000;
 /// The dialog of a cell. It is made once, because the view renders again after each slice of the search.
 pub type Opened = Option<Html>;
 
-fn values(props: &VerifyProps) -> [u32; 3] {
-    BOUNDS.map(|(name, _, default, max)| props.options.parse(name).unwrap_or(default).clamp(1, max))
+fn values(options: &Options) -> [u32; 3] {
+    BOUNDS.map(|(name, _, default, max)| options.parse(name).unwrap_or(default).clamp(1, max))
 }
 
-pub fn bounds(props: &VerifyProps) -> Bounds {
-    let [brokers, groups, depth] = values(props);
+pub fn bounds(options: &Options) -> Bounds {
+    let [brokers, groups, depth] = values(options);
     Bounds {
         brokers,
         groups,
@@ -46,61 +44,29 @@ pub fn bounds(props: &VerifyProps) -> Bounds {
     }
 }
 
-/// How many guarantees kaas breaks, or how the document's design changes that.
-pub fn headline(search: &Search) -> String {
-    let Some([kaas, own]) = search.compared() else {
-        return t(keys::VERIFY_TITLE);
-    };
-    let (trade, verdicts) = (
-        Trade::of(own, kaas),
-        kaas.iter().flat_map(|own| &own.report.verdicts),
-    );
-    let is_kaas = Subject::ALL
-        .iter()
-        .all(|subject| search.chosen(*subject).1.is_kaas());
-    say(if is_kaas {
-        keys::VERIFY_BROKEN
-    } else {
-        keys::VERIFY_TRADE
-    })
-    .count(
-        "broken",
-        verdicts
-            .clone()
-            .filter(|verdict| !verdict.steps.is_empty())
-            .count(),
-    )
-    .count("count", verdicts.count())
-    .count("repaired", trade.repaired().len())
-    .count("more", trade.broken().len())
-    .text()
-}
-
 /// What all cells need.
-struct Matrix<'a> {
+struct Tables<'a> {
     props: &'a VerifyProps,
     search: &'a Rc<RefCell<Search>>,
-    offsets: &'a Table,
     on_open: Callback<Opened>,
 }
 
 pub fn invariants(
     props: &VerifyProps,
     (search, update): &(Rc<RefCell<Search>>, UseForceUpdateHandle),
-    offsets: &Table,
+    matrices: &[Matrix],
     opened: &UseStateHandle<Opened>,
 ) -> Html {
     let setter = opened.setter();
     let on_open = Callback::from(move |dialog| setter.set(dialog));
-    let matrix = Matrix {
+    let tables = Tables {
         props,
         search,
-        offsets,
         on_open,
     };
-    let (values, is_running) = (values(props), search.borrow().progress().is_some());
+    let (values, is_running) = (values(&props.options), search.borrow().is_running());
     let toggle = {
-        let (search, update, bounds) = (search.clone(), update.clone(), bounds(props));
+        let (search, update, bounds) = (search.clone(), update.clone(), bounds(&props.options));
         let chosen = props.design;
         move |_| {
             match is_running {
@@ -121,12 +87,12 @@ pub fn invariants(
                     </label>
                 }
                 <button type="button" class="btn primary" onclick={toggle}>{ t(if is_running { keys::VERIFY_STOP } else { keys::VERIFY_CHECK }) }</button>
-                <p role="status">{ (search.stopped.is_some() && search.compared().is_none()).then(|| t(keys::VERIFY_STOPPED_EARLY)) }</p>
+                <p role="status">{ (search.stopped.is_some() && matrix::conclusion(matrices).is_none()).then(|| t(keys::VERIFY_STOPPED_EARLY)) }</p>
             </div>
-            for (subject, title) in Subject::ALL.into_iter().zip([keys::VERIFY_OFFSETS, keys::VERIFY_OWNERSHIP]) {
-                <h2>{ t(title) }</h2>
-                <p role="status" class="verify-summary">{ summary(&search, subject) }</p>
-                <div class="card verify-table" tabindex="0" role="region" aria-label={t(title)}>{ matrix.table(subject) }</div>
+            for matrix in matrices {
+                <h2>{ tell(&matrix.title()) }</h2>
+                <p role="status" class="verify-summary">{ matrix.summary().as_ref().map(tell) }</p>
+                <div class="card verify-table" tabindex="0" role="region" aria-label={tell(&matrix.title())}>{ tables.table(matrix) }</div>
             }
             <p class="hint">{ t(keys::VERIFY_LEGEND) }</p>
             { Option::clone(opened) }
@@ -134,104 +100,42 @@ pub fn invariants(
     }
 }
 
-fn summary(search: &Search, subject: Subject) -> Option<String> {
-    let report = &search.finished((subject, Rules::default()))?.report;
-    let key = match subject {
-        Subject::Offsets => keys::VERIFY_OFFSETS_SUMMARY,
-        Subject::Ownership => keys::VERIFY_SUMMARY,
-    };
-    let hold = report
-        .verdicts
-        .iter()
-        .filter(|verdict| verdict.steps.is_empty())
-        .count();
-    let text = say(key)
-        .count("hold", hold)
-        .count("count", report.verdicts.len());
-    Some(
-        text.count("states", report.states)
-            .count("depth", report.levels.len().saturating_sub(1))
-            .text(),
-    )
-}
-
-fn verdict<'s>(search: &'s Search, column: Column, id: &str) -> Option<&'s Verdict> {
-    let mut verdicts = search.searched(column)?.report.verdicts.iter();
-    verdicts.find(|verdict| verdict.invariant == id)
-}
-
-impl Matrix<'_> {
-    fn table(&self, subject: Subject) -> Html {
-        let search = self.search.borrow();
-        let columns = search.columns(subject).into_iter();
-        let class = |column: Column| {
-            classes!((column == search.chosen(subject) && !column.1.is_kaas()).then_some("chosen"))
-        };
-        let heading = |column @ (_, design): Column| match column == search.chosen(subject) {
-            true => chosen_name(design),
-            false => design_name(design),
-        };
-        let states = |column| {
-            let running = search.progress().filter(|(own, _)| *own == column);
-            (search.searched(column).map(|own| own.report.states))
-                .or(running.map(|(_, states)| states))
-        };
-        let mut rows = subject.guarantees();
-        if subject == Subject::Ownership {
-            let kaas = (subject, Rules::default());
-            rows.sort_by_key(|(id, _)| {
-                verdict(&search, kaas, id).is_none_or(|own| own.steps.is_empty())
-            });
-        }
+impl Tables<'_> {
+    fn table(&self, matrix: &Matrix) -> Html {
+        let ([heading, states], columns) = (Matrix::labels(), &matrix.columns);
+        let class = |column: &matrix::Column| classes!(column.is_marked().then_some("chosen"));
         html! {
             <table class="table">
                 <thead><tr>
-                    <th scope="col">{ t(keys::VERIFY_INVARIANT) }</th>
-                    for column in columns.clone() { <th scope="col" class={class(column)}>{ tell(&heading(column)) }</th> }
+                    <th scope="col">{ tell(&heading) }</th>
+                    for column in columns { <th scope="col" class={class(column)}>{ tell(&column.heading()) }</th> }
                 </tr></thead>
                 <tbody>
-                    for (id, sentence) in rows {
+                    for row in &matrix.rows {
                         <tr>
-                            <th scope="row">{ tell(&Situation::of(id).map_or(sentence, Situation::question)) }</th>
-                            for column in columns.clone() { <td class={class(column)}>{ self.cell(column, id) }</td> }
+                            <th scope="row">{ tell(&row.label) }</th>
+                            for (column, cell) in columns.iter().zip(&row.cells) {
+                                <td class={class(column)}>{ self.cell((matrix.subject, column.design), row.id, cell) }</td>
+                            }
                         </tr>
                     }
                 </tbody>
                 <tfoot><tr>
-                    <th scope="row">{ t(keys::VERIFY_STATES) }</th>
-                    for column in columns { <td class={classes!("dim", class(column))}>{ states(column).map_or_else(|| "–".to_owned(), |count| grouped(count.into())) }</td> }
+                    <th scope="row">{ tell(&states) }</th>
+                    for column in columns { <td class={classes!("dim", class(column))}>{ column.states() }</td> }
                 </tr></tfoot>
             </table>
         }
     }
 
-    /// A loss in the review's table needs no search, but "kept" waits for it.
-    fn cell(&self, column @ (subject, design): Column, id: &'static str) -> Html {
-        let search = self.search.borrow();
-        let own = self
-            .offsets
-            .columns
-            .iter()
-            .find(|own| subject.noticed(own.design) == design);
-        let outcome = own
-            .zip(Situation::of(id))
-            .and_then(|(own, situation)| own.outcome(situation));
-        let is_broken = verdict(&search, column, id).map(|verdict| !verdict.steps.is_empty());
-        let undecided = |key| html! { <span class="dim">{ t(key) }</span> };
-        match (outcome, is_broken) {
-            (Some(outcome), _) if outcome.loss.is_some() => self.outcome(outcome),
-            (_, Some(true)) => self.broken(column, id),
-            (_, None)
-                if search
-                    .progress()
-                    .is_some_and(|(running, _)| running == column) =>
-            {
-                undecided(keys::VERIFY_RUNNING)
+    fn cell(&self, column: Column, id: &'static str, cell: &Cell) -> Html {
+        match cell {
+            Cell::Outcome(outcome) => self.outcome(outcome),
+            Cell::Broken => self.broken(column, id),
+            Cell::Holds => html! { <span class="verify-holds">{ tell(&cell.text()) }</span> },
+            Cell::Running | Cell::NotRun | Cell::Stopped => {
+                html! { <span class="dim">{ tell(&cell.text()) }</span> }
             }
-            (_, None) => undecided(keys::VERIFY_NOT_RUN),
-            _ if search.stopped == Some(column) => undecided(keys::VERIFY_STOPPED),
-            (Some(outcome), _) => self.outcome(outcome),
-            (None, _) => html! { <span class="verify-holds">{ t(keys::VERIFY_HOLDS) }</span> },
         }
     }
 
@@ -257,6 +161,6 @@ impl Matrix<'_> {
             });
             Some(counterexample_dialog(&found, play.unwrap_or_default(), on_close.clone()))
         });
-        html! { <button type="button" {onclick}><span class="outcome lost">{ t(keys::VERIFY_VIOLATED) }</span></button> }
+        html! { <button type="button" {onclick}><span class="outcome lost">{ tell(&Cell::Broken.text()) }</span></button> }
     }
 }

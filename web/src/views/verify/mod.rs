@@ -2,28 +2,29 @@
 
 mod claims;
 mod invariants;
+mod report;
 mod search;
+mod slides;
 
 use std::cell::Cell;
-use std::sync::Arc;
+use std::rc::Rc;
 
 use gloo::utils::document_element;
-use orrery_analysis::answer::value;
-use orrery_figure::review::Image;
 use orrery_model::protocol::rules::Rules;
 use orrery_scenario as scenario;
-use orrery_session::review::Picture;
 use orrery_verify::offsets::situation::Table;
 use web_sys::Element;
 use yew::prelude::*;
 
+use self::report::Guarantees;
+pub use self::slides::PresentGuarantees;
 use crate::app::document::Document;
-use crate::app::messages::{keys, locale, t};
+use crate::app::messages::{keys, t};
 use crate::app::route::{Navigation, Options, Route, View};
+use crate::app::share::screen::{Screen, use_screen};
 use crate::app::{Open, notice};
 use crate::platform::{browser, dom};
 use crate::widgets::callback::filter_map;
-use crate::widgets::picture::use_image;
 use crate::widgets::tabs::Segmented;
 
 thread_local! {
@@ -98,31 +99,24 @@ pub fn VerifyView(props: &VerifyProps) -> Html {
     });
     let opened = use_state(|| None);
     let shows_claims = props.options.get("tab") == Some("claims");
-    let search = search::use_search(invariants::bounds(props), props.design, !shows_claims);
-    let offsets = use_memo(props.design, |design| {
-        Arc::new(Table::of(*design).unwrap_or_default())
+    let search = search::use_search(
+        invariants::bounds(&props.options),
+        props.design,
+        !shows_claims,
+    );
+    let known = use_memo(props.design, |design| {
+        Table::of(*design).unwrap_or_default()
     });
+    let guarantees = Rc::new(Guarantees(search.0.borrow().matrices(&known)));
     let (title, lead) = match shows_claims {
         true => (claims::headline(), t(keys::VERIFY_CLAIMS_LEAD)),
-        false => (
-            invariants::headline(&search.0.borrow()),
-            t(keys::VERIFY_LEAD),
-        ),
+        false => (guarantees.title(), t(keys::VERIFY_LEAD)),
     };
-    let image = use_callback(
-        (title.clone(), Arc::clone(&offsets)),
-        |palette, (title, table)| {
-            let pictures = [Picture::Repairs(table.clone())];
-            Image {
-                title: &value::name(title),
-                lead: &[],
-                pictures: &pictures,
-                notes: &[],
-            }
-            .svg(palette, locale())
-        },
-    );
-    use_image((!shows_claims && search.0.borrow().is_finished()).then_some(image));
+    use_screen(match shows_claims {
+        true => Screen::Report(Rc::new(claims::Shown::of(&props.options))),
+        false if search.0.borrow().is_running() => Screen::Pending,
+        false => Screen::Report(guarantees.clone()),
+    });
     html! {
         <div class="page verify">
             <div class="row">
@@ -130,7 +124,7 @@ pub fn VerifyView(props: &VerifyProps) -> Html {
                 <Segmented label={t(keys::VERIFY_SUBJECT)} options={vec![t(keys::VERIFY_INVARIANTS), t(keys::VERIFY_CLAIMS)]}
                     selected={usize::from(shows_claims)} on_select={props.set("tab").reform(|index: usize| ["", "claims"][index].to_owned())} />
             </div>
-            if shows_claims { <claims::Claims ..props.clone() /> } else { { invariants::invariants(props, &search, &offsets, &opened) } }
+            if shows_claims { <claims::Claims ..props.clone() /> } else { { invariants::invariants(props, &search, &guarantees.0, &opened) } }
         </div>
     }
 }

@@ -5,10 +5,11 @@ use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
 use js_sys::Date;
-use orrery_model::protocol::design::proposed_variants;
 use orrery_model::protocol::rules::Rules;
 use orrery_verify::counterexample::Searched;
-use orrery_verify::explore::{Bounds, variants};
+use orrery_verify::explore::Bounds;
+use orrery_verify::matrix::{Matrix, Progress};
+use orrery_verify::offsets::situation::Table;
 use orrery_verify::search::{self, Subject};
 use yew::prelude::*;
 
@@ -48,9 +49,8 @@ impl Search {
         }
     }
 
-    /// Whether every column has been searched to its end.
-    pub const fn is_finished(&self) -> bool {
-        self.running.is_none() && self.stopped.is_none()
+    pub const fn is_running(&self) -> bool {
+        self.running.is_some()
     }
 
     /// The column of the document's design.
@@ -58,23 +58,13 @@ impl Search {
         (subject, subject.noticed(self.chosen))
     }
 
-    /// kaas, the repairs of lost offsets or else the faulty variants, and the document's design if it is none of them.
-    pub fn columns(&self, subject: Subject) -> Vec<Column> {
-        let only = |(rule, variant)| Rules::only(rule, variant);
-        let changed = match subject {
-            Subject::Offsets => Vec::from_iter(
-                proposed_variants()
-                    .filter_map(only)
-                    .filter(|own| own.changes_offsets()),
-            ),
-            Subject::Ownership => variants().filter_map(only).collect(),
-        };
-        let all = [Rules::default()].into_iter().chain(changed);
-        let mut all = Vec::from_iter(all.map(|design| (subject, design)));
-        if !all.contains(&self.chosen(subject)) {
-            all.push(self.chosen(subject));
-        }
-        all
+    /// Both tables, as far as they have been searched.
+    pub fn matrices(&self, known: &Table) -> [Matrix; 2] {
+        Subject::ALL.map(|subject| {
+            Matrix::new(subject, self.chosen, known, |design| {
+                self.progress((subject, design))
+            })
+        })
     }
 
     pub fn searched(&self, column: Column) -> Option<&Searched> {
@@ -88,28 +78,22 @@ impl Search {
             .filter(|_| self.stopped != Some(column))
     }
 
-    /// Both finished searches under kaas, and both under the document's design.
-    pub fn compared(&self) -> Option<[[&Searched; 2]; 2]> {
-        let [kaas, own] = [Rules::default(), self.chosen].map(|design| {
-            let [offsets, ownership] =
-                Subject::ALL.map(|own| self.finished((own, own.noticed(design))));
-            Some([offsets?, ownership?])
-        });
-        Some([kaas?, own?])
-    }
-
-    /// The column that is being searched, and the number of its states so far.
-    pub fn progress(&self) -> Option<(Column, u32)> {
-        let (column, search) = self.running.as_ref()?;
-        Some((*column, search.states()))
+    fn progress(&self, column: Column) -> Progress<'_> {
+        match (self.searched(column), &self.running) {
+            (Some(own), _) if self.stopped == Some(column) => Progress::Stopped(&own.report),
+            (Some(own), _) => Progress::Finished(&own.report),
+            (None, Some((own, search))) if *own == column => Progress::Running(search.states()),
+            (None, _) => Progress::NotRun,
+        }
     }
 
     /// kaas and the document's design come first, because the headline waits for them.
     fn next_column(&self) -> Option<(Column, search::Search)> {
-        let all = Subject::ALL.map(|subject| self.columns(subject)).concat();
-        let open = all
-            .into_iter()
-            .filter(|column| self.searched(*column).is_none());
+        let all = Subject::ALL.into_iter().flat_map(|subject| {
+            let designs = Matrix::designs(subject, self.chosen).into_iter();
+            designs.map(move |design| (subject, design))
+        });
+        let open = all.filter(|column| self.searched(*column).is_none());
         let column @ (subject, design) =
             open.min_by_key(|own| (!own.1.is_kaas(), *own != self.chosen(own.0)))?;
         Some((
