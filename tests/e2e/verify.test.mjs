@@ -136,6 +136,30 @@ test("the counts, the exports and the slides have the cells on screen", async (t
   assert.equal(zip.text.match(/>States explored</g).length, 2);
 });
 
+test("playing a counterexample keeps the user's design, or says that it has another", async (t) => {
+  const page = await openPage(t, { path: "/#cluster.panel=rules&verify.depth=2" });
+  await page.getByRole("radio", { name: "Read at every request", exact: true }).click();
+  const notice = page.getByText(/^This case does not use your design/);
+  const play = async (column) => {
+    await showView(page, "Verify");
+    await button(page, "Check").waitFor();
+    assert.deepEqual(await page.locator("th.chosen").allTextContents(), ["Your design: Read at every request"]);
+    const row = page
+      .getByRole("region", { name: /^Coordinators/ })
+      .locator("tbody tr")
+      .first();
+    await button(row, "broken").nth(column).click();
+    await button(page.getByRole("dialog"), "Play it").click();
+    await page.locator("[data-broker]").first().waitFor();
+  };
+  await play(0);
+  assert.equal(await notice.count(), 0);
+  await play(1);
+  await assertInViewport(notice);
+  await page.reload();
+  await play(0);
+});
+
 test("a stopped search does not claim that an invariant holds", async (t) => {
   const page = await openPage(t, { path: "/#view=verify&verify.depth=9", context: PHONE });
   await button(page, "Stop").click();

@@ -30,6 +30,7 @@ open-tables-added = The pasted table was added to { $name }.
 open-tables-replaced = The pasted table has replaced { $name }, which describes the same groups or partitions. That is still under Recent in the title menu.
 open-secrets-omitted = Credentials and ACL files were left out, and are neither stored nor shared: { $files }.
 open-second-stored = A second cluster, “{ $title }”, is under Recent in the title menu.
+open-other-design = This case does not use your design, but “{ $design }”. Your design and its cluster are under Recent in the title menu.
 open-second-not-stored = This browser cannot store the second cluster, “{ $title }”. Enable or free browser storage, then open the original again.
 open-evicted = Removed from Recent to make room: { $titles }.
 open-not-stored = That cluster is no longer stored in this browser. Open its file or link again.

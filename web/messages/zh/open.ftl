@@ -30,6 +30,7 @@ open-tables-added = 粘贴的表已添加到 { $name }。
 open-tables-replaced = 粘贴的表已替换 { $name }，因为两者描述相同的消费者组或分区。后者仍在标题菜单的“最近打开”中。
 open-secrets-omitted = 已略去凭据和 ACL 文件，它们不会被保存或分享：{ $files }。
 open-second-stored = 另一个集群“{ $title }”位于标题菜单的最近列表中。
+open-other-design = 此案例使用的不是你的设计，而是“{ $design }”。你的设计及其集群在标题菜单的“最近打开”中。
 open-second-not-stored = 本浏览器无法保存另一个集群“{ $title }”。请启用或清理浏览器存储，然后重新打开原链接或记录。
 open-evicted = 为腾出空间，已从最近列表中移除：{ $titles }。
 open-not-stored = 本浏览器中已没有该集群。请重新打开它的文件或链接。

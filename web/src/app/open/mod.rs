@@ -16,7 +16,7 @@ use yew::Callback;
 use self::input::Input;
 use crate::app::copy::OpenedCopy;
 use crate::app::document::{Document, DocumentAction};
-use crate::app::messages::{keys, say};
+use crate::app::messages::{keys, say, tell};
 use crate::app::progress::{self, Task, TaskError, TaskResult};
 use crate::app::route::View;
 use crate::app::storage::{self, Loaded, autosave};
@@ -48,8 +48,16 @@ impl Opener {
         }
     }
 
+    /// Opens a case that a view offers, and says so if the user's design stays behind.
     pub fn open(&self, open: Open) {
-        self.load(async |_| Ok(Loaded::new(open)));
+        let design = open.document.timed_design();
+        let before = autosave::current().map(|current| current.document.timed_design());
+        let mut loaded = Loaded::new(open);
+        if before.is_some_and(|own| !own.is_kaas() && own != design) {
+            let notice = say(keys::OPEN_OTHER_DESIGN).arg("design", tell(&design.title()));
+            loaded.notice = Some(notice.text());
+        }
+        self.load(async |_| Ok(loaded));
     }
 
     /// Opens picked, dropped or pasted files.

@@ -17,7 +17,7 @@ use crate::views::diagnose::pair::PairView;
 use crate::views::learn::LearnView;
 use crate::views::plan::PlanView;
 use crate::views::present::{PresentBuiltIn, Presenter};
-use crate::views::verify::{PresentGuarantees, VerifyView};
+use crate::views::verify::{PresentGuarantees, VerifyView, chosen_design};
 
 /// The view that the route names. The key resets a view's own state when another document opens.
 pub fn current(state: &State, callbacks: &Callbacks) -> Html {
@@ -75,7 +75,7 @@ pub fn current(state: &State, callbacks: &Callbacks) -> Html {
             <LearnView lesson={route.lesson.clone()} {options} {on_navigate} {on_open} />
         },
         View::Verify => html! {
-            <VerifyView design={document.design()} {options} {on_navigate} {on_open} />
+            <VerifyView design={chosen_design(document.design(), &options)} {options} {on_navigate} {on_open} />
         },
     }
 }

@@ -15,6 +15,7 @@ use orrery_verify::invariant::INVARIANTS;
 use yew::prelude::*;
 
 use super::VerifyProps;
+use super::case::Case;
 use crate::app::messages::{Key, keys, locale, say, t, tell};
 use crate::app::route::Options;
 use crate::app::share::screen::Report;
@@ -134,7 +135,7 @@ pub fn Claims(props: &VerifyProps) -> Html {
             .map_or("all", |index| VERDICTS[index].0)
             .to_owned()
     });
-    let on_open = props.open_scenario();
+    let on_open = props.open_case();
     let shown: usize = documents.iter().map(|(_, claims)| claims.len()).sum();
     html! {
         <>
@@ -165,7 +166,7 @@ fn has_words(claim: &Claim, query: &str) -> bool {
 #[derive(PartialEq, Properties)]
 struct CardProps {
     claim: &'static Claim,
-    on_open: Callback<AttrValue>,
+    on_open: Callback<Case>,
 }
 
 #[component]
@@ -180,7 +181,7 @@ fn Card(props: &CardProps) -> Html {
             <li>
                 <b>{ t(if evidence.supports { keys::VERIFY_FOR } else { keys::VERIFY_AGAINST }) }</b>
                 if let Check::Scenario { scenario } = &evidence.check {
-                    <button type="button" class="link" lang="en" onclick={props.on_open.reform(|_| scenario.as_str().into())}>{ text }</button>
+                    <button type="button" class="link" lang="en" onclick={props.on_open.reform(|_| Case { text: scenario.clone(), rules: None })}>{ text }</button>
                 } else {
                     <span>{ text }</span>
                 }

@@ -8,9 +8,11 @@ use orrery_session::review::Picture;
 use orrery_verify::explore::Bounds;
 use orrery_verify::matrix::{self, Cell, Matrix};
 use orrery_verify::offsets::situation::Outcome;
+use orrery_verify::search::Subject;
 use yew::prelude::*;
 
 use super::VerifyProps;
+use super::case::Case;
 use super::search::{Column, Search};
 use crate::app::messages::{Key, keys, t, tell};
 use crate::app::route::Options;
@@ -150,13 +152,16 @@ impl Tables<'_> {
 
     fn broken(&self, column @ (subject, _): Column, id: &'static str) -> Html {
         let (search, on_close) = (self.search.clone(), self.on_open.reform(|()| None));
-        let on_play = self.props.open_scenario();
+        let on_play = self.props.open_case();
+        // A column has only the changes that bear on its subject, and the user's case keeps the others too.
+        let whole = Subject::Offsets.noticed(self.props.design);
+        let rules = (subject.noticed(whole) == column.1).then_some(whole);
         let onclick = self.on_open.reform(move |_| {
             let search = search.borrow();
             let other = if column.1.is_kaas() { search.chosen(subject) } else { (subject, Rules::default()) };
             let found = search.searched(column)?.counterexample(id, search.finished(other))?;
             let play = found.verdict.scenario.clone().map(|text| {
-                let onclick = on_play.reform(move |_| text.clone().into());
+                let onclick = on_play.reform(move |_| Case { text: text.clone(), rules });
                 html! { <button type="button" class="link" {onclick}>{ t(keys::DESIGN_PLAY) }</button> }
             });
             Some(counterexample_dialog(&found, play.unwrap_or_default(), on_close.clone()))

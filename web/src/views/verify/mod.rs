@@ -1,5 +1,6 @@
 //! The Verify view: invariants under each rule variant, and documented claims.
 
+mod case;
 mod claims;
 mod invariants;
 mod report;
@@ -11,16 +12,16 @@ use std::rc::Rc;
 
 use gloo::utils::document_element;
 use orrery_model::protocol::rules::Rules;
-use orrery_scenario as scenario;
 use orrery_verify::offsets::situation::Table;
 use web_sys::Element;
 use yew::prelude::*;
 
+use self::case::Case;
+pub use self::case::chosen_design;
 use self::report::Guarantees;
 pub use self::slides::PresentGuarantees;
-use crate::app::document::Document;
 use crate::app::messages::{keys, t};
-use crate::app::route::{Navigation, Options, Route, View};
+use crate::app::route::{Navigation, Options, View};
 use crate::app::share::screen::{Screen, use_screen};
 use crate::app::{Open, notice};
 use crate::platform::{browser, dom};
@@ -34,7 +35,7 @@ thread_local! {
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct VerifyProps {
-    /// The design of the document, whose column is marked.
+    /// The user's design, whose column is marked.
     pub design: Rules,
     pub options: Options,
     pub on_navigate: Callback<Navigation>,
@@ -53,24 +54,12 @@ impl VerifyProps {
         })
     }
 
-    /// Opens the text of a scenario in the Cluster view, with the brokers' memory shown.
-    fn open_scenario(&self) -> Callback<AttrValue> {
-        let options = self.options.clone();
-        filter_map(&self.on_open, move |text: AttrValue| {
-            let scenario = scenario::parse(&text).map_err(|error| error.to_string());
-            let document = scenario
-                .and_then(|scenario| Document::of_scenario(&scenario.with_expected_groups()));
-            let document = document.map_err(notice::error).ok()?;
+    fn open_case(&self) -> Callback<Case> {
+        let (options, design) = (self.options.clone(), self.design);
+        filter_map(&self.on_open, move |case: Case| {
+            let open = case.open(&options, design).map_err(notice::error).ok()?;
             SCROLLED.set(scrollers().map(|element| element.scroll_top()));
-            let route = Route::default().after(Navigation::Options(View::Verify, options.clone()));
-            Some(Open {
-                document,
-                route: route.after(Navigation::SetOption(
-                    View::Cluster,
-                    "memory",
-                    Some("1".to_owned()),
-                )),
-            })
+            Some(open)
         })
     }
 }

@@ -4,6 +4,7 @@ use orrery_figure::walkthrough::guarantee_slides;
 use orrery_verify::offsets::situation::Table;
 use yew::prelude::*;
 
+use super::chosen_design;
 use super::invariants::bounds;
 use super::search::use_search;
 use crate::app::Open;
@@ -24,7 +25,7 @@ pub struct GuaranteesProps {
 #[component]
 pub fn PresentGuarantees(props: &GuaranteesProps) -> Html {
     let options = props.route.options(View::Verify);
-    let design = props.document.design();
+    let design = chosen_design(props.document.design(), &options);
     let (search, _) = use_search(bounds(&options), design, true);
     let is_running = search.borrow().is_running();
     let slides = use_memo(
