@@ -127,12 +127,11 @@ impl Snapshot {
     }
 
     pub(crate) fn explainer(&self, tables: &Tables, redact: bool) -> &Explainer {
-        let new = if redact {
-            Explainer::redacted
-        } else {
-            Explainer::new
-        };
-        self.0.explainers[usize::from(redact)].get_or_init(|| new(tables, self.extras()))
+        let [plain, redacted] = &self.0.explainers;
+        match redact {
+            true => redacted.get_or_init(|| Explainer::redacted(tables, self.extras())),
+            false => plain.get_or_init(|| Explainer::new(tables, self.extras())),
+        }
     }
 
     /// The analysis of its volume, without exemptions.
