@@ -148,7 +148,7 @@ impl ShownStep {
                         .for_each(|value| value.1 = Tone::Ok);
                 }
             }
-            if self.contrast().is_some_and(|own| own.at_risk.is_some()) {
+            if self.contrast().is_some_and(|own| own.is_about_offsets) {
                 let (lost, exposed): (Vec<_>, Vec<_>) = (self.runs.iter())
                     .map(|run| <(usize, usize)>::from(run.session.lost_and_exposed()))
                     .unzip();

@@ -28,8 +28,8 @@ pub struct Contrast {
     pub is_past: bool,
     /// Whether the difference is in what brokers do with groups, and not in where groups are routed.
     pub is_within_brokers: bool,
-    /// If that is the difference: the groups that can lose offsets, in the run and in the baseline.
-    pub at_risk: Option<[usize; 2]>,
+    /// Whether it is in the groups that have lost offsets or can lose them.
+    pub is_about_offsets: bool,
 }
 
 impl Contrast {
@@ -118,11 +118,20 @@ impl Session {
             is_within_brokers: main.is_some_and(|(metric, ..)| {
                 metric != Metric::Moves && !OF_BALANCE.contains(&metric)
             }),
-            at_risk: main.and_then(|(metric, _, amounts)| {
-                (metric == Metric::OffsetsAtRisk).then_some(amounts)
-            }),
+            is_about_offsets: main.is_some_and(|(metric, ..)| metric == Metric::OffsetsAtRisk),
         };
         let answer = &mut contrast.answer;
+        // A loss that has happened is not told as a risk. If the runs differ in it, its row leads.
+        let main = match main {
+            Some((Metric::OffsetsAtRisk, variant, _)) => {
+                (own.harms.lost.len() == other.harms.lost.len()).then_some((
+                    Metric::OffsetsAtRisk,
+                    variant,
+                    both.map(|run| run.exposed.len()),
+                ))
+            }
+            other => other,
+        };
         if let Some((metric, _, amounts @ [ours, theirs])) = main {
             let are_last = amounts == sessions.map(|session| session.primary().scene().moved);
             let (key, is_on_cards) = match metric {
