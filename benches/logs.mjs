@@ -54,7 +54,7 @@ function groupLine(n) {
  */
 function writeLog(path, bytes, every) {
   let hasFault = false;
-  for (let n = 0, written = 0; written < bytes; ) {
+  for (let n = 0, written = 0; written < bytes;) {
     const prefix = `[${new Date(Date.UTC(2026, 2, 9) + n * 10).toISOString()}] INFO `;
     let chunk = "";
     for (const end = n + 1000; n < end; n++)

@@ -32,7 +32,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - name: Install the toolchain of rust-toolchain.toml
         run: rustup toolchain install
@@ -71,12 +71,9 @@ jobs:
       # A tag restores neither cache, so that nothing from an earlier run can end up in the published files.
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           package-manager-cache: false
           cache: ${{ github.ref_type != 'tag' && 'npm' || '' }}
-          cache-dependency-path: |
-            package-lock.json
-            tests/newer-node/package-lock.json
       - name: Install the toolchain of rust-toolchain.toml
         run: rustup toolchain install
       - if: github.ref_type != 'tag'
@@ -106,11 +103,10 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { os: macos-latest, node: "24" }
-          - { os: windows-latest, node: "24" }
-          # The lower bounds of `engines` in npm/package.json.
-          - { os: ubuntu-24.04, node: "20.19.0" }
-          - { os: ubuntu-24.04, node: "22.3.0" }
+          - { os: macos-latest, node: "26" }
+          - { os: windows-latest, node: "26" }
+          # The lower bound of `engines` in npm/package.json.
+          - { os: ubuntu-24.04, node: "26.0.0" }
     runs-on: ${{ matrix.os }}
     timeout-minutes: 10
     steps:

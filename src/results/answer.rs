@@ -187,7 +187,6 @@ impl Answer {
     }
 
     /// The answer and the details of its result. `names` are those of the inputs.
-    #[must_use]
     pub fn document(&self, layout: Layout, names: &[String]) -> Doc {
         self.document.0(layout, names)
     }

@@ -307,7 +307,7 @@ fn compare(
 fn offsets(compared: &Compared) -> Option<&OffsetDiff> {
     match compared {
         Compared::Volumes(own) => own.offsets.as_ref(),
-        Compared::Tables(own) => Some(&own.offsets).filter(|_| !own.changes.reversed),
+        Compared::Tables(own) => (!own.changes.reversed).then_some(&own.offsets),
     }
 }
 

@@ -10,7 +10,10 @@ test("an action plays to its settled state, and Pause stops inside it", async (t
   await showTab(page, "Steps");
   await choose(page, "Speed 1×", "0.1×");
   await button(page, "Kill kaas-1").click();
-  await page.getByRole("timer").filter({ hasNotText: /00:[14]0.0/ }).waitFor();
+  await page
+    .getByRole("timer")
+    .filter({ hasNotText: /00:[14]0.0/ })
+    .waitFor();
   await button(page, "Pause").click();
   const slider = page.getByRole("slider", { name: "Time" });
   const [paused, end] = [await slider.inputValue(), await slider.getAttribute("max")];

@@ -11,7 +11,7 @@ const published = json("npm/package.json");
 
 test("docs/CONTRIBUTING.md lists exactly the direct dependencies", () => {
   const rust = crates.flatMap((crate) => crate.dependencies).filter((dependency) => !dependency.path);
-  const npm = ["package.json", "npm/package.json", "tests/newer-node/package.json"]
+  const npm = ["package.json", "npm/package.json"]
     .map(json)
     .flatMap((each) => Object.keys({ ...each.dependencies, ...each.devDependencies, ...each.optionalDependencies }));
   const used = [...new Set([...rust.map(({ name }) => name), ...npm])];

@@ -48,7 +48,7 @@ export async function buildPackage(siteInputs) {
     bundle: true,
     platform: "node",
     format: "esm",
-    target: "node20.19",
+    target: "node26",
     plugins: [externalLibrary],
     metafile: true,
   });
@@ -115,7 +115,7 @@ async function buildCommonJs(entry, outfile) {
     bundle: true,
     platform: "node",
     format: "cjs",
-    target: "node20.19",
+    target: "node26",
     define: { "import.meta.url": "moduleUrl" },
     banner: { js: '"use strict";\nconst moduleUrl = require("node:url").pathToFileURL(__filename).href;' },
     // The manifest's `sideEffects` names the built files, not their sources.

@@ -49,8 +49,7 @@ function importLibrary() {
 }
 
 function requireLibrary() {
-  // Node 22 can require an ES module only from 22.12. The lab also has a CommonJS build.
-  if (process.features.require_module) assertHashes("commonjs", `require("${name}")`);
+  assertHashes("commonjs", `require("${name}")`);
   assertStartsLab("commonjs", `require("${name}/lab")`);
 }
 

@@ -111,7 +111,7 @@ fn cannot_start(command: &Command) -> String {
     let program = command.get_program().to_string_lossy();
     match &*program {
         "node" | "npm" | "npm.cmd" => {
-            format!("cannot start {program}: install Node.js 20.19, or 22.3 or newer")
+            format!("cannot start {program}: install Node.js 26 or newer")
         }
         _ => format!("cannot start {program}"),
     }

@@ -16,7 +16,7 @@ pub fn without_function_names(bytes: &[u8]) -> Result<Vec<u8>> {
         } else if let Some((id, range)) = payload.as_section() {
             module.section(&RawSection {
                 id,
-                data: &bytes[range],
+                data: &bytes[range.start.try_into()?..range.end.try_into()?],
             });
         }
     }

@@ -1,9 +1,6 @@
 //! Installs what a fresh checkout lacks: the Wasm target, the npm tools and a browser.
 
-use std::{
-    env, fs, io,
-    path::{Path, PathBuf},
-};
+use std::{env, fs, io, path::PathBuf};
 
 use anyhow::{Context as _, Result};
 
@@ -26,13 +23,9 @@ pub fn wasm_target() -> Result<()> {
     command("rustup").args(["target", "add", WASM_TARGET]).run()
 }
 
-/// Installs the npm development dependencies.
+/// Installs the npm development dependencies, unless the lock file is unchanged since the last time.
 pub fn node_modules() -> Result<()> {
-    npm_ci(&root())
-}
-
-/// Installs the locked packages of a directory, unless the lock file is unchanged since the last time.
-pub fn npm_ci(directory: &Path) -> Result<()> {
+    let directory = root();
     let path = directory.join("package-lock.json");
     let lock = fs::read(&path).with_context(|| format!("cannot read {}", path.display()))?;
     let stamp = directory.join("node_modules/.orrery-lock");

@@ -4,7 +4,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
-import { Header } from "tar/header";
+import { Header } from "tar/core/raw";
 
 import { publish } from "../write-files.ts";
 import type { ProgramError } from "./program.ts";

@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import { createWriteStream } from "node:fs";
 import { pipeline } from "node:stream/promises";
-import spawn from "cross-spawn";
+import { spawn } from "cross-spawn";
 
 import { core } from "../../lib/core.js";
 import { sentence } from "../../lib/messages.js";

@@ -332,7 +332,7 @@ pub async fn compare_options<P: Progress>(
             report_run(expected);
         }
     }
-    let takeover_ms = Some(deployment.assign_ms).filter(|_| !deployment.compare_static);
+    let takeover_ms = (!deployment.compare_static).then_some(deployment.assign_ms);
     let experiment = ConsumerExperiment::run(table, takeover_ms, async |assumption| {
         let (probe, percent, phases) = match assumption {
             Assumption::OtherBatches => (*deployment, opposite_variation(percent), phases.clone()),

@@ -105,7 +105,7 @@ impl Incident {
             symptom: fault.symptom,
         };
         // A drill stops before the symptom is over, and must not name it.
-        if let Some(expectation) = Some(run.expectation(self, end)).filter(|_| asserts)
+        if let Some(expectation) = asserts.then(|| run.expectation(self, end))
             && let Some(last) = run
                 .scenario
                 .get_mut("steps")

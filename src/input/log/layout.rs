@@ -196,10 +196,7 @@ pub(super) fn records(text: &str) -> impl Iterator<Item = &str> {
                 at + 1,
                 Some(line).filter(|line| line.starts_with(['[', '0', '1', '2']))?,
             ),
-            None => (
-                at,
-                Some(rest).filter(|_| prefix.is_some_and(|prefix| rest.starts_with(prefix)))?,
-            ),
+            None => (at, rest.starts_with(prefix?).then_some(rest)?),
         };
         let follows_digit = text
             .get(..at)?

@@ -58,11 +58,21 @@ impl<T: ToJson> ToJson for Vec<T> {
     }
 }
 
+/// `field as key` is for a field that has another name in the versions that are served.
+macro_rules! key {
+    ($field:ident) => {
+        camel_case(stringify!($field))
+    };
+    ($field:ident $key:ident) => {
+        key!($key)
+    };
+}
+
 macro_rules! structs {
-    ($($($name:ident)::+ { $($field:ident),+ })+) => {
+    ($($($name:ident)::+ { $($field:ident $(as $key:ident)?),+ })+) => {
         $(impl ToJson for messages::$($name)::+ {
             fn to_json(&self, topology: &Topology) -> Json {
-                object(vec![$((camel_case(stringify!($field)), self.$field.to_json(topology))),+])
+                object(vec![$((key!($field $($key)?), self.$field.to_json(topology))),+])
             }
         })+
     };
@@ -123,8 +133,8 @@ structs! {
     EndTxnRequest { transactional_id, producer_id, producer_epoch, committed }
 
     TxnOffsetCommitRequest {
-        transactional_id, group_id, producer_id, producer_epoch, generation_id, member_id,
-        group_instance_id, topics
+        transactional_id, group_id, producer_id, producer_epoch,
+        generation_id_or_member_epoch as generation_id, member_id, group_instance_id, topics
     }
     txn_offset_commit_request::TxnOffsetCommitRequestTopic { name, partitions }
     txn_offset_commit_request::TxnOffsetCommitRequestPartition {

@@ -205,7 +205,7 @@ pub fn differences(left: &Report, right: &Report) -> Vec<Difference> {
             let key = (&row.topic, row.partition);
             let sides: &mut [Option<&Arc<str>>; 2] = members.entry(key).or_default();
             // A withheld partition has no owner yet.
-            sides[side] = Some(&row.to).filter(|_| row.why != Why::Withheld);
+            sides[side] = (row.why != Why::Withheld).then_some(&row.to);
         }
     }
     let differing = members.iter().filter(|(_, [left, right])| left != right);

@@ -79,7 +79,7 @@ impl Claims {
                 }
                 last_to_claim[*partition] = Some(*member);
                 claims.multiple_owners[*partition] |= mine == theirs;
-                claims.owner[*partition] = Some(*member).filter(|_| mine > theirs);
+                claims.owner[*partition] = (mine > theirs).then_some(*member);
             }
         }
         claims

@@ -37,11 +37,11 @@ test("an unsupported Node is named, and is no failed check", () => {
     const args = ["--import", `data:text/javascript,${code}`, join(home, "dist/cli.js"), "--version"];
     return spawnSync(process.execPath, args, { encoding: "utf8" });
   };
-  for (const version of ["18.20.4", "20.18.3", "21.7.3", "22.2.0"]) {
+  for (const version of ["18.20.4", "22.3.0", "25.9.0"]) {
     const { status, stderr } = on(version);
     assert.deepEqual([status, stderr.includes(`Node.js ${version} is not supported`)], [70, true], stderr);
   }
-  for (const version of ["20.19.0", "22.3.0", "24.0.0"]) assert.equal(on(version).status, 0, version);
+  for (const version of ["26.0.0", "27.1.0"]) assert.equal(on(version).status, 0, version);
 });
 
 test("git keeps LF in the files that the build embeds, whatever core.autocrlf says", () => {

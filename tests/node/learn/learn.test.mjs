@@ -70,7 +70,7 @@ test("all kaas drills offer the same choices", () => {
 
 test("learn leads through the path by name to the drills", () => {
   const names = [];
-  for (let next = cli(0, ["learn"]).stdout; ; ) {
+  for (let next = cli(0, ["learn"]).stdout; ;) {
     const [, command, name] = /kaas-orrery (learn|drill) (.*)\n$/.exec(next);
     if (command === "drill") {
       assert.deepEqual([names.length, name], [6, "1 --flavor kaas"]);

@@ -98,7 +98,7 @@ export class TransactionClient {
     const [result] = await this.send("Fetch", version, { isolation, partitions: [{ partition, offset }] });
     const { errorCode, highWatermark, lastStableOffset } = result;
     const fetched = [];
-    for (const decoder = new Decoder(result.records ?? Buffer.alloc(0)); decoder.canReadBytes(1); ) {
+    for (const decoder = new Decoder(result.records ?? Buffer.alloc(0)); decoder.canReadBytes(1);) {
       fetched.push(await decodeBatch(decoder));
     }
     // Kafka also lists transactions that begin after the fetched records, up to the next entry of its sparse index.

@@ -101,7 +101,7 @@ fn run_stage(stage: Stage, selection: &Selection, artifacts: &Artifacts, report:
             });
         }
         Stage::Node => report.tests("node tests", |durations| {
-            let mut node = artifacts.install()?.node("node".as_ref());
+            let mut node = artifacts.install()?.node();
             node::tests(&mut node, suites::NODE.files(part)?, filter, durations)
         }),
         Stage::Browser => report.tests("browser tests", |durations| {

@@ -24,7 +24,7 @@ pub(crate) fn handle_find_coordinator(
     let view = brokers.get(via).and_then(|broker| broker.applied.as_ref());
     let source = brokers.get(via).map(|broker| broker.source);
     // A broker in bootstrap mode returns itself.
-    let own = Some(&**via).filter(|_| source == Some(OwnershipSource::AlwaysTrue));
+    let own = (source == Some(OwnershipSource::AlwaysTrue)).then_some(&**via);
     let mut rule = rules::FIND;
     let found = request.coordinator_keys.iter().map(|key| {
         let named = match (request.key_type, view) {

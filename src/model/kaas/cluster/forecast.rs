@@ -62,8 +62,7 @@ impl Cluster {
 
     /// Returns the time at which a broker next polls `assignment.json`.
     fn next_read(&self, broker: &str) -> Option<Millis> {
-        let interval =
-            Some(self.config_of(broker).file_poll_ms).filter(|_| self.clock == Clock::Auto)?;
+        let interval = (self.clock == Clock::Auto).then(|| self.config_of(broker).file_poll_ms)?;
         self.now
             .checked_div(interval)?
             .checked_add(1)?

@@ -56,7 +56,7 @@ pub fn Question(
     html! {
         <div class="present-answers" role="group" aria-label={t(keys::LEARN_PREDICT)} aria-live="polite">
             for (index, each) in answers.iter().enumerate() {
-                <button type="button" aria-pressed={(given == Some(index)).to_string()} onclick={answer(Some(index).filter(|_| given != Some(index)))}>
+                <button type="button" aria-pressed={(given == Some(index)).to_string()} onclick={answer((given != Some(index)).then_some(index))}>
                     <span>{ shown.say(&each.text, locale()) }</span>
                     if given == Some(index) {
                         { result(correct[index]) }

@@ -24,7 +24,7 @@ pub fn PresentReview(props: &ReviewProps) -> Html {
     let review = use_review(&props.document);
     let selection = Selection::of(&props.route.options(View::Cluster), &props.document);
     let slides = use_memo((review.clone(), selection), |(review, selection)| {
-        let comparison = Some(&review.comparison).filter(|_| review.is_complete())?;
+        let comparison = review.is_complete().then_some(&review.comparison)?;
         let slides = review_slides(
             comparison,
             selection.outcome(&comparison.table)?,
