@@ -139,7 +139,7 @@ test("the counts, the exports and the slides have the cells on screen", async (t
 test("playing a counterexample keeps the user's design, or says that it has another", async (t) => {
   const page = await openPage(t, { path: "/#cluster.panel=rules&verify.depth=2" });
   await page.getByRole("radio", { name: "Read at every request", exact: true }).click();
-  const notice = page.getByText(/^This case does not use your design/);
+  const notice = page.getByText(/^This document has another design/);
   const play = async (column) => {
     await showView(page, "Verify");
     await button(page, "Check").waitFor();

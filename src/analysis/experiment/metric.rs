@@ -245,9 +245,7 @@ impl Metric {
                 Pause,
                 Trace::unconsumed,
             ),
-            Self::Stalled => of_run(keys::COST_STALLED, PartitionSeconds, Pause, |trace| {
-                trace.paused(|all| all.stalled_ms)
-            }),
+            Self::Stalled => of_run(keys::COST_STALLED, PartitionSeconds, Pause, Trace::stalled),
             Self::TwoOwners => of_run(
                 keys::COST_TWO_OWNERS,
                 PartitionSeconds,

@@ -27,12 +27,13 @@ pub fn is_stable(simulation: &Simulation, group: &str) -> bool {
 /// Whether every group whose consumers commit by themselves has done so. Until then, a new owner starts where `auto.offset.reset` says.
 #[must_use]
 pub fn has_committed(simulation: &Simulation) -> bool {
-    let settings = running(simulation).map(Consumer::settings);
-    let groups = BTreeSet::from_iter(
-        settings
-            .filter(|own| own.auto_commit_interval_ms.is_some())
-            .map(|own| &own.group),
-    );
+    let committing = running(simulation).filter(|consumer| {
+        // A stable member without partitions has nothing to commit.
+        let is_idle =
+            consumer.state() == State::Stable && consumer.positions().partitions().next().is_none();
+        consumer.settings().auto_commit_interval_ms.is_some() && !is_idle
+    });
+    let groups = BTreeSet::from_iter(committing.map(|consumer| &consumer.settings().group));
     groups.into_iter().all(|id| {
         simulation
             .cluster()

@@ -118,6 +118,15 @@ impl Trace {
         )
     }
 
+    /// A pause without an owner does not make it grow.
+    pub(super) fn stalled(&self) -> Option<Measured> {
+        let all = self.disruption.as_ref()?;
+        match all.stalled_ms {
+            0 => Some(Measured::exact(0).at_least_if(all.is_truncated)),
+            _ => self.paused(|all| all.stalled_ms),
+        }
+    }
+
     pub(super) fn longest_pause(&self) -> Option<Measured> {
         Some(
             self.paused(Disruption::longest_ms)?

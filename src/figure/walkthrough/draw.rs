@@ -256,7 +256,9 @@ impl ShownStep {
                     if self.has_costs() {
                         track = track.without_record_counts();
                     }
-                    track.with_actions(self.marks(run))
+                    // As on the stage, compared runs are not charged with their start.
+                    let compared = run.session.total_stretch().filter(|_| self.runs.len() > 1);
+                    track.within(compared).with_actions(self.marks(run))
                 });
                 vec![chart::draw(frame, &Vec::from_iter(tracks), workload).figure]
             }

@@ -226,6 +226,12 @@ impl Session {
         Some(self.slide_summary(true, group)?.harms.at_rate(subject))
     }
 
+    /// The time that [`Self::total_costs`] cover.
+    #[must_use]
+    pub fn total_stretch(&self) -> Option<std::ops::Range<u64>> {
+        Some(self.slide_scope(true)?.start..self.now())
+    }
+
     fn slide_scope(&self, is_total: bool) -> Option<Scope> {
         if !is_total {
             return self.finished_restart().or_else(|| self.last_action());
@@ -233,11 +239,7 @@ impl Session {
         let presented = self.presented_actions();
         let presented =
             Vec::from_iter(presented.take_while(|index| *index < self.actions_started()));
-        Some(Scope {
-            first: *presented.first()?,
-            start: 0,
-            extent: Extent::Run(presented),
-        })
+        self.scope_from(*presented.first()?, Extent::Run(presented))
     }
 
     /// The caption for an added broker that moved no group. The answer would not say so, because it

@@ -153,7 +153,7 @@ impl Session {
         } else if let Some(metric) = rows
             .iter()
             .copied()
-            .find(|metric| is_known(&table, *metric))
+            .find(|metric| differs_clearly(&table, *metric))
         {
             let amounts = [0, 1].map(|column| {
                 table
@@ -170,10 +170,12 @@ impl Session {
             contrast.summaries = Some(amounts.map(|amount| labelled(amount.text)));
             contrast.is_past = true;
         } else {
-            let (key, worse) = if rows.is_empty() && both.into_iter().all(knows_all_costs) {
-                (keys::CONTRAST_NONE, Worse::Neither)
-            } else {
-                (keys::CONTRAST_UNKNOWN, Worse::Unknown)
+            let knows_all = both.into_iter().all(knows_all_costs)
+                && rows.iter().all(|metric| is_known(&table, *metric));
+            let (key, worse) = match (knows_all, rows.is_empty()) {
+                (true, true) => (keys::CONTRAST_NONE, Worse::Neither),
+                (true, false) => (keys::CONTRAST_UNCLEAR, Worse::Neither),
+                (false, _) => (keys::CONTRAST_UNKNOWN, Worse::Unknown),
             };
             answer.conclusion = title(name, [Some(key.into()), None]);
             answer.worse = Some(worse);
@@ -266,6 +268,14 @@ fn is_known(table: &Table, metric: Metric) -> bool {
         .columns
         .iter()
         .all(|column| column.measured(metric).is_some())
+}
+
+/// Whether both runs know a cost, and the phase of their timers does not explain its difference.
+fn differs_clearly(table: &Table, metric: Metric) -> bool {
+    let both = table.measured(0, metric).zip(table.measured(1, metric));
+    both.is_some_and(|(one, other)| {
+        one.compared_with(other).is_ne() || !(one.has_ended() || other.has_ended())
+    })
 }
 
 /// The costs that are written differently, the worst kind first, and then those that only one run knows.

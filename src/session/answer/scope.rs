@@ -68,7 +68,7 @@ impl Session {
         self.scope_from(actions.start, Extent::Restart(actions))
     }
 
-    fn scope_from(&self, first: usize, extent: Extent) -> Option<Scope> {
+    pub(super) fn scope_from(&self, first: usize, extent: Extent) -> Option<Scope> {
         let start = self.actions().get(first)?.at;
         Some(Scope {
             first,

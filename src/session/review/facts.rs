@@ -137,9 +137,7 @@ impl Review {
                 }));
             }
         }
-        // Under another liveness check the events come at other times, and so after other commits.
-        let has_same_commits = !moves_others(disputed)
-            && design.alive_check_ms() == TimedDesign::default().alive_check_ms();
+        let has_same_commits = !moves_others(disputed) && design.keeps_pace();
         pairs.retain(|pair| pair.measure != Metric::RepeatedPerMove || has_same_commits);
         let [kaas, own] = both.map(|own| {
             let reports = Question::about(own.design).map(|question| self.searched(question));

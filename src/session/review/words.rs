@@ -271,6 +271,10 @@ impl Review {
                 keys::REVIEW_LIMIT_REPEATS,
                 has(Metric::LongestPause) && moves_others(facts.disputed),
             ),
+            (
+                keys::REVIEW_LIMIT_REPEATS_LATER,
+                has(Metric::LongestPause) && !moves_others(facts.disputed) && !design.keeps_pace(),
+            ),
             (keys::REVIEW_LIMIT_PAUSES, has(Metric::LongestPause)),
             (keys::REVIEW_LIMIT_PROPOSAL, design.design.has_proposal()),
         ];

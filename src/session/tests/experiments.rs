@@ -255,3 +255,21 @@ fn the_groups_of_a_snapshot_still_move_under_a_slow_liveness_check() {
         "{kaas} {own}, {moves} {own_moves}"
     );
 }
+
+#[test]
+fn a_slide_does_not_charge_a_protocol_with_the_start_of_its_group() {
+    let crashed = after(&example(), [consumer("billing-1", Command::Crash)]);
+    assert_eq!(crashed.total_stretch(), Some(crashed.stretch()));
+}
+
+#[test]
+fn the_phase_of_a_commit_is_no_difference_between_two_runs() {
+    let crashed = |wait_ms| {
+        let crash = consumer("billing-1", Command::Crash);
+        after(&example(), [Edit::Wait(wait_ms), crash])
+    };
+    let answer = crashed(41_000).contrast(&crashed(42_500), ["One", "Other"].map(value::name));
+    let [one, other] = numbers(&answer, Metric::Repeated).try_into().unwrap();
+    assert_ne!(one, other);
+    assert_eq!(answer.worse, Some(Worse::Neither));
+}

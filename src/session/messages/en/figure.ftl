@@ -251,6 +251,7 @@ contrast-number = { $count ->
 }
 contrast-by-chance = The rules place groups differently, so with few groups these numbers are chance. Change the design compares thousands.
 contrast-none = no difference so far
+contrast-unclear = no difference beyond the timing of heartbeats and commits
 contrast-cost = { $name } · { $cost }
 contrast-unknown = some costs are unknown, and the others are equal
 contrast-moved = { $count ->
@@ -1091,6 +1092,7 @@ review-limit-reads = The time of the extra reads is not simulated. Each read is 
 review-limit-commit-sync = Applications that handle a refused commit are not simulated. On kaas patched with this check, commitSync() threw at every move.
 review-limit-unlisted = A stopped broker is listed as dead here. On real kaas a deleted pod is often not listed at all, and the fallback then plays no part.
 review-limit-repeats = Repeated records are not compared, because other groups move under this design.
+review-limit-repeats-later = Repeated records are not compared, because the groups move at other times under this design.
 review-limit-timers = The load that the periodic tasks put on brokers and the volume is not simulated.
 review-limit-startup = The start of a cluster is not simulated, so the rule for it was not compared.
 review-limit-snapshot = A snapshot does not show the brokers' memory. Pinned groups are assumed to have members, and a broker may have had any group before.

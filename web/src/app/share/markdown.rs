@@ -9,8 +9,13 @@ use crate::app::messages::{keys, locale, say, t};
 use crate::app::names;
 use crate::widgets::ticket;
 
+/// For a report that names its own designs.
+pub(super) fn title(document: &Document) -> String {
+    text([Block::title(document.title().to_string(), None)], 2)
+}
+
 /// The document's title and design.
-pub(super) fn heading(document: &Document) -> String {
+fn heading(document: &Document) -> String {
     let mut start = vec![Block::title(document.title().to_string(), None)];
     // An answer names the rules only once there is an action, and never the timers.
     let changes = document.timed_design().changes();

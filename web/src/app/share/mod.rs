@@ -109,7 +109,7 @@ impl Format {
                 let mut report = match screen::complete(task).await? {
                     _ if shows_plan => plan(plan::Report::Markdown).await?,
                     Screen::Report(report) => {
-                        markdown::heading(&document) + "\n" + &report.markdown()
+                        markdown::title(&document) + "\n" + &report.markdown()
                     }
                     screen => {
                         markdown::report(&document, &journal::of(&document, &screen, task).await?)

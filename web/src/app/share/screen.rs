@@ -1,6 +1,6 @@
 //! What the mounted view offers to Share, so that an export is made from the values on screen.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use orrery_figure::Palette;
@@ -17,6 +17,8 @@ const POLL_MS: u32 = 50;
 
 thread_local! {
     static SCREEN: RefCell<Screen> = const { RefCell::new(Screen::Document) };
+    /// The number of parts of the view that are still computing.
+    static AWAITED: Cell<usize> = const { Cell::new(0) };
 }
 
 #[derive(Clone)]
@@ -49,12 +51,23 @@ pub fn use_screen(screen: Screen) {
     });
 }
 
+/// Makes exports wait while a part of the view is computing.
+#[hook]
+pub fn use_awaited(is_pending: bool) {
+    use_effect_with(usize::from(is_pending), |&count| {
+        AWAITED.update(|all| all + count);
+        move || AWAITED.update(|all| all - count)
+    });
+}
+
 /// Waits until the view has its results.
 pub(super) async fn complete(task: &Task) -> TaskResult<Screen> {
     loop {
         match SCREEN.with_borrow(Screen::clone) {
-            Screen::Pending => browser::sleep(POLL_MS).await,
-            screen => return Ok(screen),
+            screen if !matches!(screen, Screen::Pending) && AWAITED.get() == 0 => {
+                return Ok(screen);
+            }
+            _ => browser::sleep(POLL_MS).await,
         }
         task.check()?;
     }

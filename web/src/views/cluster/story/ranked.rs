@@ -10,6 +10,7 @@ use super::headline::{Headline, HeadlineProps};
 use crate::app::document::Document;
 use crate::app::messages::{keys, t};
 use crate::app::progress::{Task, TaskResult};
+use crate::app::share::screen::use_awaited;
 use crate::views::background::use_background;
 use crate::views::cluster::stage::{assuming, complete};
 use crate::views::cluster::state::{Comparison, Setting, TAKEOVERS_MS};
@@ -59,6 +60,7 @@ pub fn Ranked(
     let chosen = takeover.map(|ms| ms.to_string()).unwrap_or_default();
     let onchange = on_setting.reform(|ms: String| Setting::Takeover(ms.parse().ok()));
     let (ranking, is_pending) = use_background(inputs, rank);
+    use_awaited(is_pending);
     let error = ranking.clone().and_then(Result::err);
     let ranking = ranking
         .and_then(Result::ok)
