@@ -81,6 +81,7 @@ fn a_message_is_formatted_only_for_output() {
         "diagnose/incident/expectation.rs",
         "session/error.rs",
         "session/review/blocks.rs",
+        "session/review/entries.rs",
         "session/walkthrough.rs",
     ];
     let mut formatting = files(r"\.text\(\)|\.text_in\(|Message::text|\.format\(Locale");
