@@ -10,6 +10,8 @@ export interface LabOptions {
   topics?: Record<string, number>;
   /** Broker settings, as in a scenario head: for example `{ groupInitialRebalanceDelayMs: 0 }`. */
   config?: Record<string, number | string | boolean>;
+  /** The release of kaas. The default is that of the scenario, and otherwise 0.3.7. */
+  version?: "0.3.7" | "0.3.63";
   /** Changes to the rules of kaas. */
   rules?: DesignRules;
   /** A scenario to play first, as JSON text or an object. Its simulated consumers keep running. */

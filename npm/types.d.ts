@@ -537,7 +537,7 @@ export type Twins = SystemComparison & { answer: Answer };
  * @param options `brokers`: 1 to 4 (3). `groups`: 1 or 2 (2). `depth`: how many events one after the other (6); 8 take some seconds.
  *   `rules`: changes on top of those of `head`.
  */
-export function explore(head?: string | ScenarioHead | object, options?: { brokers?: number; groups?: number; depth?: number; rules?: DesignRules }): Explored;
+export function explore(head?: string | ScenarioHead | object, options?: { brokers?: number; groups?: number; depth?: number; version?: ScenarioHead["version"]; rules?: DesignRules }): Explored;
 
 /**
  * Compares a design with kaas on one cluster: in five events, in its guarantees, and during the upgrade.
@@ -552,6 +552,8 @@ export function compareDesign(cluster: string | Scenario | object | readonly Vol
 
 /** See {@link compareDesign}. */
 export interface DesignOptions extends AnswerOptions {
+  /** The release of kaas that is changed. The default is that of the scenario, and otherwise 0.3.7. */
+  version?: ScenarioHead["version"];
   rules?: DesignRules & DesignTimers;
   snapshot?: Volume;
   /** With `"worse"`, the result has a `gate` that fails if any difference is worse than in kaas. */

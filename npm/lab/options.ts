@@ -16,6 +16,7 @@ const CLUSTER = [
   "brokers",
   "topics",
   "config",
+  "version",
   "rules",
   "scenario",
   "volume",
@@ -65,6 +66,7 @@ function createCore(options: LabOptions): Core {
     brokers,
     topics,
     config,
+    version,
     rules,
     scenario,
     volume,
@@ -84,7 +86,7 @@ function createCore(options: LabOptions): Core {
   }
   if (isPath(scenario)) refuse("lab-not-content", { name: "scenario", reader: "readFile" });
   if (isPath(volume)) refuse("lab-not-content", { name: "volume", reader: "readVolume" });
-  const cluster = check.json({ flavor, brokers, topics, config, rules, seed, limits }, "options").text;
+  const cluster = check.json({ flavor, brokers, topics, config, version, rules, seed, limits }, "options").text;
   const { text, written } = check.optionalJson(scenario, "scenario", "JSON text or an object");
   const volumeFiles = volume === undefined ? undefined : check.volume(volume, "volume").files;
   const files = text === undefined ? volumeFiles : filesOf(text, volume);

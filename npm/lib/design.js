@@ -29,13 +29,14 @@ export function compareDesign(cluster, options) {
  */
 export function exploreWithProgress(head = {}, settings = undefined, onProgress = undefined, draws = false) {
   const { text, written } = check.json(head, "head");
-  const options = check.options(settings, "options", ["brokers", "groups", "depth", "rules"]);
+  const options = check.options(settings, "options", ["brokers", "groups", "depth", "version", "rules"]);
   const { brokers = 3, groups = 2, depth = 6 } = options;
   check.integer(brokers, "brokers", 1, 4);
   check.integer(groups, "groups", 1, 2);
   check.integer(depth, "depth", 0, 1000);
   const rules = check.optionalJson(options.rules, "rules");
-  const search = () => core().explore(text, rules.text, brokers, groups, depth, draws, onProgress);
+  const version = JSON.stringify(options.version);
+  const search = () => core().explore(text, version, rules.text, brokers, groups, depth, draws, onProgress);
   return JSON.parse(ask(search, { head: written, rules: rules.written }));
 }
 
@@ -47,12 +48,14 @@ export function exploreWithProgress(head = {}, settings = undefined, onProgress 
  * @returns {import("./output.js").Opened<import("./types.js").DesignReview>}
  */
 export function compareDesignWithProgress(cluster, settings, onProgress, draws = false) {
-  const options = check.options(settings, "options", ["rules", "snapshot", "failOn", "lang"]);
+  const options = check.options(settings, "options", ["version", "rules", "snapshot", "failOn", "lang"]);
   const failOn = options.failOn === undefined ? undefined : check.list(options.failOn, "failOn");
   const language = answerLanguage(options);
   const rules = check.optionalJson(options.rules, "rules");
   const scenario = Array.isArray(cluster) ? undefined : check.json(cluster, "cluster");
   const files = scenario ? filesOf(scenario.text, options.snapshot) : check.volume(cluster, "cluster").files;
-  const compare = () => core().compareDesign(scenario?.text, files, rules.text, failOn, language, draws, onProgress);
+  const version = JSON.stringify(options.version);
+  const compare = () =>
+    core().compareDesign(scenario?.text, files, version, rules.text, failOn, language, draws, onProgress);
   return opened(ask(compare, { cluster: scenario?.written, rules: rules.written }));
 }

@@ -26,8 +26,10 @@ use crate::rules::choose;
 /// `on_progress` gets the number of states so far. Changed rules are compared with kaas, which takes a second search.
 /// It returns the JSON of `[result, svg]`. With `draws`, that is a figure of each counterexample.
 #[wasm_bindgen]
+#[expect(clippy::too_many_arguments, reason = "the options of the library")]
 pub fn explore(
     head: &str,
+    version: Option<String>,
     rules: Option<String>,
     brokers: u32,
     groups: u32,
@@ -40,7 +42,7 @@ pub fn explore(
         design: head.map_err(in_argument("head"))?.design(),
         ..TimedDesign::default()
     };
-    let (chosen, mut remarks) = choose(start, rules)?;
+    let (chosen, mut remarks) = choose(start, version, rules)?;
     let design = chosen.design;
     remarks.extend(overridden_rules(design));
     let unsearched = chosen
@@ -58,7 +60,7 @@ pub fn explore(
         states: STATES_MAX,
     };
     let own = search(design, bounds, on_progress.as_ref())?;
-    let kaas = (!design.is_kaas()).then(|| search(Rules::default(), bounds, on_progress.as_ref()));
+    let kaas = (!design.is_kaas()).then(|| search(design.released(), bounds, on_progress.as_ref()));
     let kaas = kaas.transpose()?;
     let trade = Trade::of(&own, kaas.as_ref().unwrap_or(&own));
     let svg = draws.then(|| {

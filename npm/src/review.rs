@@ -23,9 +23,11 @@ use crate::rules::choose;
 /// `on_progress` gets the number of simulations and searches that are done, and their total.
 /// With `draws`, it has a figure: the table of offsets, and the order of events that says most about the design.
 #[wasm_bindgen(js_name = compareDesign)]
+#[expect(clippy::too_many_arguments, reason = "the options of the library")]
 pub fn compare_design(
     text: Option<String>,
     files: Vec<JsFile>,
+    version: Option<String>,
     rules: Option<String>,
     fail_on: Option<Vec<String>>,
     language: &str,
@@ -56,7 +58,7 @@ pub fn compare_design(
     };
     // The review simulates the cluster itself, so it needs only the session's actions.
     let opened = job.map_err(refused)?;
-    let (design, remarks) = choose(opened.preview().timed_design(), rules)?;
+    let (design, remarks) = choose(opened.preview().timed_design(), version, rules)?;
     let mut review = Review::new(
         opened
             .preview()

@@ -34,12 +34,18 @@ pub fn check_rule(rule: &str, value: &str) -> Result<(), JsValue> {
     design.set(rule, value).map_err(in_argument("--rule"))
 }
 
-/// Applies `{rule: variant}` and `{timer: ms}` to a design. Also returns a remark on each value that is kaas' own and changes nothing.
+/// Applies a version, `{rule: variant}` and `{timer: ms}` to a design. Also returns a remark on each value that is kaas' own and changes nothing.
 pub fn choose(
     mut design: TimedDesign,
+    version: Option<String>,
     text: Option<String>,
 ) -> Result<(TimedDesign, Vec<Message>), JsValue> {
     let json = json::parse(text.as_deref().unwrap_or("{}")).map_err(in_argument("rules"))?;
+    if let Some(version) = version {
+        let json = json::parse(&version).map_err(in_argument("version"))?;
+        design =
+            design.in_version(read(&json, |node| node.parse()).map_err(in_argument("version"))?);
+    }
     let (start, mut remarks) = (design, Vec::new());
     let read = read(&json, |node| {
         if node.json.as_object().is_none() {

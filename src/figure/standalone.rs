@@ -305,11 +305,13 @@ fn draw_placement(session: &Session, group: Option<&str>, options: &Options, she
 #[must_use]
 fn changed_rules(design: Rules) -> Vec<Message> {
     let warning = |(rule, variant)| {
-        let key = match design.get(rule) {
-            Some(_) => keys::FIGURE_PROPOSED_RULE,
-            None => keys::FIGURE_FAULTY_RULE,
+        let key = match orrery_model::protocol::design::is_proposed(rule) {
+            true => keys::FIGURE_PROPOSED_RULE,
+            false => keys::FIGURE_FAULTY_RULE,
         };
-        Message::new(key).with("name", vec![variant_name(rule, variant)])
+        Message::new(key)
+            .with("version", design.version.as_str())
+            .with("name", vec![variant_name(rule, variant)])
     };
     design.changes().map(warning).collect()
 }

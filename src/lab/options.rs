@@ -6,6 +6,7 @@ use orrery_analysis::arguments::ArgumentError;
 use orrery_model::base::json::Json;
 use orrery_model::base::limits::{BROKERS_MAX, within};
 use orrery_model::base::messages::Message;
+use orrery_model::protocol::version::Version;
 use orrery_scenario::value::{brief_text, number, string, with};
 use orrery_scenario::written::{ClusterStep, WrittenStep};
 use orrery_scenario::{Flavor, Scenario, head_from_json, setting_names};
@@ -44,6 +45,8 @@ pub struct Options {
     pub topics: Option<BTreeMap<String, Value>>,
     /// Broker settings, named as in a scenario head or with dots as in Kafka.
     pub config: Map<String, Value>,
+    /// The release of kaas. Defaults to the source's.
+    pub version: Option<Version>,
     /// Variants of kaas' rules, as in a scenario head.
     pub rules: Map<String, Value>,
     /// Determines the member ids, unless the source is a scenario that depends on its own.
@@ -73,6 +76,9 @@ impl Options {
         if let Some(seed) = self.seed.filter(|_| !is_fixed) {
             head = with(head, "seed", number(seed));
         }
+        if let Some(version) = self.version {
+            head = with(head, "version", string(version.as_str()));
+        }
         head = merged(merged(head, "config", &self.config), "rules", &self.rules);
         head_from_json(head.clone())?;
         prelude.initial.head = head;
@@ -81,7 +87,7 @@ impl Options {
 
     /// Names a setting as the user wrote it, which the check of the scenario's head cannot.
     fn check_names(&self, flavor: Flavor) -> Result<(), Message> {
-        if flavor == Flavor::Kafka && !self.rules.is_empty() {
+        if flavor == Flavor::Kafka && (self.version.is_some() || !self.rules.is_empty()) {
             return Err(Message::new(keys::LAB_RULES_KAFKA));
         }
         let has = |flavor, name: &str| setting_names(flavor).any(|known| known == camel_case(name));

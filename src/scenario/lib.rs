@@ -74,7 +74,7 @@ pub use touch::{is_touch_step, touched_group};
 pub use value::for_javascript;
 pub use variation::{RebalanceProtocol, Variation};
 pub use variation::{design_title, overridden_rules, variant_name, variant_names, variant_title};
-pub use write::{head_json, lines_to_text, rules_json, to_text, with_at};
+pub use write::{head_json, lines_to_text, to_text, with_at, with_design};
 
 /// A valid scenario.
 #[derive(Clone, Debug, PartialEq)]

@@ -8,6 +8,7 @@ use orrery_model::base::time::Millis;
 use orrery_model::kaas::command::{Clock, Config, Start};
 use orrery_model::protocol::Elections;
 use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::version::Version;
 use serde::Serialize;
 use serde_json::{Map, Value, json};
 
@@ -50,6 +51,7 @@ struct HeadFields<'h> {
     title: &'h str,
     about: Option<&'h String>,
     flavor: &'h str,
+    version: Option<&'h Version>,
     brokers: Option<&'h Vec<String>>,
     topics: Option<&'h BTreeMap<String, u32>>,
     config: Option<Map<String, Value>>,
@@ -74,6 +76,7 @@ pub fn head_json(head: &Head) -> Json {
         title: &head.title,
         about: unless_default(&head.about),
         flavor: head.flavor.as_str(),
+        version: unless_default(&rules.version),
         brokers: unless_default(&setup.brokers),
         topics: setup.topics.as_ref(),
         config: unless_default(&setup.config).map(changed_settings),
@@ -83,7 +86,7 @@ pub fn head_json(head: &Head) -> Json {
         start: unless_default(&setup.start),
         volume: unless_default(&setup.volume),
         started_at: setup.started_at.as_ref(),
-        rules: unless_default(&rules).copied().map(changed_rules),
+        rules: (!rules.is_kaas()).then(|| changed_rules(rules)),
         seed: head.seed,
         recording: head.is_recording.then_some(true),
     }));
@@ -112,9 +115,13 @@ fn changed_settings(config: &Config) -> Map<String, Value> {
     settings
 }
 
-/// The rule variants that differ from kaas' own.
-pub fn rules_json(design: Rules) -> Json {
-    changed_rules(design).into()
+/// A scenario or its head with the version and the rule variants of a design.
+pub fn with_design(file: Json, design: Rules) -> Json {
+    let file = match unless_default(&design.version) {
+        Some(version) => value::with(file, "version", string(version.as_str())),
+        None => value::without(&file, &["version"]),
+    };
+    value::with(file, "rules", changed_rules(design).into())
 }
 
 fn changed_rules(design: Rules) -> Value {

@@ -5,6 +5,7 @@ use orrery_model::base::time::Millis;
 use orrery_model::kaas::command::Config;
 use orrery_model::protocol::design::{all_rules, find_rule};
 use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::version::Version;
 use orrery_scenario::{design_title, variant_name};
 
 use crate::job::Destination;
@@ -13,10 +14,12 @@ use crate::{Change, Job, Session, SessionError, Systems, keys};
 
 /// The keys of the intervals in a scenario's `config`.
 pub const TIMERS: [&str; 4] = ["statusMs", "aliveCheckMs", "filePollMs", "reaperMs"];
+/// The key of the release in a scenario, and the rule of a change that switches it.
+pub const VERSION: &str = "version";
 /// The longest interval that a design can set.
 const INTERVAL_MAX_MS: Millis = 60_000;
 
-/// A design with its intervals. The default is kaas.
+/// A design with its intervals. The default is kaas 0.3.7.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TimedDesign {
     /// The rules.
@@ -54,10 +57,31 @@ impl TimedDesign {
         }
     }
 
-    /// kaas with one change.
+    /// Its release without its changes.
     #[must_use]
-    pub fn only(change: &DesignChange) -> Self {
-        let mut design = Self::default();
+    pub fn released(self) -> Self {
+        Self::of(self.design.released(), Config::default())
+    }
+
+    /// The same changes to another release.
+    #[must_use]
+    pub const fn in_version(mut self, version: Version) -> Self {
+        self.design.version = version;
+        self
+    }
+
+    /// Carries out a [`Change::Rule`], which was valid when it was made.
+    pub(crate) fn apply(&mut self, rule: &str, value: &str) {
+        match (rule, value.parse()) {
+            (VERSION, Ok(version)) => self.design.version = version,
+            _ => _ = self.set(rule, value),
+        }
+    }
+
+    /// Its release with only this change.
+    #[must_use]
+    pub fn only(self, change: &DesignChange) -> Self {
+        let mut design = self.released();
         // Cannot fail, because the change comes from a design.
         let _ = design.set(change.rule, &change.value);
         design
@@ -108,7 +132,7 @@ impl TimedDesign {
     /// Whether it has no change.
     #[must_use]
     pub fn is_kaas(self) -> bool {
-        self == Self::default()
+        self == self.released()
     }
 
     /// The name of its run beside one under another design.
@@ -220,7 +244,11 @@ impl Session {
     }
 
     pub(crate) fn changes_to(&self, design: TimedDesign) -> Vec<Change> {
-        let changes = design.changes_from(self.timed_design()).into_iter();
+        let version = (design.design.version != self.design().version).then(|| DesignChange {
+            rule: VERSION,
+            value: design.design.version.as_str().to_owned(),
+        });
+        let changes = (version.into_iter()).chain(design.changes_from(self.timed_design()));
         let change = |DesignChange { rule, value }| Change::Rule {
             rule: rule.to_owned(),
             variant: value,

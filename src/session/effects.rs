@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use orrery_model::base::time::Millis;
 use orrery_model::client::rules::FATAL;
-use orrery_model::kaas::files::offsets_path;
 use orrery_model::protocol::Timer;
 use orrery_model::protocol::api::ErrorCode;
 use orrery_model::protocol::api::consumer_group::MemberState;
@@ -143,7 +142,7 @@ fn has_no_offsets(run: &Run) -> bool {
     let before = run.before().system().kaas();
     before.is_ok_and(|before| {
         moved.all(|group| {
-            offsets_path(&group.id)
+            (before.design().version.offsets_path(&group.id))
                 .and_then(|path| before.file_text(&path))
                 .is_none()
         })

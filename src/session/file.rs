@@ -155,7 +155,7 @@ impl Session {
         head.title = title.chars().take(TITLE_MAX).collect();
         let mut json = head_json(&head);
         if head.flavor == origin.head.flavor {
-            let mut edited = vec!["name", "title", "rules"];
+            let mut edited = vec!["name", "title", "version", "rules"];
             edited.extend((head.setup.config != origin.head.setup.config).then_some("config"));
             for field in members(&without(&origin.source, &edited)) {
                 json = with(json, &field.key, field.value.clone());

@@ -91,7 +91,7 @@ pub use answer::{
 pub use assignment::{AssignmentCheck, UnknownBroker};
 pub use checkpoint::Checkpoint;
 pub use consumers::default_settings;
-pub use design::{DesignChange, TIMERS, TimedDesign};
+pub use design::{DesignChange, TIMERS, TimedDesign, VERSION};
 pub use difference::{Difference, Milestone};
 pub use edit::{Edit, NewGroups};
 pub use effects::SideEffects;

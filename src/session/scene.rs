@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use orrery_model::base::cast::usize_of;
 use orrery_model::kaas::assignment::Health;
-use orrery_model::kaas::cluster::{self as kaas, ASSIGNMENT, offsets_group};
+use orrery_model::kaas::cluster::{self as kaas, ASSIGNMENT};
 use orrery_model::kaas::ownership::{Tier, View};
 use orrery_model::kafka::cluster as kafka;
 use orrery_model::protocol::api::node_id;
@@ -408,7 +408,9 @@ impl Scene {
         match &event.what {
             EventKind::FileWritten { path } => {
                 **path == *ASSIGNMENT
-                    || offsets_group(path).is_some_and(|id| self.group(id).is_none())
+                    || event
+                        .offsets_file_group()
+                        .is_some_and(|id| self.group(id).is_none())
             }
             EventKind::GroupCreated | EventKind::GroupLoaded { .. } => {
                 group().is_none_or(|group| group.coordinator != event.broker)
@@ -508,7 +510,7 @@ pub(super) fn existence(event: &Event) -> Option<(&str, bool)> {
             Some((event.group.as_deref()?, true))
         }
         _ if event.deletes_group() => Some((event.group.as_deref()?, false)),
-        EventKind::FileRemoved { path } => Some((offsets_group(path)?, false)),
+        EventKind::FileRemoved { .. } => Some((event.offsets_file_group()?, false)),
         _ => None,
     }
 }

@@ -142,7 +142,7 @@ impl Script {
                 self.insert(*index, actions);
             }
             // A later release may have stored a rule that this one does not know.
-            Change::Rule { rule, variant } => _ = self.design.set(rule, variant),
+            Change::Rule { rule, variant } => self.design.apply(rule, variant),
             Change::Workload(workload) => {
                 for action in &mut self.actions {
                     *action = with_rates(action, *workload);

@@ -8,8 +8,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::kaas::cluster::Cluster;
 use orrery_model::protocol::rules::Rules;
 use orrery_scenario as scenario;
-use orrery_scenario::value::with;
-use orrery_scenario::{Action, ParseOptions, Scenario, StateQuery, rules_json};
+use orrery_scenario::{Action, ParseOptions, Scenario, StateQuery, with_design};
 
 use crate::explore::{EVENT_MS, Report, Verdict};
 use crate::keys;
@@ -69,8 +68,11 @@ impl Searched {
     pub fn counterexample(&self, id: &str, other: Option<&Self>) -> Option<Counterexample> {
         let verdict = self.broken(id)?;
         let changed = other.filter(|_| self.design.is_kaas()).unwrap_or(self);
+        let baseline = self.design.released();
         let sequence = match self.orders.get(id) {
-            Some(order) => order.beside_kaas(changed.design, &Names::default()).ok(),
+            Some(order) => order
+                .beside(baseline, changed.design, &Names::default())
+                .ok(),
             None => {
                 // Only a search can tell that the same events keep the guarantee under another design.
                 let keeping = other.filter(|other| !other.breaks(id));
@@ -167,11 +169,7 @@ impl<'s> Trade<'s> {
 fn ownership(verdict: &Verdict, runs: &[(Rules, bool)]) -> Option<Sequence> {
     let file = scenario::read_json(verdict.scenario.as_deref()?).ok()?;
     let under = |design| {
-        scenario::checked(
-            &with(file.clone(), "rules", rules_json(design)),
-            ParseOptions::default(),
-        )
-        .ok()
+        scenario::checked(&with_design(file.clone(), design), ParseOptions::default()).ok()
     };
     let original = scenario::checked(&file, ParseOptions::default()).ok()?;
     let states = clusters(&original, verdict.steps.len())?;

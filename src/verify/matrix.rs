@@ -4,7 +4,6 @@
 
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Message, grouped};
-use orrery_model::protocol::design::proposed_variants;
 use orrery_model::protocol::rules::Rules;
 
 use crate::explore::{Report, variants};
@@ -132,20 +131,17 @@ impl Column {
 }
 
 impl Matrix {
-    /// kaas, the repairs of lost offsets or else the faulty variants, and the chosen design if it is none of them.
+    /// Those of the table of situations. For ownership: kaas, the faulty variants, and the chosen design if it is none of them.
     #[must_use]
     pub fn designs(subject: Subject, chosen: Rules) -> Vec<Rules> {
-        let only = |(rule, variant)| Rules::only(rule, variant);
-        let mut all = vec![Rules::default()];
-        match subject {
-            Subject::Offsets => {
-                let proposals = proposed_variants().filter_map(only);
-                all.extend(proposals.filter(|own| own.changes_offsets()));
-            }
-            Subject::Ownership => all.extend(variants().filter_map(only)),
+        let (kaas, chosen) = (chosen.released(), subject.noticed(chosen));
+        if subject == Subject::Offsets {
+            return Table::designs(chosen);
         }
-        if !all.contains(&subject.noticed(chosen)) {
-            all.push(subject.noticed(chosen));
+        let faulty = variants().filter_map(|(rule, variant)| kaas.with(rule, variant));
+        let mut all = Vec::from_iter([kaas].into_iter().chain(faulty));
+        if !all.contains(&chosen) {
+            all.push(chosen);
         }
         all
     }
@@ -205,7 +201,7 @@ impl Matrix {
     /// Only the columns of kaas and of the chosen design.
     #[must_use]
     pub fn compared(&self) -> Self {
-        let is_kept = |column: &Column| column.is_chosen || column.design.is_kaas();
+        let is_kept = |column: &Column| column.is_chosen || Some(column) == self.columns.first();
         let mut narrow = self.clone();
         narrow.columns.retain(is_kept);
         for row in &mut narrow.rows {

@@ -86,7 +86,7 @@ pub struct Arrow {
 #[must_use]
 pub fn design_name(design: Rules) -> Message {
     match Vec::from_iter(design.changes()).as_slice() {
-        [] => keys::SEQUENCE_KAAS.into(),
+        [] => Message::new(keys::SEQUENCE_KAAS).with("version", design.version.as_str()),
         [(rule, variant)] => variant_name(rule, variant),
         _ => keys::SEQUENCE_OWN_DESIGN.into(),
     }

@@ -102,7 +102,7 @@ for (const [system, broker] of [
 ]) {
   test(`the drawer counts moves and shows request fields in ${system}`, async (t) => {
     const page = await openPage(t);
-    await page.getByRole("radio", { name: system, exact: true }).click();
+    await page.getByRole("radio", { name: new RegExp(`^${system}`) }).click();
     await settled(page);
     const count = await page.locator('[data-broker="kaas-1"] [data-group]').count();
     await kill(page, broker);

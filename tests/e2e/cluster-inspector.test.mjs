@@ -69,7 +69,7 @@ test("the inspector shows a broker that is behind, its stale group, and the grou
 for (const system of ["kaas", "Apache Kafka"]) {
   test(`every listed change has the predicted result in ${system}`, async (t) => {
     const page = await openPage(t);
-    await page.getByRole("radio", { name: system, exact: true }).click();
+    await page.getByRole("radio", { name: new RegExp(`^${system}`) }).click();
     const inspector = await inspect(page, "search");
     const why = inspector.getByRole("heading", { name: /^Why/ });
     const unchanged = await why.innerText();

@@ -135,7 +135,7 @@ for (const [system, count] of [
 ]) {
   test(`every request of ${system} gets the predicted response`, async (t) => {
     const page = await openForm(t);
-    await page.getByRole("radio", { name: system, exact: true }).click();
+    await page.getByRole("radio", { name: new RegExp(`^${system}`) }).click();
     await idle(page);
     await choose(page, "Quick send", "Join and sync a new member");
     await settled(page);

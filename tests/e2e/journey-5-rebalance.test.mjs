@@ -11,7 +11,7 @@ for (const [system, coordinator, successor] of [
 ]) {
   test(`journey 5: consumers join, stall and survive their coordinator in ${system}`, async (t) => {
     const page = await openPage(t);
-    await page.getByRole("radio", { name: system, exact: true }).click();
+    await page.getByRole("radio", { name: new RegExp(`^${system}`) }).click();
     const inspector = await inspect(page, "search");
     const consumers = region(inspector, "Consumers").getByRole("listitem");
     // The column is lower than the inspector of five consumers.

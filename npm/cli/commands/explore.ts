@@ -7,10 +7,11 @@ import { type OutputOptions, print, printResult } from "../output.ts";
 import { parseRules, type RuleFlags, ruleOption } from "../rule-option.ts";
 import { progress } from "../terminal.ts";
 import { allOption, figureFormatOption, parseInteger } from "../usage.ts";
+import { type VersionFlag, versionOption } from "../version-option.ts";
 import { exploredDocument } from "../views/explore.ts";
 import { count } from "../words.js";
 
-interface Options extends OutputOptions, RuleFlags {
+interface Options extends OutputOptions, RuleFlags, VersionFlag {
   depth?: string;
 }
 
@@ -19,6 +20,7 @@ export function exploreCommand(): Command {
     .summary(sentence("help-explore"))
     .description(sentence("help-explore-details"))
     .argument("[file]", sentence("help-explore-file"))
+    .addOption(versionOption())
     .addOption(ruleOption())
     .option("--depth <n>", sentence("help-explore-depth"))
     .addOption(figureFormatOption())
@@ -33,7 +35,8 @@ async function explore(file: string | undefined, options: Options): Promise<void
   try {
     const onProgress = (states: number) => progress("progress-exploring", { depth, states: count(states) });
     onProgress(0);
-    const [result, svg] = exploreWithProgress(head, { depth, rules }, onProgress, options.format === "svg");
+    const settings = { depth, version: options.kaasVersion, rules };
+    const [result, svg] = exploreWithProgress(head, settings, onProgress, options.format === "svg");
     if (svg) return print(svg);
     const source = [file ?? [], options.rule ?? []].flat().join(", ");
     await printResult(options, result, (all) => exploredDocument(result, source, all));

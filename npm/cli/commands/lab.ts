@@ -13,9 +13,10 @@ import { printVerdict, runService, type ServiceFlags, serviceOptions, withServic
 import { firstFew } from "../lists.ts";
 import { print, warn } from "../output.ts";
 import { collect, invalidValue, oneOf, parseDuration, parseInteger, parsePair, UsageError } from "../usage.ts";
+import { type VersionFlag, versionOption } from "../version-option.ts";
 import { writeFiles } from "../write-files.ts";
 
-interface Options extends ServiceFlags {
+interface Options extends ServiceFlags, VersionFlag {
   flavor?: string;
   brokers?: string;
   topic?: string[];
@@ -47,6 +48,7 @@ export function labCommand(): Command {
     .argument("[path]", sentence("help-lab-path"))
     .argument("[command...]", sentence("help-lab-command"))
     .option("--flavor <system>", sentence("help-lab-flavor"))
+    .addOption(versionOption())
     .option("--brokers <count>", sentence("help-lab-brokers"))
     .option("--topic <name:partitions>", sentence("help-lab-topic"), collect)
     .option("--config <setting=value>", sentence("help-lab-config"), collect)
@@ -123,6 +125,7 @@ function labOptions(options: Options): LabOptions {
     brokers: brokers === undefined ? undefined : parseInteger(brokers, "--brokers", 1, BROKERS_MAX),
     topics: topic && Object.fromEntries(topic.flatMap((list) => list.split(",")).map(parseTopic)),
     config: config && Object.fromEntries(config.map((pair) => parsePair(pair, "--config"))),
+    version: options.kaasVersion,
     rules: rule && Object.fromEntries(rule.map((pair) => parsePair(pair, "--rule"))),
     drill: drill === undefined ? undefined : parseInteger(drill, "--drill", 0, SEED_MAX),
     port: parseInteger(port, "--port", 0, PORT_MAX),

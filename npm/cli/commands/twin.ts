@@ -19,15 +19,17 @@ import {
 import { parseRules, type RuleFlags, ruleOption } from "../rule-option.ts";
 import { progress } from "../terminal.ts";
 import { allOption, collect, figureFormatOption, parseConditions, UsageError } from "../usage.ts";
+import { type VersionFlag, versionOption } from "../version-option.ts";
 import { responses } from "../views/twin.ts";
 
-type Options = OutputOptions & RuleFlags & { failOn?: string[] };
+type Options = OutputOptions & RuleFlags & VersionFlag & { failOn?: string[] };
 
 export function twinCommand(): Command {
   return new Command("twin")
     .summary(sentence("help-twin"))
     .description(sentence("help-twin-details"))
     .argument("<file>", sentence("help-twin-file"))
+    .addOption(versionOption())
     .addOption(ruleOption())
     .option("--fail-on <condition>", sentence("help-twin-fail-on"), collect)
     .addOption(figureFormatOption())
@@ -37,7 +39,10 @@ export function twinCommand(): Command {
 
 async function twin(file: string, options: Options): Promise<void> {
   const rules = parseRules(options);
-  const needsRule = options.failOn ? "--fail-on" : options.format === "svg" && "--format svg";
+  const needsRule =
+    (options.failOn && "--fail-on") ||
+    (options.kaasVersion && "--kaas-version") ||
+    (options.format === "svg" && "--format svg");
   if (needsRule && !options.rule) throw new UsageError("usage-requires", { name: needsRule, other: "--rule" });
   try {
     await (options.rule ? compareWithDesign(file, rules, options) : compareWithKafka(file, options));
@@ -64,7 +69,13 @@ async function compareWithDesign(path: string, rules: DesignRules, options: Opti
   const cluster = await loadScenarioOrVolume(path);
   const snapshot = typeof cluster === "string" ? await loadSnapshot(path, cluster) : undefined;
   const onProgress = (done: number, total: number) => progress("progress-comparing", { done, total });
-  const settings = { rules, snapshot, failOn: options.failOn && parseConditions(options.failOn), lang: options.lang };
+  const settings = {
+    version: options.kaasVersion,
+    rules,
+    snapshot,
+    failOn: options.failOn && parseConditions(options.failOn),
+    lang: options.lang,
+  };
   const opened = compareDesignWithProgress(cluster, settings, onProgress, options.format === "svg");
   const svg = opened.output.svg();
   if (svg) print(svg);

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use orrery_model::base::messages::Locale;
-use orrery_model::kaas::files::offsets_path;
+use orrery_model::protocol::version::Version;
 use serde::Serialize;
 use serde_json::json;
 
@@ -295,7 +295,7 @@ impl Command {
                 let path = group
                     .as_deref()
                     .filter(|id| !needs_escape(id))
-                    .and_then(offsets_path);
+                    .and_then(|id| Version::V0_3_7.offsets_path(id));
                 shell.in_pod("cat ") + &shell.file(path.as_deref())
             }
             Self::RepairFile(path, fix) => {

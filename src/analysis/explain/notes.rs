@@ -3,7 +3,7 @@
 use orrery_input::volume::Volume;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
-use orrery_model::kaas::files::NAME_MAX;
+use orrery_model::kaas::file_names::NAME_MAX;
 
 use crate::keys;
 

@@ -7,7 +7,6 @@ use std::ops::Range;
 
 use orrery_model::assignor::Partition;
 use orrery_model::base::time::Millis;
-use orrery_model::kaas::cluster::offsets_group;
 use orrery_model::protocol::api::{ApiKey, ErrorCode};
 use orrery_model::protocol::event::{Event, EventKind};
 
@@ -22,7 +21,7 @@ pub(super) fn offset_losses(events: &[Event], group: &str) -> Vec<(Millis, Optio
         let is_own = event.group.as_deref() == Some(group);
         match &event.what {
             _ if is_own && event.deletes_group() => losses.push((event.at, None)),
-            EventKind::FileRemoved { path } if offsets_group(path) == Some(group) => {
+            EventKind::FileRemoved { .. } if event.offsets_file_group() == Some(group) => {
                 losses.push((event.at, None));
             }
             EventKind::OffsetsRemoved { offsets } if is_own => {

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use orrery_model::assignor::Partition;
 use orrery_model::base::time::Millis;
-use orrery_model::kaas::cluster::offsets_group;
 use orrery_model::kaas::offsets::parse_key;
 use orrery_model::kaas::rules::FENCE;
 use orrery_model::protocol::event::{Event, EventKind, PartitionOffset};
@@ -25,7 +24,7 @@ pub type Commits = BTreeMap<Partition, Vec<Commit>>;
 /// transaction commits, and one that kaas' fence rejects does not count.
 pub fn commits<'e>(events: impl IntoIterator<Item = &'e Event>, group: &str) -> Commits {
     let is_own = |event: &&Event| match &event.what {
-        EventKind::FileRemoved { path } => offsets_group(path) == Some(group),
+        EventKind::FileRemoved { .. } => event.offsets_file_group() == Some(group),
         _ => event.group.as_deref() == Some(group),
     };
     let mut events = events.into_iter().filter(is_own).peekable();

@@ -14,9 +14,9 @@ use orrery_model::base::limits::BROKERS_MAX;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::{Assignment, GroupEntry, Health};
 use orrery_model::kaas::cluster::DEFAULT_BROKERS;
-use orrery_model::kaas::files::is_file_name;
 use orrery_model::kaas::movement::Move;
 use orrery_model::protocol::rules::{Divisor, ListedBrokers, Rules};
+use orrery_model::protocol::version::Version;
 
 use super::impact::GroupCount;
 use super::{Active, Change, GroupFacts, LastUse, PlanOptions, PlanStart, ShutdownMode};
@@ -195,14 +195,15 @@ impl<'g> GroupClasses<'g> {
 
     pub(super) fn of(groups: &'g Groups<'g>, period: Option<u64>) -> Self {
         let mut members: Vec<(&Group<'_>, GroupCount)> = Vec::new();
-        let mut class_indexes: BTreeMap<(bool, bool, bool, u64, usize), usize> = BTreeMap::new();
+        let mut class_indexes: BTreeMap<(bool, bool, [bool; 2], u64, usize), usize> =
+            BTreeMap::new();
         let class = |(at, group): (u64, &'g Group<'_>)| {
             let residue = period.map_or(at, |period| group.hash % period);
             let next = members.len();
             let key = (
                 group.has_members,
                 group.is_resident,
-                is_file_name(group.id),
+                Version::ALL.map(|version| version.is_file_name(group.id)),
                 residue,
                 group.pinned_to,
             );

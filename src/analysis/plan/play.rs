@@ -8,7 +8,7 @@ use orrery_model::base::error::ModelError;
 use orrery_model::base::limits::{PLAN_STEPS_MAX, within};
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::{Assignment, Health};
-use orrery_model::kaas::cluster::{ASSIGNMENT, Cluster, offsets_path};
+use orrery_model::kaas::cluster::{ASSIGNMENT, Cluster};
 use orrery_model::kaas::command::{Command, Setup};
 use orrery_model::kaas::movement::{self, Move};
 use orrery_model::kaas::ownership::{Tier, View};
@@ -103,7 +103,9 @@ fn start_cluster<'g>(
     stored: impl IntoIterator<Item = &'g Arc<str>>,
     design: Rules,
 ) -> Result<Cluster, ModelError> {
-    let paths = stored.into_iter().filter_map(|group| offsets_path(group));
+    let paths = stored
+        .into_iter()
+        .filter_map(|group| design.version.offsets_path(group));
     let files = paths.map(|path| (path, r#"{"offsets":{}}"#.to_owned()));
     let setup = Setup {
         volume: files

@@ -9,8 +9,8 @@ use orrery_analysis::plan::{
     AllKeyword, BrokerSelection, Change, Plan, PlanOptions, PlanStart, ShutdownMode, plan,
 };
 use orrery_model::kaas::assignment::{Assignment, BrokerRow, Health};
-use orrery_model::kaas::cluster::offsets_group;
 use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::version::Version;
 
 #[test]
 fn after_a_drained_broker_returns_it_coordinates_only_its_hash_tier_groups() {
@@ -255,7 +255,7 @@ fn volume() -> (Assignment, std::collections::BTreeSet<Arc<str>>) {
         if path == "assignment.json" {
             entry.read_to_string(&mut text).unwrap();
         }
-        groups.extend(offsets_group(&path).map(Arc::from));
+        groups.extend(Version::V0_3_7.offsets_group(&path).map(Arc::from));
     }
     (Assignment::parse(&text).unwrap(), groups)
 }

@@ -389,6 +389,8 @@ impl Backend {
             self.observer.has_lost_transactional_offsets = true;
             self.hint(keys::LAB_KAAS_TRANSACTIONAL_OFFSETS.into());
         }
+        self.observer.has_lost_transactional_offsets |=
+            event.rule == RuleId::Coordinator(kaas::rules::STAGED_MOVED);
         let lab = LabState {
             simulation: &self.simulation,
             topology: &self.topology,

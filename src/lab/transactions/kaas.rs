@@ -31,6 +31,8 @@ pub(crate) struct Markers {
     queued: BTreeMap<(Arc<str>, Producer), Marker>,
     /// Whether that has happened since this was last taken.
     pub(crate) has_merged: bool,
+    /// Whether a broker passes on the markers of partitions that it no longer leads.
+    forwards: bool,
     fences: BTreeMap<i64, Fence>,
     /// The slot file that was written last.
     slot: Arc<str>,
@@ -76,6 +78,7 @@ impl Markers {
         topology: &Topology,
         records: &mut Records,
     ) {
+        self.forwards = cluster.design().version.behaviour().forwards_markers;
         match (&event.what, &event.broker) {
             (EventKind::FileWritten { path }, _) if path.starts_with("txn_state/") => {
                 self.slot = path.clone()
@@ -103,7 +106,7 @@ impl Markers {
                 }
                 if from.starts_with("Prepare") && to.starts_with("Complete") {
                     let commit = *to == TransactionState::CompleteCommit.as_str();
-                    for (leader, marker) in
+                    for (leader, mut marker) in
                         self.take_markers(transaction, (id, *epoch), commit, topology)
                     {
                         if leader == *broker {
@@ -135,8 +138,18 @@ impl Markers {
                 .any(|broker| broker.up && broker.id == *id);
             if is_up {
                 marker.write(id, topology, records, now);
+                marker
+                    .partitions
+                    .retain(|key| self.forwards && topology.partition(key).is_some());
+                let leaders = marker
+                    .partitions
+                    .iter()
+                    .filter_map(|key| topology.leader(key));
+                for leader in Vec::from_iter(leaders.filter(|leader| leader.up)) {
+                    marker.write(&leader.id, topology, records, now);
+                }
             }
-            !is_up
+            !is_up || !marker.partitions.is_empty()
         });
         self.due = (!self.queued.is_empty()).then(|| (now + 1).next_multiple_of(POLL_MS));
     }
@@ -188,12 +201,11 @@ impl Markers {
 }
 
 impl Marker {
-    /// As in kaas, a broker drops the marker for a partition that it no longer leads.
-    fn write(&self, broker: &str, topology: &Topology, records: &mut Records, now: Millis) {
-        for key in &self.partitions {
-            if topology.led_by(broker, &key.0, key.1).is_ok() {
-                records.write_marker(key, self.producer, self.commit, now);
-            }
+    /// Writes it to the partitions that the broker leads. The others remain.
+    fn write(&mut self, broker: &str, topology: &Topology, records: &mut Records, now: Millis) {
+        let is_led = |key: &mut PartitionKey| topology.led_by(broker, &key.0, key.1).is_ok();
+        for key in self.partitions.extract_if(.., is_led) {
+            records.write_marker(&key, self.producer, self.commit, now);
         }
     }
 }

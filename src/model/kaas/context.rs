@@ -1,5 +1,6 @@
 //! The timers and handler contexts of the kaas coordinators.
 
+use std::collections::BTreeMap;
 use std::num::NonZeroU32;
 use std::sync::Arc;
 
@@ -14,6 +15,7 @@ use crate::protocol::api::Response;
 use crate::protocol::event::EventKind;
 use crate::protocol::handler::{CorrelationId, InboundRequest};
 use crate::protocol::rules::{RuleRef, Rules};
+use crate::protocol::version::Behaviour;
 
 /// A timer of a broker.
 #[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
@@ -45,6 +47,8 @@ pub(crate) type HandlerContext<'t> =
 pub(crate) struct BrokerEnv<'t> {
     pub(crate) files: &'t mut Files,
     pub(crate) design: Rules,
+    /// The partition count of each topic.
+    pub(crate) topics: &'t BTreeMap<Arc<str>, u32>,
     /// Number of transaction slots.
     pub(crate) slots: NonZeroU32,
     /// The start of the member id counter, or `None` for unique ids.
@@ -76,6 +80,21 @@ impl TimerKind {
 }
 
 impl HandlerContext<'_> {
+    pub(crate) const fn behaviour(&self) -> Behaviour {
+        self.env.design.version.behaviour()
+    }
+
+    /// Whether the broker refuses a partition because it does not exist.
+    pub(crate) fn refuses_partition(&self, topic: &str, partition: i32) -> bool {
+        let count = || self.env.topics.get(topic).copied().unwrap_or_default();
+        self.behaviour().checks_partitions && !u32::try_from(partition).is_ok_and(|at| at < count())
+    }
+
+    /// Whether the broker refuses a group because its id is too long for a file name.
+    pub(crate) fn refuses_group_id(&self, group: &str) -> bool {
+        self.behaviour().escapes_file_names && !self.env.design.version.is_file_name(group)
+    }
+
     /// Schedules a timer to fire in `after` ms.
     pub(crate) fn schedule(&mut self, after: u32, kind: TimerKind) -> TimerId {
         let timer = BrokerTimer {
@@ -103,17 +122,50 @@ impl HandlerContext<'_> {
         [rule, failure]: [&'static RuleRef; 2],
     ) -> bool {
         let path = path.into();
-        let works = !self.env.volume_lost && !self.env.files.fails(self.broker, &path);
-        let what = if works {
-            self.env
-                .files
-                .put(&path, Content::Text(text), self.env.design);
-            EventKind::FileWritten { path }
-        } else {
-            EventKind::FileWriteFailed { path }
-        };
-        self.emit(group, what, if works { rule } else { failure });
+        let works = self.try_write(group, &path, failure);
+        if works {
+            self.put(group, path, text, rule);
+        }
         works
+    }
+
+    /// Returns whether a write would succeed. A failure is an event, and counts against its fault.
+    pub(crate) fn try_write(
+        &mut self,
+        group: Option<&Arc<str>>,
+        path: &Arc<str>,
+        failure: &'static RuleRef,
+    ) -> bool {
+        let works = !self.env.volume_lost && !self.env.files.fails(self.broker, path);
+        if !works {
+            let path = path.clone();
+            self.emit(group, EventKind::FileWriteFailed { path }, failure);
+        }
+        works
+    }
+
+    /// Completes a write that [`Self::try_write`] has allowed.
+    pub(crate) fn put(
+        &mut self,
+        group: Option<&Arc<str>>,
+        path: Arc<str>,
+        text: Arc<str>,
+        rule: &'static RuleRef,
+    ) {
+        (self.env.files).put(&path, Content::Text(text), self.env.design);
+        self.emit(group, EventKind::FileWritten { path }, rule);
+    }
+
+    /// Removes a file, if there is one.
+    pub(crate) fn remove(
+        &mut self,
+        group: Option<&Arc<str>>,
+        path: Arc<str>,
+        rule: &'static RuleRef,
+    ) {
+        if !self.env.volume_lost && self.env.files.remove(&path, self.env.design) {
+            self.emit(group, EventKind::FileRemoved { path }, rule);
+        }
     }
 }
 

@@ -9,9 +9,11 @@ use std::sync::Arc;
 use borsh::{BorshDeserialize, BorshSerialize};
 
 use crate::kaas::assignment::Assignment;
+use crate::kaas::file_names::{NAME_MAX, OFFSETS};
 use crate::kaas::lost_offsets::LostOffsets;
 use crate::kaas::ownership::View;
 use crate::protocol::rules::Rules;
+use crate::protocol::version::Version;
 
 /// Path of the assignment below `__cluster`.
 pub const ASSIGNMENT: &str = "assignment.json";
@@ -25,6 +27,8 @@ pub(crate) struct Files {
     pub(crate) assignment: AssignmentFile,
     pub(crate) lost_offsets: LostOffsets,
     write_faults: Vec<WriteFault>,
+    /// The release that names the offsets files.
+    version: Version,
 }
 
 #[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
@@ -60,6 +64,7 @@ impl Files {
             assignment: AssignmentFile::Missing,
             lost_offsets: LostOffsets::default(),
             write_faults: Vec::new(),
+            version: design.version,
         };
         for path in texts.keys() {
             files.make_directories(path);
@@ -111,12 +116,16 @@ impl Files {
         });
         match hit {
             // A write also fails if the path is a directory.
-            None => self.directories.contains(path),
+            None => self.is_directory(path),
             Some(fault) => {
                 fault.times = fault.times.map(|times| times.saturating_sub(1));
                 true
             }
         }
+    }
+
+    pub(crate) fn is_directory(&self, path: &str) -> bool {
+        self.directories.contains(path)
     }
 
     pub(crate) fn fail_writes(
@@ -144,7 +153,7 @@ impl Files {
     /// Returns the groups that have an offsets file.
     pub(crate) fn offsets_groups(&self) -> impl Iterator<Item = Arc<str>> {
         self.paths()
-            .filter_map(|path| offsets_group(path))
+            .filter_map(|path| self.version.offsets_group(path))
             .map(Arc::from)
     }
 
@@ -169,11 +178,12 @@ impl Files {
         self.paths().filter(is_marker).cloned().collect()
     }
 
-    /// Resolves `__consumer_offsets/<group>.json`. Like kaas, it does not escape the group id.
+    /// Resolves `__consumer_offsets/<group>.json`. An id that kaas does not escape is a path.
     ///
     /// Returns `None` if the path has a missing directory, leaves the volume or has an invalid or
     /// overlong file name.
     pub(crate) fn offsets_path(&self, group: &str) -> Option<String> {
+        let group = &*self.version.file_stem(group);
         let (directories, name) = match group.rsplit_once('/') {
             None => ("", group),
             Some((directories, name)) => (directories, name),
@@ -225,29 +235,6 @@ impl Files {
     }
 }
 
-/// Returns the group id of an offsets file. Like kaas' directory scan, it accepts names ending in
-/// `.json` and ignores subdirectories.
-#[must_use]
-pub fn offsets_group(path: &str) -> Option<&str> {
-    let name = path
-        .strip_prefix("__consumer_offsets/")?
-        .strip_suffix(".json")?;
-    (!name.contains('/')).then_some(name)
-}
-
-/// Returns the path of a group's offsets file, or `None` if the id contains `/` or NUL.
-#[must_use]
-pub fn offsets_path(group: &str) -> Option<String> {
-    let path = format!("{OFFSETS}/{group}.json");
-    (offsets_group(&path).is_some() && !group.contains('\0')).then_some(path)
-}
-
-/// Whether a group id names an offsets file on every volume. An id with a `/` does so only if its directory exists.
-#[must_use]
-pub fn is_file_name(group: &str) -> bool {
-    group.len() <= NAME_MAX && !group.contains(['/', '\0'])
-}
-
 fn matches_path(pattern: &str, path: &str) -> bool {
     match pattern.strip_suffix('*') {
         Some(prefix) => path.starts_with(prefix),
@@ -255,7 +242,6 @@ fn matches_path(pattern: &str, path: &str) -> bool {
     }
 }
 
-const OFFSETS: &str = "__consumer_offsets";
 const DIRECTORIES: [&str; 5] = [
     OFFSETS,
     "txn_state",
@@ -263,9 +249,6 @@ const DIRECTORIES: [&str; 5] = [
     "producer_fences",
     "marker_queue",
 ];
-/// The longest storable group id in bytes: the file name limit minus the temporary suffix
-/// `.json.tmp`.
-pub const NAME_MAX: usize = 255 - 9;
 
 #[cfg(test)]
 mod tests {

@@ -8,7 +8,6 @@ use std::sync::Arc;
 use super::context::{GroupContext, HandlerContext, TimerKind};
 use super::coordinator::Broker;
 use super::group::Group;
-use super::offset_store::CacheUse;
 use super::offsets::Fence;
 use super::rules;
 use crate::protocol::event::EventKind;
@@ -22,7 +21,7 @@ impl Broker {
         }
         Arc::make_mut(&mut self.resident).insert(id.clone(), Arc::default());
         context.emit(Some(id), EventKind::GroupCreated, rules::LAZY_CREATION);
-        self.offsets.prepare(context, id, CacheUse::FirstJoin);
+        self.offsets.on_first_join(context, id);
     }
 
     /// Drops a group from memory. Returns whether it was present.
@@ -56,6 +55,9 @@ impl Broker {
     /// in memory or has a file.
     pub(crate) fn purge(&mut self, context: &mut HandlerContext<'_>, topic: &str) {
         let fence = self.fence();
+        if context.behaviour().checks_partitions {
+            self.offsets.purge_staged(topic);
+        }
         let mut groups = Vec::from_iter(self.resident.keys().cloned());
         groups.extend(context.env.files.offsets_groups());
         let groups: BTreeSet<Arc<str>> = groups

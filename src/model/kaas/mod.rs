@@ -6,7 +6,8 @@
 //!
 //! Start at [`cluster::Cluster`]. The request handlers are in `api`, one file per Kafka API.
 //!
-//! Source: kaas-rs/kaas 44f5471. Each module names the upstream files that it follows.
+//! Source: kaas-rs/kaas 44f5471, which is 0.3.7. Each module names the upstream files that it follows.
+//! [`Behaviour`](crate::protocol::version::Behaviour) has all that differs in 0.3.63.
 
 mod api;
 pub mod assignment;
@@ -15,10 +16,12 @@ pub mod command;
 pub(crate) mod context;
 pub mod controller;
 pub mod coordinator;
+pub mod file_names;
 pub mod files;
 pub mod group;
 mod lost_offsets;
 mod manager;
+mod markers;
 mod member;
 pub mod movement;
 mod offset_store;

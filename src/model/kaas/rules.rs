@@ -125,10 +125,9 @@ define_rules! {
     /// OffsetFetch reads only the cache, so stored offsets are invisible until a JoinGroup loads
     /// them.
     COLD_CACHE = "cold-cache", "offset_store.rs", ByDesign;
-    /// The offsets file is loaded when JoinGroup creates the group; an invalid file is treated as
-    /// missing.
+    /// The offsets file is loaded when JoinGroup creates the group, and in 0.3.63 by any request that finds no cache; JoinGroup treats an invalid file as missing.
     LOAD_OFFSETS = "load-offsets", "offset_store.rs", ByDesign;
-    /// OffsetDelete rewrites the file from the cache, even if it removed nothing.
+    /// OffsetDelete rewrites the file from the cache, in 0.3.7 even if it removed nothing.
     OFFSET_DELETE = "offset-delete", "offset_store.rs, gh #240";
     /// Deleting a topic removes its offsets from every group that the broker coordinates, and
     /// loads none into the cache.
@@ -150,7 +149,7 @@ define_rules! {
     /// An invalid transaction state returns error code 50, which Kafka defines as
     /// INVALID_TRANSACTION_TIMEOUT.
     WIRE_50 = "wire-code-50", "errors.rs", Defect;
-    /// EndTxn prepares the transaction, writes markers, completes it and then resolves its offsets.
+    /// EndTxn prepares the transaction, writes markers and completes it; 0.3.7 resolves its offsets last, and 0.3.63 before the markers.
     TXN_END = "transaction-end", "txn_coordinator.rs, gh #225";
     /// Markers for partitions led by another broker are queued as files, which that broker polls
     /// every 2 s.
@@ -165,6 +164,22 @@ define_rules! {
     REAPER = "reaper", "txn_reaper.rs, gh #91";
     /// The reaper never completes a prepared transaction that has no partitions.
     STUCK = "stuck-transaction", "txn_reaper.rs", Defect;
+
+    // Only kaas 0.3.63 has these.
+    /// A damaged offsets file that is not cached fails the requests of its group, and is never overwritten.
+    UNREADABLE = "unreadable-offsets", "offset_store.rs";
+    /// A fenced or failed write is reported to the client, and leaves the cache unchanged.
+    WRITE_REFUSED = "write-refused", "offset_store.rs, gh #318";
+    /// A commit or a transaction cannot name a partition that does not exist.
+    UNKNOWN_PARTITION = "unknown-partition", "offset_commit.rs";
+    /// A group whose escaped id has more than 246 bytes cannot commit.
+    GROUP_ID_LENGTH = "group-id-length", "offset_store.rs, gh #314", ByDesign;
+    /// EndTxn succeeds and drops the pending offsets of a group that has moved to another broker.
+    STAGED_MOVED = "staged-moved", "manager.rs", Defect;
+    /// InitProducerId aborts the previous instance's open transaction, and must then be sent again.
+    INIT_ABORTS = "init-aborts", "txn_state.rs, gh #201";
+    /// A broker forwards the markers of partitions that have moved, and renames a damaged marker to `.bad`.
+    MARKER_FORWARDED = "marker-forwarded", "marker_watcher.rs, gh #316";
 }
 
 #[cfg(test)]

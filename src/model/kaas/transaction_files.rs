@@ -41,6 +41,12 @@ pub struct Transaction {
     /// Groups whose offsets are part of it.
     #[serde(skip_serializing_if = "is_default")]
     pub groups: Vec<String>,
+    /// The producer id before the last InitProducerId. 0.3.7 does not write it.
+    #[serde(rename = "lastPid", skip_serializing_if = "Option::is_none")]
+    pub last_producer_id: Option<i64>,
+    /// The epoch that the last InitProducerId claimed, by which its retry is recognized.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub last_epoch: Option<i16>,
     /// Position of the entry in the slot file.
     #[serde(skip)]
     pub at: Pos,
@@ -146,6 +152,12 @@ impl Transaction {
                 .optional("state", TransactionState::of)?
                 .unwrap_or_default(),
             groups: fields.optional("groups", groups)?.unwrap_or_default(),
+            last_producer_id: fields
+                .optional("lastPid", json::integer)?
+                .filter(|id| *id != -1),
+            last_epoch: fields
+                .optional("lastEpoch", json::integer)?
+                .filter(|epoch| *epoch != -1),
             at,
         })
     }
@@ -319,7 +331,7 @@ fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
 
-const TRANSACTION_FIELDS: [&str; 7] = [
+const TRANSACTION_FIELDS: [&str; 9] = [
     "pid",
     "epoch",
     "partitions",
@@ -327,6 +339,8 @@ const TRANSACTION_FIELDS: [&str; 7] = [
     "transactionTimeoutMs",
     "state",
     "groups",
+    "lastPid",
+    "lastEpoch",
 ];
 const TOPIC_FIELDS: [&str; 2] = ["topic", "partitions"];
 const BLOCK_FIELDS: [&str; 1] = ["nextBlock"];
@@ -366,6 +380,8 @@ mod tests {
             timeout_ms: 0,
             state: TransactionState::Ongoing,
             groups: vec!["g".to_owned()],
+            last_producer_id: None,
+            last_epoch: None,
             at: Pos {
                 line: 1,
                 column: 28,

@@ -1,11 +1,10 @@
-//! The transaction coordinator's shared logic: slot files, markers, fences and the reaper.
+//! The transaction coordinator's shared logic: slot files, fences and the reaper.
 //!
 //! Only the producer id block is kept in memory. Each request reads the slot file of its
 //! transactional id, changes one entry and rewrites the whole file.
 //!
 //! Source: kaas-rs/kaas 44f5471, txn_coordinator.rs, txn_state.rs, txn_reaper.rs, producer_ids.rs.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
@@ -14,9 +13,7 @@ use super::context::HandlerContext;
 use super::coordinator::{Broker, OwnershipSource};
 use super::routing::txn_slot;
 use super::rules;
-use super::transaction_files::{
-    Fences, Marker, Slot, TopicPartitions, Transaction, TransactionState,
-};
+use super::transaction_files::{Fences, Slot, Transaction, TransactionState};
 use crate::protocol::api::{ErrorCode, Producer};
 use crate::protocol::event::EventKind;
 use crate::protocol::rules::RuleRef;
@@ -48,8 +45,7 @@ impl Broker {
     ) -> Result<&'static RuleRef, TxnError> {
         let (mut open, mut entry) = self.validate_producer(context, producer)?;
         if entry.is_prepared() {
-            let is_stuck = entry.partitions.is_empty();
-            let rule = if is_stuck {
+            let rule = if entry.is_stuck(context) {
                 rules::STUCK
             } else {
                 rules::PRODUCER
@@ -68,12 +64,15 @@ impl Broker {
     /// Writes the markers of a prepared transaction, marks it complete and clears its partitions
     /// and groups.
     pub(super) fn complete(
-        &self,
+        &mut self,
         context: &mut HandlerContext<'_>,
         open: &mut OpenSlot<'_>,
         mut entry: Transaction,
     ) -> Result<(), TxnError> {
         let commit = entry.state == TransactionState::PrepareCommit;
+        if context.behaviour().resolves_offsets_first {
+            self.resolve_offsets(context, &entry.groups, entry.producer_id, commit)?;
+        }
         self.send_markers(context, open.id, &entry, commit)?;
         entry.state = end_states(commit).1;
         entry.partitions = Vec::new();
@@ -81,65 +80,40 @@ impl Broker {
         self.store(context, open, entry, rules::TXN_END)
     }
 
-    /// Queues a marker file for every other broker that leads a partition of the transaction.
-    fn send_markers(
-        &self,
+    /// Commits or discards the offsets that the producer has pending on this broker.
+    pub(super) fn resolve_offsets(
+        &mut self,
         context: &mut HandlerContext<'_>,
-        id: &str,
-        entry: &Transaction,
+        groups: &[String],
+        producer: i64,
         commit: bool,
     ) -> Result<(), TxnError> {
-        let mut leaders: BTreeMap<&str, Vec<TopicPartitions>> = BTreeMap::new();
-        let applied = self.applied.as_ref().map(|view| view.assignment());
-        let rows = applied
-            .map(|applied| applied.partitions.as_slice())
-            .unwrap_or_default();
-        for row in rows.iter().filter(|row| *row.broker != *self.id) {
-            let mut topics = entry
-                .partitions
-                .iter()
-                .filter(|topic| topic.topic == row.topic);
-            if topics.any(|topic| topic.partitions.contains(&row.partition)) {
-                let partition = TopicPartitions {
-                    topic: row.topic.clone(),
-                    partitions: vec![row.partition],
-                };
-                leaders
-                    .entry(row.broker.as_str())
-                    .or_default()
-                    .push(partition);
-            }
-        }
-        for (leader, partitions) in leaders {
-            let marker = Marker {
-                transactional_id: id.to_owned(),
-                producer_id: entry.producer_id,
-                producer_epoch: entry.epoch,
-                commit,
-                partitions,
-            };
-            let (producer, epoch) = (entry.producer_id, entry.epoch);
-            let path = format!("marker_queue/to-{leader}/{producer}-{epoch}.json");
-            if !context.write(None, path, marker.to_text().into(), [rules::MARKERS; 2]) {
-                return Err((ErrorCode::CoordinatorNotAvailable, rules::MARKERS));
+        for group in groups {
+            let (view, group) = ((self.fence(), self.accepts(group)), Arc::from(&**group));
+            if !(self.offsets).end_transaction(context, &group, producer, commit, view) {
+                return Err((ErrorCode::CoordinatorNotAvailable, rules::WRITE_REFUSED));
             }
         }
         Ok(())
     }
 
-    /// Consumes the marker files queued for this broker. Invalid files stay in the queue.
-    pub(crate) fn take_markers(&self, context: &mut HandlerContext<'_>) {
-        for path in context.env.files.markers(&self.id) {
-            let marker = context.read(&path).map(|text| Marker::parse(&text));
-            if matches!(marker, Some(Ok(_))) && context.env.files.remove(&path, context.env.design)
-            {
-                context.emit(None, EventKind::FileRemoved { path }, rules::MARKERS);
-            }
-        }
+    /// Fences the producer of an open transaction, and decides its abort.
+    pub(super) fn prepare_abort(
+        &self,
+        context: &mut HandlerContext<'_>,
+        open: &mut OpenSlot<'_>,
+        entry: &mut Transaction,
+        rule: &'static RuleRef,
+    ) -> Result<(), TxnError> {
+        entry.state = TransactionState::PrepareAbort;
+        entry.ongoing_since_ms = 0;
+        entry.epoch = entry.epoch.saturating_add(1);
+        self.fence_producer(context, (entry.producer_id, entry.epoch));
+        self.store(context, open, entry.clone(), rule)
     }
 
-    /// Aborts timed-out transactions, and completes prepared ones that have partitions.
-    pub(crate) fn reap(&self, context: &mut HandlerContext<'_>) {
+    /// Aborts timed-out transactions, and completes prepared ones.
+    pub(crate) fn reap(&mut self, context: &mut HandlerContext<'_>) {
         for path in context.env.files.slots() {
             let Some(slot) = context.read(&path).and_then(|text| read_slot(&text)) else {
                 continue;
@@ -155,19 +129,15 @@ impl Broker {
         }
     }
 
-    fn reap_one(&self, context: &mut HandlerContext<'_>, id: &str) -> Result<(), TxnError> {
+    fn reap_one(&mut self, context: &mut HandlerContext<'_>, id: &str) -> Result<(), TxnError> {
         let mut open = self.open(context, id)?;
         let Some(mut entry) = open.slot.entries.get(id).cloned() else {
             return Ok(());
         };
         if entry.is_overdue(context.unix_ms) {
-            entry.state = TransactionState::PrepareAbort;
-            entry.ongoing_since_ms = 0;
-            entry.epoch = entry.epoch.saturating_add(1);
-            self.fence_producer(context, (entry.producer_id, entry.epoch));
-            self.store(context, &mut open, entry.clone(), rules::REAPER)?;
+            self.prepare_abort(context, &mut open, &mut entry, rules::REAPER)?;
         }
-        if entry.is_prepared() && !entry.partitions.is_empty() {
+        if entry.is_prepared() && !entry.is_stuck(context) {
             self.complete(context, &mut open, entry)?;
         }
         Ok(())
@@ -272,6 +242,11 @@ impl Broker {
 }
 
 impl Transaction {
+    /// Whether the reaper leaves it prepared.
+    const fn is_stuck(&self, context: &HandlerContext<'_>) -> bool {
+        self.partitions.is_empty() && !context.behaviour().resolves_offsets_first
+    }
+
     /// Returns whether the transaction has timed out. Without a timeout or start time it never
     /// does.
     fn is_overdue(&self, now: i64) -> bool {
@@ -294,6 +269,14 @@ pub(super) const fn end_states(commit: bool) -> (TransactionState, TransactionSt
             TransactionState::PrepareAbort,
             TransactionState::CompleteAbort,
         )
+    }
+}
+
+/// The answer to a request that the transaction's state does not allow.
+pub(super) const fn invalid_state(context: &HandlerContext<'_>) -> TxnError {
+    match context.behaviour().fences_like_kafka {
+        true => (ErrorCode::InvalidTxnState, rules::PRODUCER),
+        false => (ErrorCode::InvalidTransactionTimeout, rules::WIRE_50),
     }
 }
 

@@ -268,6 +268,8 @@ pub struct InitProducerId {
     pub transactional_id: Option<Arc<str>>,
     /// How long a transaction may stay open before the coordinator aborts it.
     pub transaction_timeout_ms: i32,
+    /// The producer id and epoch that the producer claims to have (v3+). Each is -1 for a new instance.
+    pub claim: (i64, i16),
 }
 
 /// The fields with which a transactional producer identifies itself in a request.
@@ -574,13 +576,19 @@ error_codes! {
     UnsupportedVersion = "UNSUPPORTED_VERSION" 35,
     /// The request is malformed.
     InvalidRequest = "INVALID_REQUEST" 42,
+    /// [`Self::ProducerFenced`] in the older versions of a request.
+    InvalidProducerEpoch = "INVALID_PRODUCER_EPOCH" 47,
+    /// The transaction's state does not allow the request.
+    InvalidTxnState = "INVALID_TXN_STATE" 48,
     /// The producer id does not belong to the transactional id.
     InvalidProducerIdMapping = "INVALID_PRODUCER_ID_MAPPING" 49,
-    /// The transaction timeout is out of bounds. kaas returns this code for an invalid transaction
-    /// state.
+    /// The transaction timeout is out of bounds. kaas 0.3.7 returns this code for an invalid
+    /// transaction state.
     InvalidTransactionTimeout = "INVALID_TRANSACTION_TIMEOUT" 50,
     /// The previous transaction is still completing.
     ConcurrentTransactions = "CONCURRENT_TRANSACTIONS" 51,
+    /// Another partition of the request was refused.
+    OperationNotAttempted = "OPERATION_NOT_ATTEMPTED" 55,
     /// Never returned by Kafka's coordinators. kaas returns this code for a non-empty group.
     InvalidPrincipalType = "INVALID_PRINCIPAL_TYPE" 67,
     /// The group has members.

@@ -3,11 +3,12 @@
 use borsh::{BorshDeserialize, BorshSerialize};
 
 use super::rules::{Divisor, FirstEntry, ListedBrokers, PROPOSALS, RULES, Rule, Rules, variants};
+use super::version::Version;
 
 variants! {
     /// Rule `offsetsLoad`.
     OffsetsLoad {
-        /// When the first member joins.
+        /// As in the release: when the first member joins, and in 0.3.63 also if nothing is cached.
         #[default]
         OnJoin = "on-join",
         /// Also at an OffsetCommit or OffsetFetch, if nothing is cached for the group.
@@ -117,11 +118,31 @@ pub fn is_proposed(id: &str) -> bool {
 }
 
 impl Rules {
-    /// kaas with one change, or `None` if the rule or the variant is unknown.
+    /// A release without a change.
+    #[must_use]
+    pub fn of(version: Version) -> Self {
+        Self {
+            version,
+            ..Self::default()
+        }
+    }
+
+    /// Its release without its changes.
+    #[must_use]
+    pub fn released(self) -> Self {
+        Self::of(self.version)
+    }
+
+    /// The same with one more change, or `None` if the rule or the variant is unknown.
+    #[must_use]
+    pub fn with(mut self, rule: &str, variant: &str) -> Option<Self> {
+        self.set(rule, variant).map(|()| self)
+    }
+
+    /// kaas 0.3.7 [with](Self::with) one change.
     #[must_use]
     pub fn only(rule: &str, variant: &str) -> Option<Self> {
-        let mut design = Self::default();
-        design.set(rule, variant).map(|()| design)
+        Self::default().with(rule, variant)
     }
 
     /// The variants in which it differs from kaas.
@@ -134,7 +155,7 @@ impl Rules {
 
     #[must_use]
     pub fn is_kaas(self) -> bool {
-        self == Self::default()
+        self == self.released()
     }
 
     /// Whether it has a proposed change, and not only faulty ones.
@@ -147,6 +168,12 @@ impl Rules {
     #[must_use]
     pub fn changes_offsets(self) -> bool {
         self.offsets_load != OffsetsLoad::OnJoin || self.commit_check != CommitCheck::None
+    }
+
+    /// Whether its release already does what its rule `offsetsLoad` asks for.
+    #[must_use]
+    pub fn is_adopted(self) -> bool {
+        self.offsets_load == OffsetsLoad::IfUncached && self.version.behaviour().loads_on_use
     }
 
     /// The choice that leaves nothing to decide for the rule with this id, if the design has one.

@@ -10,6 +10,7 @@ pub mod handler;
 pub mod rules;
 mod timer;
 mod trace;
+pub mod version;
 
 pub use cluster::{Cluster, Elections};
 pub use timer::Timer;

@@ -7,6 +7,7 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Serialize, Serializer};
 
 use super::design::{CommitCheck, DesignRule, FailoverPin, Fallback, OffsetsLoad, Placement};
+use super::version::Version;
 
 /// A reference to a coordinator or client rule and its upstream source.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, BorshSerialize, BorshDeserialize)]
@@ -265,6 +266,8 @@ macro_rules! rules {
         $(#[$struct_doc])*
         #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
         pub struct $name {
+            /// The release that the variants change.
+            pub version: Version,
             $($($(#[$doc])* pub $field: $variants,)+)+
         }
 
@@ -297,7 +300,7 @@ macro_rules! rules {
 }
 
 rules! {
-    /// The selected variant of each design rule. The default is kaas, and any combination is valid.
+    /// The selected variant of each design rule. The default is kaas 0.3.7, and any combination is valid.
     struct Rules;
     /// The rules whose other variants are known to be faulty, in the order of the scenario format.
     const RULES {

@@ -331,6 +331,7 @@ impl<'t> Run<'t> {
             let request = InitProducerId {
                 transactional_id: Some(id.clone()),
                 transaction_timeout_ms: self.random.one_of(&[0, 5_000, 60_000]),
+                claim: (-1, -1),
             };
             return (Request::InitProducerId(request), id);
         }

@@ -111,5 +111,6 @@ const SETS: &[&str] = &[
     "kaas-recorded",
     "kaas-rule-variants",
     "kaas-proposals",
+    "kaas-0.3.63",
     "incidents",
 ];

@@ -127,6 +127,7 @@ const WINDOWS: &[Window] = &[
             let init = InitProducerId {
                 transactional_id: Some(producer.transactional_id.clone()),
                 transaction_timeout_ms: 1_000,
+                claim: (-1, -1),
             };
             let partition = Topic {
                 name: Arc::from("t"),

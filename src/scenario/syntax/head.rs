@@ -12,6 +12,7 @@ use orrery_model::kafka::cluster as kafka;
 use orrery_model::kafka::config::SettingValue;
 use orrery_model::protocol::Elections;
 use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::version::Version;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 
@@ -39,6 +40,7 @@ pub(crate) struct HeadSyntax {
     verified: Option<Verified>,
     notes: Option<Paragraph>,
     tags: Option<Tags>,
+    version: Option<Version>,
     rules: Option<RuleVariants>,
     config: Option<Object>,
     brokers: Option<Brokers>,
@@ -130,7 +132,7 @@ impl HeadSyntax {
             started_at: self.started_at.map(|time| time.0),
             ..Setup::default()
         };
-        let mut design = Rules::default();
+        let mut design = Rules::of(self.version.unwrap_or_default());
         for (rule, variant) in self.rules.into_iter().flat_map(|rules| rules.0) {
             design.set(&rule, &variant);
         }
@@ -234,6 +236,7 @@ fn default_topics(rows: &[Json]) -> BTreeMap<String, u32> {
 
 const KAFKA_ONLY: &[&str] = &["offsetsLeaders", "offsetsReplicas"];
 const KAAS_ONLY: &[&str] = &[
+    "version",
     "rules",
     "clock",
     "controller",

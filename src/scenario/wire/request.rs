@@ -84,6 +84,10 @@ pub fn request(rpc: &str, version: u64, body: &Json) -> Option<Request> {
         "InitProducerId" => Request::InitProducerId(InitProducerId {
             transactional_id: from.nullable("transactionalId"),
             transaction_timeout_ms: from.int32("transactionTimeoutMs", 0),
+            claim: (
+                from.int64("producerId", -1),
+                from.int32("producerEpoch", -1).try_into().unwrap_or(-1),
+            ),
         }),
         "AddPartitionsToTxn" => {
             let topics = from.list("topics").map(|topic| Topic {

@@ -3,8 +3,7 @@
 use std::sync::Arc;
 
 use orrery_model::base::time::Millis;
-use orrery_model::kaas::files::offsets_path;
-use orrery_model::kaas::offsets::{OffsetsFile, parse_key};
+use orrery_model::kaas::offsets::parse_key;
 use orrery_model::protocol::event::{Event, EventKind};
 use orrery_scenario::Flavor;
 use serde_json::json;
@@ -42,7 +41,7 @@ impl Session {
             if commits_before_join(run.events(), first.at, group, broker) {
                 return None;
             }
-            let file = OffsetsFile::parse(&cluster.file_text(&offsets_path(group)?)?).ok()?;
+            let file = cluster.group_offsets(group, None).file?.ok()?;
             let [repeated, _, ..] = file.offsets.as_slice() else {
                 return None;
             };

@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use orrery_model::base::cast::usize_of;
 use orrery_model::kaas::assignment::Health;
-use orrery_model::kaas::cluster::offsets_group;
 use orrery_model::kaas::ownership::View;
 use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::sim::{Simulation, System};
@@ -360,7 +359,7 @@ fn names(
 fn created(event: &Event) -> Option<&str> {
     match &event.what {
         EventKind::GroupLoaded { .. } => event.group.as_deref(),
-        EventKind::FileWritten { path } => offsets_group(path),
+        EventKind::FileWritten { .. } => event.offsets_file_group(),
         _ => existence(event).and_then(|(id, exists)| exists.then_some(id)),
     }
 }

@@ -120,7 +120,7 @@ impl Verdicts<'_> {
 
 impl Review {
     pub(super) fn facts(&self, design: TimedDesign) -> Facts<'_> {
-        let both = [TimedDesign::default(), design];
+        let both = [design.released(), design];
         let outcomes = Event::ALL.map(|event| (event, both.map(|own| self.outcome(own, event))));
         let disputed = self.trial(design).map_or((0, None), |trial| trial.disputed);
         let (mut pairs, is_reshuffled) = (Vec::new(), disputed.0 > 0 || moves_others(disputed));

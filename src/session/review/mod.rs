@@ -191,7 +191,7 @@ impl Review {
     #[must_use]
     pub fn counterexample(&self, id: &str, is_of_kaas: bool) -> Option<Counterexample> {
         let subject = search::Subject::of(id)?;
-        let [kaas, own] = [Rules::default(), self.design().design]
+        let [kaas, own] = [self.design().design.released(), self.design().design]
             .map(|design| self.searched(Question(subject, subject.noticed(design))));
         let (breaking, other) = if is_of_kaas { (kaas, own) } else { (own, kaas) };
         breaking?.counterexample(id, Some(other?))
@@ -264,7 +264,7 @@ impl Review {
         let event = Event::causing(situation)?;
         let (script, outcome) = self
             .script(event)
-            .zip(self.outcome(TimedDesign::default(), event))?;
+            .zip(self.outcome(self.design().released(), event))?;
         let played = outcome.as_ref().ok()?.played.as_ref()?;
         let commit = played
             .headline(None)
@@ -272,7 +272,7 @@ impl Review {
         Some(match commit {
             Some((at, Edit::Steps(steps))) => {
                 script
-                    .paced(TimedDesign::default())
+                    .paced(self.design().released())
                     .followed_by(at, &steps, played.end())
             }
             _ => script.clone(),
@@ -290,12 +290,12 @@ impl Review {
     /// Both designs go through one event after the other, so that the first row does not wait for the rest.
     /// Each change of a bundle is then tried alone.
     fn needed_tasks(&self) -> Vec<Task> {
-        let mut pair = vec![TimedDesign::default(), self.design()];
+        let mut pair = vec![self.design().released(), self.design()];
         pair.dedup();
         let changes = self.design().changes();
         let alone = changes
             .iter()
-            .map(TimedDesign::only)
+            .map(|change| self.design().only(change))
             .filter(|_| changes.len() > 1);
         tasks_of(&pair)
             .chain(alone.flat_map(|design| Vec::from_iter(tasks_of(&[design]))))

@@ -124,7 +124,7 @@ impl Review {
     /// Whether the cluster has been simulated under kaas and under the design.
     #[must_use]
     pub fn has_clusters(&self) -> bool {
-        self.trial(TimedDesign::default())
+        self.trial(self.design().released())
             .and(self.trial(self.design()))
             .is_some()
     }
@@ -139,7 +139,7 @@ impl Review {
             .generated
             .as_ref()
             .filter(|_| wanted == Population::Generated);
-        let mut designs = vec![TimedDesign::default(), self.design()];
+        let mut designs = vec![self.design().released(), self.design()];
         designs.dedup();
         let play = |design: &TimedDesign| {
             let own =

@@ -31,7 +31,7 @@ pub(super) fn disputed_groups(
         file.consumer_groups
             .retain(|entry| Some(&*entry.broker) != down);
         let file = Arc::new(file);
-        let [old, new] = [Rules::default(), design].map(|design| View::new(file.clone(), &design));
+        let [old, new] = [design.released(), design].map(|design| View::new(file.clone(), &design));
         disputed.extend(
             groups
                 .iter()

@@ -177,7 +177,11 @@ impl Comparison {
             .iter()
             .map(|change| Message::new(keys::REVIEW_CAUSE).with("name", vec![change.name()]));
         let names = listed(keys::REVIEW_LIST_AND, names.collect())?;
-        Some(Message::new(keys::REVIEW_NOTICE).with("names", vec![names]))
+        Some(
+            Message::new(keys::REVIEW_NOTICE)
+                .with("version", self.version.as_str())
+                .with("names", vec![names]),
+        )
     }
 
     /// The sentences below the conclusion.

@@ -7,6 +7,7 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::protocol::design::{CommitCheck, Fallback, OffsetsLoad};
 use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::version::Version;
 use orrery_scenario::overridden_rules;
 use orrery_verify::explore::Verdict;
 use orrery_verify::offsets::situation::Table;
@@ -21,6 +22,8 @@ use crate::keys;
 /// A design beside kaas. While the review runs, it has the rows that are known.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Comparison {
+    /// The release that the design changes.
+    pub version: Version,
     /// How the design differs from kaas. Without a change, only kaas' column means anything.
     pub changes: Vec<DesignChange>,
     /// The design and the cluster.
@@ -118,7 +121,7 @@ impl Review {
         let effective = changes
             .iter()
             .filter(|change| design.design.overriding(change.rule).is_none());
-        let alone = effective.map(|change| (change.clone(), self.facts(TimedDesign::only(change))));
+        let alone = effective.map(|change| (change.clone(), self.facts(design.only(change))));
         let (bundle, (tone, conclusion)) = (Bundle(alone.collect()), facts.conclusion());
         let differences = facts.differences();
         let [gain, cost] = headline(&differences);
@@ -141,6 +144,7 @@ impl Review {
         });
         let has_generated = facts.pairs.iter().any(|pair| pair.generated.is_some());
         Comparison {
+            version: design.design.version,
             scope: self.scope(changes.len()),
             tone,
             conclusion: facts.is_complete.then_some(conclusion),
@@ -190,7 +194,7 @@ impl Review {
         bundle: &Bundle<'_>,
     ) -> Option<EventRows> {
         let [kaas, own] =
-            [TimedDesign::default(), self.design()].map(|design| self.outcome(design, event));
+            [self.design().released(), self.design()].map(|design| self.outcome(design, event));
         let problem = [kaas?, own?]
             .into_iter()
             .find_map(|outcome| outcome.as_ref().err());
@@ -280,7 +284,8 @@ impl Review {
         ];
         limits
             .into_iter()
-            .filter_map(|(key, applies)| applies.then_some(Message::new(key)))
+            .filter(|(_, applies)| *applies)
+            .map(|(key, _)| Message::new(key).with("version", design.design.version.as_str()))
             .collect()
     }
 }

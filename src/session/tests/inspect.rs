@@ -474,7 +474,11 @@ fn pasted_ids_are_split_as_people_write_them() {
         let written = inspect::write_group_ids(&awkward[..count]);
         assert_eq!(inspect::parse_group_ids(&written), awkward[..count]);
     }
-    let split = NewGroupIds::of(&ids(&["a", "a", "old", "x/y"]), |id| id == "old", true);
+    let split = NewGroupIds::of(
+        &ids(&["a", "a", "old", "x/y"]),
+        |id| id == "old",
+        Some(Default::default()),
+    );
     assert_eq!(
         (split.new, split.duplicates, split.unstorable),
         (ids(&["a"]), 2, ids(&["x/y"]))

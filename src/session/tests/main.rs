@@ -48,3 +48,4 @@ mod review;
 mod saving;
 mod story;
 mod support;
+mod versions;

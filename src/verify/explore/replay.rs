@@ -6,7 +6,7 @@ use orrery_model::kaas::command::Apply;
 use orrery_model::protocol::design::FailoverPin;
 use orrery_scenario::value::{NULL, array, number, object, string, with};
 use orrery_scenario::written::{ApplyTo, ClusterStep, OnBroker, RequestStep, WrittenStep};
-use orrery_scenario::{StateQuery, api, rules_json};
+use orrery_scenario::{StateQuery, api, with_design};
 
 use super::EVENT_MS;
 use crate::invariant::{expected_list, expected_resident};
@@ -49,15 +49,14 @@ pub(super) fn to_scenario(
     let brokers = table
         .each_broker()
         .map(|broker| string(table.broker(broker)));
-    object([
+    let head = object([
         ("scenario", number(1)),
         ("name", string(name)),
         ("title", string(title)),
         ("flavor", string("kaas")),
         ("brokers", array(brokers)),
-        ("rules", rules_json(table.design)),
-        ("steps", array(steps)),
-    ])
+    ]);
+    with(with_design(head, table.design), "steps", array(steps))
 }
 
 /// Assertions that the full simulation is in the given abstract state.

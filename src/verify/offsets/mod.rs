@@ -17,12 +17,12 @@ use orrery_model::base::cast::{u32_of, usize_of};
 use orrery_model::base::json::Json;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
-use orrery_model::kaas::cluster::offsets_path;
 use orrery_model::protocol::api::Response;
 use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::version::Version;
 use orrery_model::sim::Simulation;
 use orrery_scenario::value::{array, number, object, string, with};
-use orrery_scenario::{Action, RunError, StepParser, rules_json, scenario_from_head};
+use orrery_scenario::{Action, RunError, StepParser, scenario_from_head, with_design};
 use serde_json::{Map, Value, json};
 
 use self::event::{BROKERS, Broker, Event, FIRST_OFFSET, Producer, Sender, TOPIC};
@@ -354,14 +354,14 @@ impl Violation {
         let due = Map::from_iter(
             due.filter_map(|(index, due)| Some((format!("{TOPIC}/{index}"), due?.into()))),
         );
-        json!({"expectFile": offsets_path(GROUP), "is": (!due.is_empty()).then(|| json!({"offsets": {"$exactly": due}}))})
+        json!({"expectFile": Version::default().offsets_path(GROUP), "is": (!due.is_empty()).then(|| json!({"offsets": {"$exactly": due}}))})
     }
 }
 
 /// Brokers count their member ids from 0, as real kaas does.
 fn head(design: Rules) -> Json {
     let head = json!({"flavor": "kaas", "brokers": BROKERS, "topics": {TOPIC: 2}, "config": {"firstMemberId": 0}});
-    with(head.into(), "rules", rules_json(design))
+    with_design(head.into(), design)
 }
 
 /// Applies the actions of one event, and waits for the next.

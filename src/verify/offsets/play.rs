@@ -116,6 +116,14 @@ pub(super) fn last_loss(moments: &[Moment]) -> Option<(usize, Loss)> {
     )))
 }
 
+/// Whether the last event has succeeded, and has left the file without the offsets that it should have stored.
+pub(super) fn drops_own(moments: &[Moment]) -> bool {
+    let [.., before, after] = moments else {
+        return false;
+    };
+    !after.is_refused && after.due.is_some() && before.stored == after.stored
+}
+
 impl Event {
     /// The same event with the controller and the member ids of another run.
     fn in_state(&self, state: &State, is_swapped: bool) -> Self {

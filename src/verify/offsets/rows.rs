@@ -8,7 +8,7 @@ use orrery_model::protocol::rules::Rules;
 use orrery_scenario::RunError;
 
 use super::event::{BROKERS, Event, FIRST_OFFSET, GROUP};
-use super::play::{Loss, Moment, Order, Player, last_loss};
+use super::play::{Loss, Moment, Order, Player, drops_own, last_loss};
 use super::state::{Offsets, index_of};
 use crate::keys;
 use crate::sequence::{Arrow, Cell, Emphasis, Lane, LaneKind, Row, Run, Sequence, offset_text};
@@ -53,12 +53,17 @@ struct Outline<'a> {
 }
 
 impl Order {
-    /// The events under kaas, and under this design if it is another.
+    /// The events under a baseline, and under this design if it is another.
     ///
     /// # Errors
     /// None in practice, because every event of an order can happen under every design.
-    pub fn beside_kaas(&self, design: Rules, names: &Names) -> Result<Sequence, RunError> {
-        let mut designs = vec![Rules::default(), design];
+    pub fn beside(
+        &self,
+        baseline: Rules,
+        design: Rules,
+        names: &Names,
+    ) -> Result<Sequence, RunError> {
+        let mut designs = vec![baseline, design];
         designs.dedup();
         let played = designs
             .iter()
@@ -421,6 +426,9 @@ fn result(last: Option<&Event>, moments: &[Moment]) -> Message {
     let key = match loss {
         Some((_, Loss::Erased)) => keys::SEQUENCE_ERASED,
         Some((_, Loss::Rewound)) => keys::SEQUENCE_REWOUND,
+        None if matches!(last, Some(Event::EndTxn(_))) && drops_own(moments) => {
+            keys::SEQUENCE_DROPPED
+        }
         None => key,
     };
     Message::new(key)

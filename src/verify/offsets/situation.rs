@@ -8,12 +8,12 @@ use orrery_model::protocol::rules::Rules;
 use orrery_scenario::RunError;
 
 use super::event::{BROKERS, Event, Sender};
-use super::play::{Loss, Order, Player, last_loss};
+use super::play::{Loss, Order, Player, drops_own, last_loss};
 use super::{Guarantee, Names};
 use crate::keys;
 use crate::sequence::{Sequence, chosen_name, design_name};
 
-/// kaas and its four repairs. The numbers are the failovers of patched real brokers that lost offsets, and all of them.
+/// kaas 0.3.7 and its four repairs. The numbers are the failovers of patched real brokers that lost offsets, and all of them.
 const REPAIRS: [(&str, &str, [u32; 2]); 5] = [
     ("offsetsLoad", "on-join", [5, 5]),
     ("offsetsLoad", "if-uncached", [4, 5]),
@@ -32,12 +32,14 @@ pub enum Situation {
     MovedTransaction,
 }
 
-/// What a loss needs beyond its situation.
+/// What a loss needs beyond its situation, or what is not kept.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Condition {
     Assign,
     /// A broker loads an assignment late.
     Lag,
+    /// No stored offset is lost, but those of the transaction never reach the file.
+    Dropped,
 }
 
 /// One situation under one design.
@@ -45,6 +47,8 @@ enum Condition {
 pub struct Outcome {
     pub situation: Situation,
     pub design: Rules,
+    /// The design that its figure shows beside it.
+    baseline: Rules,
     pub loss: Option<Loss>,
     /// Any one of them suffices. It is empty if an ordinary order loses the offsets.
     conditions: Vec<Condition>,
@@ -60,7 +64,7 @@ pub struct Column {
     pub outcomes: Vec<Outcome>,
 }
 
-/// kaas, its repairs, and the chosen design if it is none of them.
+/// A column for each of [`Table::designs`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Table {
     pub columns: Vec<Column>,
@@ -204,10 +208,13 @@ impl Situation {
     fn outcome(self, design: Rules, player: &Player) -> Result<Outcome, RunError> {
         let [home, _] = BROKERS;
         let (mut first, mut lost, mut conditions) = (None, None, Vec::new());
+        let mut is_dropped = false;
         for (condition, events) in self.orders() {
             let order = Order { events, home };
             first.get_or_insert_with(|| order.clone());
-            let Some((_, loss)) = last_loss(&player.play(&order)?) else {
+            let moments = player.play(&order)?;
+            let Some((_, loss)) = last_loss(&moments) else {
+                is_dropped |= drops_own(&moments);
                 continue;
             };
             lost.get_or_insert((loss, order));
@@ -217,10 +224,12 @@ impl Situation {
             }
         }
         conditions.dedup();
+        conditions.extend((is_dropped && lost.is_none()).then_some(Condition::Dropped));
         let (loss, order) = lost.unzip();
         Ok(Outcome {
             situation: self,
             design,
+            baseline: design.released(),
             loss,
             conditions,
             order: order.or(first).unwrap_or(Order {
@@ -250,6 +259,7 @@ impl Outcome {
             [] => return None,
             [Condition::Assign] => "assign",
             [Condition::Lag] => "lag",
+            [Condition::Dropped] => "dropped",
             _ => "either",
         };
         Some(Message::new(keys::SITUATION_CONDITION).with("condition", condition))
@@ -278,7 +288,7 @@ impl Outcome {
     /// # Errors
     /// As [`Self::sequence`].
     pub fn sequence_of(&self, names: &Names) -> Result<Sequence, RunError> {
-        self.order.beside_kaas(self.design, names)
+        self.order.beside(self.baseline, self.design, names)
     }
 }
 
@@ -292,6 +302,13 @@ impl Column {
             design,
             outcomes: outcomes.into_iter().collect::<Result<_, _>>()?,
         })
+    }
+
+    fn beside(mut self, baseline: Rules) -> Self {
+        self.outcomes
+            .iter_mut()
+            .for_each(|own| own.baseline = baseline);
+        self
     }
 
     #[must_use]
@@ -331,24 +348,29 @@ impl Table {
     /// # Errors
     /// As [`Column::of`].
     pub fn choosing(&self, chosen: Rules) -> Result<Self, RunError> {
-        let repairs = REPAIRS
-            .iter()
-            .filter_map(|(rule, variant, _)| Rules::only(rule, variant));
-        let mut designs = Vec::from_iter(repairs);
-        let index = designs
-            .iter()
-            .position(|own| *own == chosen)
-            .unwrap_or_else(|| {
-                designs.push(chosen);
-                REPAIRS.len()
-            });
+        let designs = Self::designs(chosen);
+        let column = |design: &Rules| Ok(self.column(*design)?.beside(chosen.released()));
         Ok(Self {
             columns: designs
-                .into_iter()
-                .map(|design| self.column(design))
-                .collect::<Result<_, _>>()?,
-            chosen: index,
+                .iter()
+                .map(column)
+                .collect::<Result<_, RunError>>()?,
+            chosen: (designs.iter().position(|own| *own == chosen)).unwrap_or_default(),
         })
+    }
+
+    /// The release of the chosen design, the repairs that it lacks, that design if it is none of them, and the other release.
+    #[must_use]
+    pub fn designs(chosen: Rules) -> Vec<Rules> {
+        let repairs = REPAIRS
+            .iter()
+            .filter_map(|(rule, variant, _)| chosen.released().with(rule, variant));
+        let mut designs = Vec::from_iter(repairs.filter(|design| !design.is_adopted()));
+        if !designs.contains(&chosen) {
+            designs.push(chosen);
+        }
+        designs.push(Rules::of(chosen.version.other()));
+        designs
     }
 
     /// The column of any design.
@@ -357,7 +379,10 @@ impl Table {
     /// As [`Column::of`].
     pub fn column(&self, design: Rules) -> Result<Column, RunError> {
         let known = self.columns.iter().find(|own| own.design == design);
-        known.cloned().map_or_else(|| Column::of(design), Ok)
+        known.map_or_else(
+            || Column::of(design),
+            |own| Ok(own.clone().beside(design.released())),
+        )
     }
 
     /// The heading of the column with this index. That of a chosen repair says so.

@@ -2,6 +2,7 @@
 
 use orrery_model::protocol::design::proposed_variants;
 use orrery_model::protocol::rules::{Rules, faulty_variants};
+use orrery_model::protocol::version::Version;
 use orrery_verify::offsets::situation::{Column, Situation, Table};
 
 use crate::offsets::{DEPTH, search};
@@ -55,23 +56,23 @@ fn the_table_has_the_losses_of_real_brokers() {
     };
     assert_eq!(
         row(Situation::FirstCommit),
-        "erased | kept | kept | kept | erased with assign()"
+        "erased | kept | kept | kept | erased with assign() | kept"
     );
     assert_eq!(
         row(Situation::Return),
-        "rewound | rewound | rewound if a broker lags | kept | rewound with assign() or lag"
+        "rewound | rewound | rewound if a broker lags | kept | rewound with assign() or lag | rewound"
     );
     assert_eq!(
         row(Situation::BothAccept),
-        "rewound | rewound | rewound | kept | rewound"
+        "rewound | rewound | rewound | kept | rewound | rewound"
     );
     assert_eq!(
         row(Situation::Transaction),
-        "erased | erased | erased | kept | erased"
+        "erased | erased | erased | kept | erased | kept"
     );
     assert_eq!(
         row(Situation::MovedTransaction),
-        "kept | kept | erased | kept | kept"
+        "kept | kept | erased | kept | kept | kept without the transaction's own"
     );
 }
 
@@ -86,7 +87,7 @@ fn the_main_outcome_is_a_loss_if_the_design_has_one() {
         let table = Table::of(Rules::only("offsetsLoad", variant).unwrap()).unwrap();
         assert_eq!(
             (table.columns.len(), table.main_outcome().unwrap().situation),
-            (5, situation)
+            (6, situation)
         );
     }
 }
@@ -104,7 +105,7 @@ fn a_combination_has_a_column_of_its_own_and_no_real_runs() {
     );
     assert_eq!(
         (table.chosen, real),
-        (5, vec![true, true, true, true, true, false])
+        (5, vec![true, true, true, true, true, false, false])
     );
 }
 
@@ -121,5 +122,37 @@ fn a_stale_cache_is_shown_by_a_second_crash_and_not_by_a_pin() {
     assert_eq!(
         sequence.runs[1].result.text(),
         "Partition 0 is rewound from 40 to 10"
+    );
+}
+
+#[test]
+fn kaas_0_3_63_keeps_offsets_in_a_first_failover_and_rewinds_them_on_a_return() {
+    let table = Table::of(Rules::of(Version::V0_3_63)).unwrap();
+    let words =
+        |column: &Column| Vec::from_iter(column.outcomes.iter().map(|own| own.qualified().text()));
+    let [own, .., old] = &table.columns[..] else {
+        panic!()
+    };
+    assert_eq!(
+        words(own),
+        [
+            "kept",
+            "rewound",
+            "rewound",
+            "kept",
+            "kept without the transaction's own"
+        ]
+    );
+    assert_eq!(
+        words(old),
+        ["erased", "rewound", "rewound", "erased", "kept"]
+    );
+    let ran = table
+        .columns
+        .iter()
+        .filter(|column| column.real_runs().is_some());
+    assert_eq!(
+        Vec::from_iter(ran.map(|column| column.design)),
+        [Rules::of(Version::V0_3_7)]
     );
 }

@@ -1,6 +1,7 @@
 ## Toolbar
 
 cluster-system = System
+cluster-kaas-version = Version of kaas
 cluster-both = Both
 cluster-add-broker = + Broker
 cluster-add-groups = + Groups

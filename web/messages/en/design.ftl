@@ -1,5 +1,5 @@
 design-title = Change the design
-design-lead = These are proposed changes to kaas 0.3.7.
+design-lead = These are proposed changes to
 design-offsets = Offsets
 design-placement = Where groups go
 design-changes = { $count ->
@@ -72,5 +72,6 @@ design-own-variant = { $rule ->
     [readFilter] Only owned groups listed
    *[bootstrap] All groups accepted at startup
 }
+design-own-loads-on-use = Read at the first join, and whenever none are in memory
 design-why = Why?
 design-show = Example

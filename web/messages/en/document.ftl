@@ -8,6 +8,7 @@ document-problem = { $line ->
    *[other] Line { $line }, column { $column }: { $path }: { $reason }
 }
 document-rule = Set { $rule } to { $variant }
+document-version = Switch to kaas { $version }
 document-workload = Change the workload
 document-change-step = Change a step
 document-remove-step = Remove a step

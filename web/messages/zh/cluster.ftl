@@ -1,6 +1,7 @@
 ## Toolbar
 
 cluster-system = 系统
+cluster-kaas-version = kaas 版本
 cluster-both = 两者并排
 cluster-add-broker = + Broker
 cluster-add-groups = + 消费者组

@@ -1,5 +1,5 @@
 design-title = 修改设计
-design-lead = 这些是针对 kaas 0.3.7 的修改提案。
+design-lead = 以下是针对此版本的修改提案：
 design-offsets = Offset 的存储
 design-placement = 组的去向
 design-changes = { $count ->
@@ -71,5 +71,6 @@ design-own-variant = { $rule ->
     [readFilter] 只列出自己的组
    *[bootstrap] 启动时接受所有组
 }
+design-own-loads-on-use = 首次加入时以及内存中没有时读取
 design-why = 为什么？
 design-show = 示例

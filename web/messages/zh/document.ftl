@@ -8,6 +8,7 @@ document-problem = { $line ->
    *[other] 第 { $line } 行第 { $column } 列：{ $path }：{ $reason }
 }
 document-rule = 将{ $rule }设为{ $variant }
+document-version = 切换到 kaas { $version }
 document-workload = 更改负载
 document-change-step = 修改步骤
 document-remove-step = 删除步骤

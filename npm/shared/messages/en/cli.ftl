@@ -151,6 +151,7 @@ help-twin-details =
       kaas-orrery twin snapshot/ --rule offsetsLoad=after-move
 help-twin-file = scenario file for either system; with --rule, also a volume snapshot
 help-rule = a changed rule of kaas, such as offsetsLoad=after-move; repeatable
+help-kaas-version = the release of kaas: 0.3.7 or 0.3.63 (default: the scenario's, or else 0.3.7)
 
 help-open = serve the web interface on 127.0.0.1
 help-open-details =

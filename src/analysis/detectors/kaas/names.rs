@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use orrery_input::volume::{Content, Stray, StrayKind, Volume};
 use orrery_model::base::cast::{u32_of, usize_of};
 use orrery_model::base::hash::fnv1a_32;
-use orrery_model::kaas::files::{ASSIGNMENT, NAME_MAX};
+use orrery_model::kaas::file_names::NAME_MAX;
+use orrery_model::kaas::files::ASSIGNMENT;
 
 use super::entries::entry_finding;
 use super::unicode::{decomposed, folded};

@@ -114,7 +114,7 @@ fn groups(playback: &Playback) -> Option<Rows> {
     let cluster = simulation.system().kaas().ok()?;
     let view = cluster.file_view()?;
     let rows = cluster.file_paths().into_iter().filter_map(|path| {
-        let group = orrery_model::kaas::files::offsets_group(&path)?;
+        let group = &*cluster.design().version.offsets_group(&path)?;
         let is_write = |event: &&Event| matches!(&event.what, EventKind::FileWritten { path: own } if *own == path);
         let written = playback.events().iter().rfind(is_write)?;
         let pinned = if view.entry(group).is_some() { "yes" } else { "no" };

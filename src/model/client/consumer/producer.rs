@@ -242,6 +242,7 @@ impl Consumer {
             _ => Request::InitProducerId(InitProducerId {
                 transactional_id: Some(producer.transactional_id.clone()),
                 transaction_timeout_ms: i32::try_from(timeout_ms).unwrap_or(i32::MAX),
+                claim: (-1, -1),
             }),
         };
         match &producer.coordinator {

@@ -1,6 +1,6 @@
 //! AddPartitionsToTxn (API key 24), versions 0 to 3.
 //!
-//! kaas does not check that the partitions exist.
+//! kaas 0.3.7 does not check that the partitions exist.
 //!
 //! Not modelled: the batched `transactions` field of v4 and v5.
 //!
@@ -8,9 +8,10 @@
 
 use crate::kaas::context::HandlerContext;
 use crate::kaas::coordinator::Broker;
+use crate::kaas::rules;
 use crate::kaas::transaction_files::{TopicPartitions, Transaction};
 use crate::kaas::transactions::error_and_rule;
-use crate::protocol::api::{PartitionError, Producer, Response, Topic};
+use crate::protocol::api::{ErrorCode, PartitionError, Producer, Response, Topic};
 use crate::protocol::rules::RuleRef;
 
 impl Broker {
@@ -20,7 +21,14 @@ impl Broker {
         producer: &Producer,
         topics: &[Topic<i32>],
     ) -> (Response, &'static RuleRef) {
-        let added = self.add(context, producer, |entry| entry.add_partitions(topics));
+        let has_unknown = topics.iter().any(|topic| {
+            let mut partitions = topic.partitions.iter();
+            partitions.any(|partition| context.refuses_partition(&topic.name, *partition))
+        });
+        let added = match has_unknown {
+            true => Err((ErrorCode::OperationNotAttempted, rules::UNKNOWN_PARTITION)),
+            false => self.add(context, producer, |entry| entry.add_partitions(topics)),
+        };
         let (error_code, rule) = error_and_rule(added);
         let topics = topics.iter().map(|topic| Topic {
             name: topic.name.clone(),
@@ -29,7 +37,10 @@ impl Broker {
                 .iter()
                 .map(|&partition_index| PartitionError {
                     partition_index,
-                    error_code,
+                    error_code: match context.refuses_partition(&topic.name, partition_index) {
+                        true => ErrorCode::UnknownTopicOrPartition,
+                        false => error_code,
+                    },
                 })
                 .collect(),
         });

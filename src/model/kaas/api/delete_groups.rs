@@ -1,6 +1,6 @@
 //! DeleteGroups (API key 42), versions 0 to 2.
 //!
-//! Unlike Kafka, kaas returns error code 67 instead of 68 for a non-empty group, and does not find
+//! Unlike Kafka, kaas returns error code 67 instead of 68 for a non-empty group. 0.3.7 does not find
 //! a group that only has an offsets file. Deletion ignores the file's fence.
 //!
 //! Source: kaas-rs/kaas 44f5471, manager.rs.
@@ -38,13 +38,23 @@ impl Broker {
         if !self.accepts(id) {
             return (ErrorCode::NotCoordinator, rules::COORDINATES);
         }
-        self.offsets.prepare(context, id, CacheUse::Delete);
+        if self.offsets.prepare(context, id, CacheUse::Delete).is_err() {
+            return (ErrorCode::CoordinatorLoadInProgress, rules::UNREADABLE);
+        }
+        let behaviour = context.behaviour();
         match self.resident.get(id) {
             Some(group) if !group.members.is_empty() => {
                 return (ErrorCode::InvalidPrincipalType, rules::WIRE_67);
             }
             None if !self.offsets.has(id) => {
-                return (ErrorCode::GroupIdNotFound, rules::UNSEEN_FILE);
+                let rule = match behaviour.loads_on_use {
+                    true => rules::DELETE_GROUP,
+                    false => rules::UNSEEN_FILE,
+                };
+                return (ErrorCode::GroupIdNotFound, rule);
+            }
+            _ if behaviour.writes_first && !is_removable(context, id) => {
+                return (ErrorCode::CoordinatorNotAvailable, rules::WRITE_REFUSED);
             }
             _ => {}
         }
@@ -54,4 +64,9 @@ impl Broker {
         self.offsets.delete_group(context, id);
         (ErrorCode::None, rules::DELETE_GROUP)
     }
+}
+
+fn is_removable(context: &HandlerContext<'_>, group: &str) -> bool {
+    let path = context.env.files.offsets_path(group);
+    !context.env.volume_lost && !path.is_some_and(|path| context.env.files.is_directory(&path))
 }

@@ -1,7 +1,7 @@
 //! DescribeGroups (API key 15), versions 0 to 5.
 //!
-//! Unlike Kafka, kaas never returns member metadata or assignments, and describes an unknown group
-//! as Empty.
+//! Unlike Kafka, kaas never returns member metadata or assignments. 0.3.7 describes an unknown
+//! group as Empty.
 //!
 //! Not modelled: client hosts and authorized operations.
 //!
@@ -9,26 +9,40 @@
 
 use std::sync::Arc;
 
+use crate::kaas::context::HandlerContext;
 use crate::kaas::coordinator::Broker;
 use crate::kaas::group::State;
+use crate::kaas::offset_store::CacheUse;
 use crate::kaas::rules;
 use crate::protocol::api::{DescribedGroup, DescribedMember, ErrorCode, Response};
-use crate::protocol::rules::{ReadFilter, RuleRef, Rules};
+use crate::protocol::rules::{ReadFilter, RuleRef};
 
 impl Broker {
     pub(super) fn handle_describe_groups(
-        &self,
+        &mut self,
+        context: &mut HandlerContext<'_>,
         groups: &[Arc<str>],
-        variants: &Rules,
     ) -> (Response, &'static RuleRef) {
-        let groups = groups.iter().map(|group| self.describe(group, variants));
+        let groups = groups.iter().map(|group| self.describe(context, group));
         (Response::DescribeGroups(groups.collect()), rules::DESCRIBE)
     }
 
-    /// Describes a group. One that this broker coordinates but has not loaded is Empty; Kafka
-    /// reports Dead.
-    pub(crate) fn describe(&self, id: &Arc<str>, rules: &Rules) -> DescribedGroup {
-        let is_shown = rules.read_filter == ReadFilter::Off || self.accepts(id);
+    fn describe(&mut self, context: &mut HandlerContext<'_>, id: &Arc<str>) -> DescribedGroup {
+        let is_own = self.accepts(id);
+        let error_code = if !is_own && context.env.design.read_filter == ReadFilter::On {
+            ErrorCode::NotCoordinator
+        } else if is_own
+            && self
+                .offsets
+                .prepare(context, id, CacheUse::Describe)
+                .is_err()
+        {
+            ErrorCode::CoordinatorLoadInProgress
+        } else {
+            ErrorCode::None
+        };
+        let is_shown = error_code == ErrorCode::None;
+        let is_unknown = context.behaviour().loads_on_use && !self.offsets.has(id);
         let group = self.resident.get(id).filter(|_| is_shown);
         let members = group.iter().flat_map(|group| group.members.iter());
         let members = members.map(|(id, member)| DescribedMember {
@@ -39,14 +53,11 @@ impl Broker {
             member_assignment: Arc::default(),
         });
         DescribedGroup {
-            error_code: if is_shown {
-                ErrorCode::None
-            } else {
-                ErrorCode::NotCoordinator
-            },
+            error_code,
             group_id: id.clone(),
             group_state: match group {
                 Some(group) => group.state.as_str(),
+                None if is_shown && is_unknown => "Dead",
                 None if is_shown => State::Empty.as_str(),
                 None => "",
             },

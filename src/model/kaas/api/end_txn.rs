@@ -1,20 +1,18 @@
 //! EndTxn (API key 26), versions 0 to 3.
 //!
 //! Unlike Kafka, kaas resolves pending offsets only on the transaction coordinator, so they are
-//! lost if another broker coordinates the group. An invalid state returns error code 50.
+//! lost if another broker coordinates the group. In 0.3.7, an invalid state returns error code 50.
 //!
 //! Not modelled: the producer id and epoch in the v5 response.
 //!
 //! Source: kaas-rs/kaas 44f5471, txn_coordinator.rs.
 
-use std::sync::Arc;
-
 use crate::kaas::context::HandlerContext;
 use crate::kaas::coordinator::Broker;
 use crate::kaas::rules;
 use crate::kaas::transaction_files::TransactionState;
-use crate::kaas::transactions::{TxnError, end_states, error_and_rule};
-use crate::protocol::api::{ErrorCode, Producer, Response};
+use crate::kaas::transactions::{TxnError, end_states, error_and_rule, invalid_state};
+use crate::protocol::api::{Producer, Response};
 use crate::protocol::rules::RuleRef;
 
 impl Broker {
@@ -28,8 +26,7 @@ impl Broker {
         (Response::EndTxn(error), rule)
     }
 
-    /// Prepares the transaction, writes its markers, completes it, and then resolves the offsets
-    /// pending on this broker.
+    /// Prepares the transaction and completes it.
     fn end(
         &mut self,
         context: &mut HandlerContext<'_>,
@@ -46,15 +43,12 @@ impl Broker {
             }
             state if state == prepared => {}
             state if state == complete => return Ok(rules::TXN_END),
-            _ => return Err((ErrorCode::InvalidTransactionTimeout, rules::WIRE_50)),
+            _ => return Err(invalid_state(context)),
         }
         let groups = entry.groups.clone();
         self.complete(context, &mut open, entry)?;
-        let fence = self.fence();
-        for group in groups {
-            let group = Arc::from(group);
-            self.offsets
-                .end_transaction(context, &group, producer.producer_id, commit, fence);
+        if !context.behaviour().resolves_offsets_first {
+            self.resolve_offsets(context, &groups, producer.producer_id, commit)?;
         }
         Ok(rules::TXN_END)
     }

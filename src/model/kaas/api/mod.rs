@@ -26,13 +26,13 @@ pub(super) use self::find_coordinator::handle_find_coordinator;
 
 use super::context::HandlerContext;
 use super::coordinator::Broker;
-use crate::protocol::api::Request;
+use crate::protocol::api::{ErrorCode, Request, Response};
 use crate::protocol::handler::InboundRequest;
 
 impl Broker {
     /// Dispatches a request. Single-group handlers send their own response, which they may defer.
     pub(crate) fn handle(&mut self, context: &mut HandlerContext<'_>, request: &InboundRequest) {
-        let (response, rule) = match &request.body {
+        let (mut response, rule) = match &request.body {
             Request::JoinGroup(body) => return self.handle_join_group(context, request, body),
             Request::SyncGroup(body) => return self.handle_sync_group(context, request, body),
             Request::Heartbeat(body) => return self.handle_heartbeat(context, request, body),
@@ -46,10 +46,8 @@ impl Broker {
             Request::OffsetDelete(body) => {
                 return self.handle_offset_delete(context, request, body);
             }
-            Request::OffsetFetch(body) => self.handle_offset_fetch(context, body),
-            Request::DescribeGroups(groups) => {
-                self.handle_describe_groups(groups, &context.env.design)
-            }
+            Request::OffsetFetch(body) => self.handle_offset_fetch(context, body, request.version),
+            Request::DescribeGroups(groups) => self.handle_describe_groups(context, groups),
             Request::ListGroups(body) => {
                 self.handle_list_groups(body, context.env.design.read_filter)
             }
@@ -67,6 +65,27 @@ impl Broker {
             // The cluster has rejected these: kaas serves no version of them.
             Request::ConsumerGroupHeartbeat(_) | Request::ConsumerGroupDescribe(_) => return,
         };
+        if context.behaviour().fences_like_kafka {
+            for_old_producers(&mut response, request.version);
+        }
         context.respond(&request.correlation_id, None, response, rule, Vec::new());
+    }
+}
+
+/// Replaces PRODUCER_FENCED in the versions of a response that do not have it.
+fn for_old_producers(response: &mut Response, version: i16) {
+    let replace = |error: &mut ErrorCode| {
+        if *error == ErrorCode::ProducerFenced {
+            *error = ErrorCode::InvalidProducerEpoch;
+        }
+    };
+    match (response, version) {
+        (Response::InitProducerId(error, ..), ..4)
+        | (Response::AddOffsetsToTxn(error) | Response::EndTxn(error), ..2) => replace(error),
+        (Response::AddPartitionsToTxn(topics), ..2) => {
+            let partitions = topics.iter_mut().flat_map(|topic| &mut topic.partitions);
+            partitions.for_each(|partition| replace(&mut partition.error_code));
+        }
+        _ => {}
     }
 }

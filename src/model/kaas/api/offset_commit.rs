@@ -1,7 +1,7 @@
 //! OffsetCommit (API key 8), versions 2 to 8.
 //!
-//! Unlike Kafka, kaas validates neither the member, the generation nor the partitions, and the
-//! group need not be in memory. A failed write is reported as success unless it was fenced. The
+//! Unlike Kafka, kaas validates neither the member nor the generation, and the group need not be in
+//! memory. 0.3.7 also accepts any partition, and reports a failed write as success unless it was fenced. The
 //! retention time, commit timestamp and leader epoch are not stored. The proposed rule `commitCheck` validates the member.
 //!
 //! Source: kaas-rs/kaas 44f5471, manager.rs, offset_store.rs.
@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use crate::kaas::context::HandlerContext;
 use crate::kaas::coordinator::Broker;
-use crate::kaas::offset_store::{CacheUse, Offsets, WriteOutcome};
+use crate::kaas::offset_store::{CacheUse, Offsets, WriteOutcome, write_rules};
 use crate::kaas::rules;
 use crate::protocol::api::{
     CommittedOffset, ErrorCode, Identity, OffsetCommit, PartitionError, Response, Topic,
@@ -27,9 +27,19 @@ impl Broker {
         body: &OffsetCommit,
     ) {
         let group = &body.group_id;
-        let (error, rule) =
-            self.commit_offsets(context, group, &body.who, Offsets::of(&body.topics));
-        let response = Response::OffsetCommit(commit_results(&body.topics, error));
+        let offsets = Offsets::of(&body.topics, context);
+        let (error, rule) = if offsets.offsets.is_empty() && context.behaviour().checks_partitions {
+            (ErrorCode::None, rules::UNKNOWN_PARTITION)
+        } else {
+            self.commit_offsets(context, group, &body.who, offsets)
+        };
+        let results = commit_results(&body.topics, |topic, partition| {
+            match context.refuses_partition(topic, partition) {
+                true => ErrorCode::UnknownTopicOrPartition,
+                false => error,
+            }
+        });
+        let response = Response::OffsetCommit(results);
         context.respond(
             &request.correlation_id,
             Some(group),
@@ -55,14 +65,27 @@ impl Broker {
             CommitCheck::Member if self.may_commit(group, who) => rules::MEMBER,
             CommitCheck::Member => return (ErrorCode::UnknownMemberId, rules::MEMBER),
         };
-        self.offsets.prepare(context, group, CacheUse::Commit);
+        if context.refuses_group_id(group) {
+            return (ErrorCode::InvalidGroupId, rules::GROUP_ID_LENGTH);
+        }
+        if self
+            .offsets
+            .prepare(context, group, CacheUse::Commit)
+            .is_err()
+        {
+            return (ErrorCode::CoordinatorNotAvailable, rules::UNREADABLE);
+        }
+        let [fenced, failed] = write_rules(context);
         match self
             .offsets
             .commit(context, group, offsets, self.fence(), rule)
         {
             WriteOutcome::Saved => (ErrorCode::None, rule),
-            WriteOutcome::Fenced => (ErrorCode::NotCoordinator, rules::FENCE),
-            WriteOutcome::Failed => (ErrorCode::None, rules::WRITE_ERROR),
+            WriteOutcome::Fenced => (ErrorCode::NotCoordinator, fenced),
+            WriteOutcome::Failed if context.behaviour().writes_first => {
+                (ErrorCode::CoordinatorNotAvailable, failed)
+            }
+            WriteOutcome::Failed => (ErrorCode::None, failed),
         }
     }
 
@@ -75,10 +98,10 @@ impl Broker {
     }
 }
 
-/// Builds a result with the same error code for every partition.
+/// Builds a result from the error code of each topic and partition.
 pub(super) fn commit_results(
     topics: &[Topic<CommittedOffset>],
-    error_code: ErrorCode,
+    error_of: impl Fn(&str, i32) -> ErrorCode,
 ) -> Vec<Topic<PartitionError>> {
     let topics = topics.iter().map(|topic| Topic {
         name: topic.name.clone(),
@@ -87,7 +110,7 @@ pub(super) fn commit_results(
             .iter()
             .map(|at| PartitionError {
                 partition_index: at.partition_index,
-                error_code,
+                error_code: error_of(&topic.name, at.partition_index),
             })
             .collect(),
     });

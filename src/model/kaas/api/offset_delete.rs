@@ -7,6 +7,7 @@
 
 use crate::kaas::context::HandlerContext;
 use crate::kaas::coordinator::Broker;
+use crate::kaas::offset_store::WriteOutcome;
 use crate::kaas::offsets::key_of;
 use crate::kaas::rules;
 use crate::protocol::api::{ErrorCode, OffsetDelete, PartitionError, Response, Topic};
@@ -36,8 +37,15 @@ impl Broker {
             partitions.map(move |partition| key_of(&topic.name, *partition))
         });
         let keys: Vec<_> = keys.collect();
-        let removed = self.offsets.delete(context, group, &keys, self.fence());
-        let response = Response::OffsetDelete(ErrorCode::None, delete_results(body, removed));
+        let (outcome, found) = self.offsets.delete(context, group, &keys, self.fence());
+        let (error, removed) = match outcome {
+            WriteOutcome::Saved => (ErrorCode::None, found),
+            // The client sees no such offsets, which are indeed gone from the cache.
+            _ if !context.behaviour().writes_first => (ErrorCode::None, Vec::new()),
+            WriteOutcome::Fenced => (ErrorCode::NotCoordinator, vec![true; keys.len()]),
+            WriteOutcome::Failed => (ErrorCode::CoordinatorNotAvailable, vec![true; keys.len()]),
+        };
+        let response = Response::OffsetDelete(error, delete_results(body, removed));
         context.respond(
             &request.correlation_id,
             Some(group),

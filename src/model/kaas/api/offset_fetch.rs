@@ -1,11 +1,10 @@
 //! OffsetFetch (API key 9), versions 1 to 8.
 //!
-//! From v8, a request can name several groups. Unlike Kafka, kaas reads only its cache, which the
-//! group's first JoinGroup fills. It ignores `requireStable` and cannot list all of a group's
-//! offsets.
+//! From v8, a request can name several groups. Unlike Kafka, kaas ignores `requireStable`. 0.3.7 reads
+//! only its cache, which the group's first JoinGroup fills, and cannot list all of a group's offsets.
 //!
-//! A broker that does not coordinate the group lists each requested partition with offset -1 and no
-//! error. Only the group's error code says NOT_COORDINATOR, and v1 does not send that field.
+//! A broker that refuses the group lists each requested partition with offset -1. v1 does not send the
+//! group's error code, so there 0.3.7 reports no error at all.
 //!
 //! Not modelled: the member id and epoch of v9.
 //!
@@ -24,42 +23,53 @@ impl Broker {
         &mut self,
         context: &mut HandlerContext<'_>,
         request: &OffsetFetch,
+        api_version: i16,
     ) -> (Response, &'static RuleRef) {
-        let mut rule = rules::COORDINATES;
+        let (mut rule, behaviour) = (rules::COORDINATES, context.behaviour());
         let groups = request.groups.iter().map(|requested| {
-            let is_own = self.accepts(&requested.group_id);
-            if is_own {
-                (self.offsets).prepare(context, &requested.group_id, CacheUse::Fetch);
+            let group = &requested.group_id;
+            let error_code = if !self.accepts(group) {
+                ErrorCode::NotCoordinator
+            } else if self
+                .offsets
+                .prepare(context, group, CacheUse::Fetch)
+                .is_err()
+            {
+                rule = rules::UNREADABLE;
+                ErrorCode::CoordinatorLoadInProgress
+            } else {
                 rule = match context.env.design.offsets_load {
-                    OffsetsLoad::OnJoin => rules::COLD_CACHE,
+                    OffsetsLoad::OnJoin if !behaviour.loads_on_use => rules::COLD_CACHE,
                     _ => rules::LOAD_OFFSETS,
                 };
-            }
-            // kaas returns only the requested partitions, so a request for all topics returns none.
-            let topics = requested.topics.iter().flatten();
+                ErrorCode::None
+            };
+            let is_served = error_code == ErrorCode::None;
+            let all = (requested.topics.is_none() && is_served && behaviour.fetches_like_kafka)
+                .then(|| self.offsets.partitions(group));
+            let partition_error = match api_version {
+                1 if behaviour.fetches_like_kafka => error_code,
+                _ => ErrorCode::None,
+            };
+            let topics = requested.topics.iter().chain(&all).flatten();
             let topics = topics.map(|topic| Topic {
                 name: topic.name.clone(),
                 partitions: topic
                     .partitions
                     .iter()
                     .map(|&partition| {
-                        if !is_own {
-                            return no_offset(partition);
+                        if !is_served {
+                            return no_offset(partition, partition_error);
                         }
                         let losses = &mut context.env.files.lost_offsets;
-                        losses.on_fetch(&requested.group_id, &topic.name, partition);
-                        self.offsets
-                            .fetch(&requested.group_id, &topic.name, partition)
+                        losses.on_fetch(group, &topic.name, partition);
+                        self.offsets.fetch(group, &topic.name, partition)
                     })
                     .collect(),
             });
             GroupOffsets {
-                group_id: requested.group_id.clone(),
-                error_code: if is_own {
-                    ErrorCode::None
-                } else {
-                    ErrorCode::NotCoordinator
-                },
+                group_id: group.clone(),
+                error_code,
                 topics: topics.collect(),
             }
         });
@@ -68,12 +78,12 @@ impl Broker {
     }
 }
 
-const fn no_offset(partition_index: i32) -> FetchedOffset {
+const fn no_offset(partition_index: i32, error_code: ErrorCode) -> FetchedOffset {
     FetchedOffset {
         partition_index,
         committed_offset: -1,
         committed_leader_epoch: -1,
         metadata: None,
-        error_code: ErrorCode::None,
+        error_code,
     }
 }

@@ -1,7 +1,7 @@
 //! TxnOffsetCommit (API key 28), versions 0 to 3.
 //!
-//! Unlike Kafka, kaas keeps pending offsets only in memory, drops their metadata, and validates
-//! neither the member nor the producer epoch.
+//! Unlike Kafka, kaas keeps pending offsets only in memory, and validates neither the member nor the
+//! producer epoch. 0.3.7 drops their metadata.
 //!
 //! Source: kaas-rs/kaas 44f5471, handlers/txn_offset_commit.rs, manager.rs, offset_store.rs.
 
@@ -21,15 +21,23 @@ impl Broker {
         body: &TxnOffsetCommit,
     ) {
         let group = &body.group_id;
-        let (error, rule) = if self.accepts(group) {
-            let offsets = Offsets::of(&body.topics);
+        let (error, rule) = if context.refuses_group_id(group) {
+            (ErrorCode::InvalidGroupId, rules::GROUP_ID_LENGTH)
+        } else if self.accepts(group) {
+            let offsets = Offsets::of(&body.topics, context);
             self.offsets
                 .stage(context, group, body.producer_id, offsets);
             (ErrorCode::None, rules::STAGED)
         } else {
             (ErrorCode::NotCoordinator, rules::COORDINATES)
         };
-        let response = Response::TxnOffsetCommit(commit_results(&body.topics, error));
+        let results = commit_results(&body.topics, |topic, partition| match error {
+            ErrorCode::None if context.refuses_partition(topic, partition) => {
+                ErrorCode::UnknownTopicOrPartition
+            }
+            error => error,
+        });
+        let response = Response::TxnOffsetCommit(results);
         context.respond(
             &request.correlation_id,
             Some(group),

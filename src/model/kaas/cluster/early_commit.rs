@@ -10,7 +10,7 @@ use super::Cluster;
 use crate::kaas::context::HandlerContext;
 use crate::kaas::coordinator::Broker;
 use crate::kaas::files::Content;
-use crate::kaas::offset_store::{CacheUse, Offsets};
+use crate::kaas::offset_store::Offsets;
 use crate::kaas::offsets::{Fence, OffsetsFile};
 use crate::protocol::api::Identity;
 use crate::protocol::event::Cause;
@@ -79,9 +79,9 @@ impl Cluster {
         // One trial answers for all groups of which a broker holds nothing.
         let mut trials = BTreeMap::new();
         let losing = takeovers.filter(|(group, id)| {
-            // Offsets that cannot be stored exist only in the previous coordinator's memory.
+            // Offsets that cannot be stored exist only in the previous coordinator's memory, if it accepts them.
             let Some(path) = self.files.offsets_path(group) else {
-                return true;
+                return !self.design.version.behaviour().writes_first;
             };
             let is_held = (self.brokers.get(id))
                 .is_some_and(|b| b.offsets.has(group) || b.resident.contains_key(group));
@@ -117,7 +117,7 @@ impl Trial<'_> {
     /// The broker loads the group's offsets, and then an assignment that gives the group to another broker.
     fn coordinate_and_lose(&self, broker: &mut Broker, context: &mut HandlerContext<'_>) {
         self.store(context, 1);
-        (broker.offsets).prepare(context, self.group, CacheUse::FirstJoin);
+        broker.offsets.on_first_join(context, self.group);
         (broker.offsets).on_assignment(context.env.design, |group| group != &**self.group);
     }
 

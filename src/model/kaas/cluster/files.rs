@@ -1,5 +1,6 @@
 //! Queries and commands for the files on the shared volume.
 
+use std::borrow::Cow;
 use std::sync::Arc;
 
 use super::Cluster;
@@ -63,21 +64,26 @@ impl Cluster {
     pub(super) fn put(&mut self, path: &str, content: Content, because: &Cause) {
         let path: Arc<str> = Arc::from(path);
         self.files.put(&path, content, self.design);
-        self.emit(
-            None,
-            None,
-            EventKind::FileWritten { path },
-            because,
-            RuleId::Outside,
-        );
+        let group = self.escaped_group(&path);
+        let what = EventKind::FileWritten { path };
+        self.emit(None, group.as_ref(), what, because, RuleId::Outside);
+    }
+
+    /// The group of an offsets file whose name is not its id.
+    fn escaped_group(&self, path: &str) -> Option<Arc<str>> {
+        match self.design.version.offsets_group(path)? {
+            Cow::Owned(group) => Some(group.into()),
+            Cow::Borrowed(_) => None,
+        }
     }
 
     pub(super) fn remove_file(&mut self, path: &str) {
         if !self.files.remove(path, self.design) {
             return;
         }
-        let path = Arc::from(path);
-        self.emit_external(None, EventKind::FileRemoved { path });
+        let group = self.escaped_group(path);
+        let what = EventKind::FileRemoved { path: path.into() };
+        self.emit(None, group.as_ref(), what, &Cause::Command, RuleId::Outside);
     }
 
     pub(super) fn fail_writes(&mut self, path: &str, broker: Option<&str>, times: Option<u32>) {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::{ASSIGNMENT, Cluster, offsets_path};
+use super::{ASSIGNMENT, Cluster};
 use crate::base::error::ModelError;
 use crate::kaas::assignment::{Assignment, GroupEntry};
 use crate::kaas::files::Content;
@@ -27,7 +27,8 @@ impl Cluster {
     /// Writes an empty offsets file for each group that has none.
     pub(super) fn add_inactive_groups(&mut self, groups: &[String]) -> Result<(), ModelError> {
         let paths = groups.iter().map(|group| {
-            offsets_path(group).ok_or_else(|| ModelError::InvalidFileName {
+            let path = self.design.version.offsets_path(group);
+            path.ok_or_else(|| ModelError::InvalidFileName {
                 group: group.clone(),
             })
         });
@@ -43,7 +44,7 @@ impl Cluster {
     pub(super) fn remove_groups(&mut self, groups: &[String]) -> Result<(), ModelError> {
         for group in groups {
             let group = Arc::from(group.as_str());
-            if let Some(path) = offsets_path(&group) {
+            if let Some(path) = self.design.version.offsets_path(&group) {
                 self.remove_file(&path);
             }
             for id in self.live() {

@@ -52,7 +52,7 @@ pub use start::DEFAULT_BROKERS;
 pub use topics::topics_of;
 pub use views::{BrokerView, GroupMembership, GroupView};
 
-pub use crate::kaas::files::{ASSIGNMENT, offsets_group, offsets_path};
+pub use crate::kaas::files::ASSIGNMENT;
 
 /// A simulated kaas cluster.
 ///

@@ -118,6 +118,7 @@ impl Cluster {
             env: BrokerEnv {
                 files: &mut self.files,
                 design: self.design,
+                topics: &self.topics,
                 slots,
                 first_member_id,
                 volume_lost: broker.volume_lost(),

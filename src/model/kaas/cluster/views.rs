@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
-use super::{Cluster, offsets_group};
+use super::Cluster;
 use crate::base::cast::u32_of;
 use crate::kaas::assignment::Health;
 use crate::kaas::group::Group;
@@ -121,12 +121,7 @@ impl Cluster {
         for broker in self.brokers.values() {
             ids.extend(broker.resident.keys().cloned());
         }
-        ids.extend(
-            self.files
-                .paths()
-                .filter_map(|path| offsets_group(path))
-                .map(Arc::from),
-        );
+        ids.extend(self.files.offsets_groups());
         ids
     }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use orrery_model::kaas::cluster::offsets_path;
+use orrery_model::protocol::version::Version;
 
 const SEPARATORS: [char; 6] = [',', ';', '\t', '，', '；', '、'];
 
@@ -51,15 +51,15 @@ pub struct NewGroupIds {
 }
 
 impl NewGroupIds {
-    /// Splits `ids`. With `needs_file`, a group will consist only of its offsets file.
+    /// Splits `ids`. With `file_in`, a group will consist only of its offsets file in that release.
     #[must_use]
-    pub fn of(ids: &[Arc<str>], exists: impl Fn(&str) -> bool, needs_file: bool) -> Self {
+    pub fn of(ids: &[Arc<str>], exists: impl Fn(&str) -> bool, file_in: Option<Version>) -> Self {
         let mut split = Self::default();
         let mut seen = BTreeSet::new();
         for id in ids {
             if !seen.insert(id) || exists(id) {
                 split.duplicates += 1;
-            } else if needs_file && offsets_path(id).is_none() {
+            } else if file_in.is_some_and(|version| version.offsets_path(id).is_none()) {
                 split.unstorable.push(id.clone());
             } else {
                 split.new.push(id.clone());

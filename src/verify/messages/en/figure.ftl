@@ -1,6 +1,6 @@
 # An order of events, and the situations in which stored offsets are lost.
 
-sequence-kaas = kaas
+sequence-kaas = kaas { $version }
 # shared
 sequence-own-design = Your design
 sequence-name = { $name }
@@ -49,6 +49,7 @@ sequence-kept = Both offsets are kept
 sequence-refused-and-kept = The request is refused, and the file stays
 sequence-fetched = The response has the stored offsets
 sequence-deleted = The offsets are deleted
+sequence-dropped = The file is kept, and lacks the transaction's offset
 sequence-erased = The offset of partition { $partition } is erased
 sequence-rewound = Partition { $partition } is rewound from { $due } to { $found }
 sequence-wrong-file = Partition { $partition } has { $found ->
@@ -106,6 +107,7 @@ situation-outcome = { $outcome ->
 situation-condition = { $condition ->
     [assign] with assign()
     [lag] if a broker lags
+    [dropped] without the transaction's own
    *[either] with assign() or lag
 }
 situation-qualified = { $word } { $condition }
@@ -113,7 +115,7 @@ situation-heading = What happens to stored offsets if:
 situation-chosen = Your design: { $name }
 situation-real = Real brokers: failovers with a loss
 situation-real-runs = { $lost } of { $all }
-situation-real-details = The last row is from recorded runs of kaas, patched with each repair. Each run had seven groups of Java consumers, and deleted their coordinator's pod. These were plain failovers, without a transaction, which is why “Read after each move” passed them. With “Check who commits”, only the consumers that use assign() lost offsets.
+situation-real-details = The last row is from recorded runs of kaas 0.3.7, patched with each repair. Each run had seven groups of Java consumers, and deleted their coordinator's pod. These were plain failovers, without a transaction, which is why “Read after each move” passed them. With “Check who commits”, only the consumers that use assign() lost offsets.
 trade = Compared with kaas up to depth { $depth }, this design repairs { $repaired } of { $count } guarantees and breaks { $broken } that kaas keeps. Both break { $both }
 trade-of-kaas = kaas breaks { $both } of { $count } guarantees
 matrix-offsets = Committed offsets, with kaas' rules and with each proposed repair

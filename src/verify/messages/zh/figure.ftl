@@ -1,6 +1,6 @@
 # An order of events, and the situations in which stored offsets are lost.
 
-sequence-kaas = kaas
+sequence-kaas = kaas { $version }
 # shared
 sequence-own-design = 你的设计
 sequence-name = { $name }
@@ -49,6 +49,7 @@ sequence-kept = 两个 Offset 都保住了
 sequence-refused-and-kept = 请求被拒绝，文件不变
 sequence-fetched = 响应包含已保存的 Offset
 sequence-deleted = Offset 已删除
+sequence-dropped = 文件保住了，但没有事务的 Offset
 sequence-erased = 分区 { $partition } 的 Offset 被抹掉
 sequence-rewound = 分区 { $partition } 从 { $due } 回退到 { $found }
 sequence-wrong-file = 分区 { $partition } 的 Offset 为 { $found ->
@@ -106,6 +107,7 @@ situation-outcome = { $outcome ->
 situation-condition = { $condition ->
     [assign] 使用 assign() 时
     [lag] 某个 broker 滞后时
+    [dropped] 除事务自身的以外
    *[either] 使用 assign() 或滞后时
 }
 situation-qualified = { $condition }{ $word }
@@ -113,7 +115,7 @@ situation-heading = 已保存的 Offset 会怎样，如果：
 situation-chosen = 你的设计：{ $name }
 situation-real = 真实 broker：发生丢失的故障转移
 situation-real-runs = { $lost }/{ $all }
-situation-real-details = 最后一行来自打上各个修复补丁的 kaas 的运行记录，每次运行都删除七个 Java 消费者组的协调器 Pod。这些是不含事务的普通故障转移，所以“每次迁移后读取”能够通过。使用“校验提交者”时，只有使用 assign() 的消费者丢失了 Offset。
+situation-real-details = 最后一行来自打上各个修复补丁的 kaas 0.3.7 的运行记录，每次运行都删除七个 Java 消费者组的协调器 Pod。这些是不含事务的普通故障转移，所以“每次迁移后读取”能够通过。使用“校验提交者”时，只有使用 assign() 的消费者丢失了 Offset。
 trade = 在最多 { $depth } 个事件的顺序中与 kaas 相比，此设计修复了 { $count } 个不变式中的 { $repaired } 个，破坏了 kaas 满足的 { $broken } 个。两者都违反的有 { $both } 个
 trade-of-kaas = kaas 违反了 { $count } 个不变式中的 { $both } 个
 matrix-offsets = 已提交的 Offset：kaas 的规则与各个修复提案

@@ -18,6 +18,11 @@ impl Document {
 
 fn change_label(document: &Document, change: &Change) -> String {
     match (change, change.actions().first()) {
+        (Change::Rule { rule, variant }, _) if rule == orrery_session::VERSION => {
+            say(keys::DOCUMENT_VERSION)
+                .arg("version", variant.clone())
+                .text()
+        }
         (Change::Rule { rule, variant }, _) => {
             let [rule, variant] = quoted_labels(rule, variant);
             say(keys::DOCUMENT_RULE)

@@ -16,6 +16,7 @@ mod stage;
 pub mod state;
 mod story;
 mod toolbar;
+mod version;
 
 use orrery_session::Contrast;
 use yew::prelude::*;

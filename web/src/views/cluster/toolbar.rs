@@ -12,6 +12,7 @@ use super::compare_menu::CompareMenu;
 use super::drawer::DrawerTab;
 use super::group_toolbar::group_controls;
 use super::state::{Density, Editor, Setting, Shown, ViewOptions};
+use super::version;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::drafts::{self, Draft};
 use crate::app::messages::{Key, keys, say, t, tell};
@@ -43,7 +44,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     } = props;
     let kaas = document.run(Flavor::Kaas);
     let names = vec![
-        Flavor::Kaas.name().to_owned(),
+        version::name(document.design().version),
         Flavor::Kafka.name().to_owned(),
         t(keys::CLUSTER_BOTH),
     ];
@@ -138,6 +139,7 @@ fn ViewMenu(props: &ToolbarProps) -> Html {
             <MenuItem label={t(keys::CLUSTER_SHOW_MEMORY)} checked={options.memory} on_select={set(Setting::Memory(!options.memory))} />
             <MenuItem label={t(keys::CLUSTER_MANUAL)} checked={is_manual} disabled={lacks_kaas} on_select={props.on_action.reform(move |()| Edit::SetManual(!is_manual).into())} />
             <MenuItem label={t(keys::CLUSTER_EDIT_RULES)} disabled={lacks_kaas} on_select={open(Editor::Rules)} />
+            if !lacks_kaas && !document.is_live() { <hr />{ version::menu_items(document, &props.on_action) } }
             <hr />
             <MenuGroup label={t(keys::CLUSTER_DENSITY)}>
                 { for DENSITIES.map(density_item) }

@@ -54,13 +54,13 @@ pub enum Report {
 }
 
 /// The simulation that a plan starts from: a snapshot as it was opened, or else the document at the same position under
-/// kaas' own rules and timers.
+/// the rules and timers of kaas 0.3.7.
 pub async fn baseline(document: &Document, task: &Task) -> TaskResult<Document> {
     if let Some(reopened) = document.reopened() {
         let shown = reopened?.apply(DocumentAction::Show(document.systems()))?;
         return open::computed(shown, task).await;
     }
-    if document.timed_design().is_kaas() {
+    if document.timed_design() == TimedDesign::default() {
         return Ok(document.clone());
     }
     let released = document.apply(DocumentAction::Redesign(TimedDesign::default()))?;

@@ -1,9 +1,10 @@
 //! Opens a counterexample or a claim's evidence as a document, and remembers which design is the user's.
 
 use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::version::Version;
 use orrery_scenario as scenario;
-use orrery_scenario::value::with;
-use orrery_scenario::{ParseOptions, rules_json};
+use orrery_scenario::{ParseOptions, with_design};
+use orrery_session::VERSION;
 
 use crate::app::Open;
 use crate::app::document::Document;
@@ -26,8 +27,7 @@ impl Case {
     /// It is shown in the Cluster view, with the brokers' memory.
     pub fn open(&self, options: &Options, chosen: Rules) -> Result<Open, String> {
         let file = scenario::read_json(&self.text).map_err(|error| error.to_string())?;
-        let file =
-            (self.rules.into_iter()).fold(file, |file, own| with(file, "rules", rules_json(own)));
+        let file = (self.rules.into_iter()).fold(file, with_design);
         let scenario =
             scenario::checked(&file, ParseOptions::default()).map_err(|error| error.to_string())?;
         let document = Document::of_scenario(&scenario.with_expected_groups())?;
@@ -55,7 +55,10 @@ pub fn chosen_design(of_document: Rules, options: &Options) -> Rules {
             .filter_map(|own| own.split_once(':'));
         let mut design = Rules::default();
         for (rule, variant) in changes {
-            design.set(rule, variant)?;
+            match rule {
+                VERSION => design.version = variant.parse().ok()?,
+                _ => design.set(rule, variant)?,
+            }
         }
         Some(design)
     };
@@ -64,8 +67,9 @@ pub fn chosen_design(of_document: Rules, options: &Options) -> Rules {
 }
 
 fn written(design: Rules) -> String {
-    let changes = design
-        .changes()
+    let version =
+        (design.version != Version::default()).then(|| (VERSION, design.version.as_str()));
+    let changes = (version.into_iter().chain(design.changes()))
         .map(|(rule, variant)| format!("{rule}:{variant}"));
     let list = changes.reduce(|list, change| list + "," + &change);
     list.unwrap_or_else(|| "kaas".to_owned())

@@ -3,7 +3,6 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use orrery_model::protocol::rules::Rules;
 use orrery_session::review::Picture;
 use orrery_verify::explore::Bounds;
 use orrery_verify::matrix::{self, Cell, Matrix};
@@ -158,7 +157,7 @@ impl Tables<'_> {
         let rules = (subject.noticed(whole) == column.1).then_some(whole);
         let onclick = self.on_open.reform(move |_| {
             let search = search.borrow();
-            let other = if column.1.is_kaas() { search.chosen(subject) } else { (subject, Rules::default()) };
+            let other = if column.1.is_kaas() { search.chosen(subject) } else { (subject, column.1.released()) };
             let found = search.searched(column)?.counterexample(id, search.finished(other))?;
             let play = found.verdict.scenario.clone().map(|text| {
                 let onclick = on_play.reform(move |_| Case { text: text.clone(), rules });

@@ -226,6 +226,8 @@ fn of_transactions(volumes: [&Volume; 2], are_whole: bool, found: &mut Vec<Diffe
             ongoing_since_ms: _,
             state: _,
             groups: _,
+            last_producer_id: _,
+            last_epoch: _,
             at: _,
         } = entry;
         let mut transaction = Owner::Transaction(id.as_str().into()).compare(found);

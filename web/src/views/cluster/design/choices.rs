@@ -28,9 +28,9 @@ pub struct ChoicesProps {
 #[component]
 pub fn Choices(props: &ChoicesProps) -> Html {
     let (view, design) = (&props.view, props.view.document.timed_design());
-    let reset = view.on_action.reform(|_| {
+    let reset = view.on_action.reform(move |_| {
         dom::focus(".design-choices");
-        DocumentAction::Redesign(TimedDesign::default())
+        DocumentAction::Redesign(design.released())
     });
     let section = |section: Section| {
         let is_open = section == props.section;
@@ -90,10 +90,22 @@ fn setter(ChoicesProps { view, section }: &ChoicesProps, rule: &'static str) -> 
 fn rule_field(props: &ChoicesProps, rule: &'static Rule) -> Html {
     let (view, is_faulty) = (&props.view, props.section == Section::Faulty);
     let selected = view.document.design().get(rule.id);
+    let released = view.document.design().released();
+    let is_adopted = |variant| {
+        released
+            .with(rule.id, variant)
+            .is_some_and(|own| own.is_adopted())
+    };
+    let has_adopted = rule.variants.iter().copied().any(is_adopted);
+    let is_offered =
+        |(_, variant): &(usize, &'static str)| !is_adopted(variant) || selected == Some(variant);
     let option = |(index, variant): (usize, &'static str)| {
         let (is_own, is_selected) = (index == 0, selected == Some(variant));
         let (label, id) = (
-            choice_label(rule.id, variant),
+            match is_own && has_adopted {
+                true => t(keys::DESIGN_OWN_LOADS_ON_USE),
+                false => choice_label(rule.id, variant),
+            },
             format!("design-{}", rule.id),
         );
         let is_changed = is_selected && !is_own;
@@ -127,7 +139,7 @@ fn rule_field(props: &ChoicesProps, rule: &'static Rule) -> Html {
         <fieldset class="design-rule">
             <legend title={format!("{}: {}", rule.id, rule.source)}>{ rule_title(rule.id) }</legend>
             if is_faulty { <button type="button" class="link" onclick={why}>{ t(keys::DESIGN_WHY) }</button> }
-            { for rule.variants.iter().copied().enumerate().map(option) }
+            { for rule.variants.iter().copied().enumerate().filter(is_offered).map(option) }
         </fieldset>
     }
 }

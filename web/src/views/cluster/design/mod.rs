@@ -66,7 +66,7 @@ pub fn DesignView(props: &ClusterViewProps) -> Html {
                 <button type="button" class="link" aria-label={t(keys::DESIGN_BACK)} onclick={on_close.reform(|_| ())}>{ "‹ " }{ t(keys::DESIGN_CLUSTER) }</button>
                 <h2 id="design-title">{ t(keys::DESIGN_TITLE) }</h2>
                 <p class="lead">
-                    { t(keys::DESIGN_LEAD) }{ " " }
+                    { t(keys::DESIGN_LEAD) }{ " " }{ super::version::choice(document, &props.on_action) }{ " " }
                     if section == Section::Offsets { <button type="button" class="link" onclick={example}>{ t(keys::DESIGN_EXAMPLE) }</button> }
                 </p>
                 { kaas_only(document, &props.on_action, choices) }

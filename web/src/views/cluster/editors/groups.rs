@@ -53,7 +53,7 @@ pub fn Groups(props: &EditorProps) -> Html {
     let ids = use_memo((*text).clone(), |text| inspect::parse_group_ids(text));
     let scene = SameArc(props.document.primary().scene().clone());
     let new_ids = *use_memo((Same(ids.clone()), scene), |(ids, scene)| {
-        NewGroupIds::of(ids, |id| scene.group(id).is_some(), false)
+        NewGroupIds::of(ids, |id| scene.group(id).is_some(), None)
             .new
             .len()
     });
@@ -156,7 +156,11 @@ impl Adder {
         }
         let (kind, scene) = (self.kind(), self.submitter.document.primary().scene());
         let is_inactive = kind == NewGroups::Inactive;
-        let split = NewGroupIds::of(ids, |id| scene.group(id).is_some(), is_inactive);
+        let split = NewGroupIds::of(
+            ids,
+            |id| scene.group(id).is_some(),
+            is_inactive.then(|| self.submitter.document.design().version),
+        );
         let counts = [
             (
                 if is_inactive {

@@ -8,8 +8,7 @@ use orrery_analysis::answer::value;
 use orrery_figure::cluster::run_summary;
 use orrery_scenario::Flavor;
 use orrery_session::{
-    Headline, Job, PhaseName, Placement, Progress, Scene, Session, SessionError, TimedDesign,
-    Variation,
+    Headline, Job, PhaseName, Placement, Progress, Scene, Session, SessionError, Variation,
 };
 use yew::prelude::*;
 
@@ -265,7 +264,7 @@ async fn simulate(inputs: &Inputs, task: &Task) -> TaskResult<Vec<(String, Sessi
             &[][..]
         }
         (Comparison::Rules, ..) if !base.timed_design().is_kaas() => {
-            let kaas = TimedDesign::default();
+            let kaas = base.timed_design().released();
             runs.push((tell(&kaas.title()), complete(base.under(kaas), task).await?));
             &[]
         }

@@ -1,0 +1,113 @@
+//! The queue of transaction markers: a directory of files for each broker.
+//!
+//! A partition that `assignment.json` does not list counts as the broker's own.
+//!
+//! Source: kaas-rs/kaas 44f5471, marker_queue.rs, and kaas-rs/kaas-broker 635be275, txn_markers.rs, marker_watcher.rs.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use twox_hash::XxHash64;
+
+use super::context::HandlerContext;
+use super::coordinator::Broker;
+use super::rules;
+use super::transaction_files::{Marker, TopicPartitions, Transaction};
+use super::transactions::TxnError;
+use crate::protocol::api::ErrorCode;
+
+impl Broker {
+    /// Queues a marker file for every other broker that leads a partition of the transaction.
+    pub(super) fn send_markers(
+        &self,
+        context: &mut HandlerContext<'_>,
+        id: &str,
+        entry: &Transaction,
+        commit: bool,
+    ) -> Result<(), TxnError> {
+        let marker = Marker {
+            transactional_id: id.to_owned(),
+            producer_id: entry.producer_id,
+            producer_epoch: entry.epoch,
+            commit,
+            partitions: entry.partitions.clone(),
+        };
+        let name = format!("{}-{}", entry.producer_id, entry.epoch);
+        for (leader, text) in self.for_other_leaders(&marker) {
+            let path = format!("marker_queue/to-{leader}/{name}.json");
+            if !context.write(None, path, text, [rules::MARKERS; 2]) {
+                return Err((ErrorCode::CoordinatorNotAvailable, rules::MARKERS));
+            }
+        }
+        Ok(())
+    }
+
+    /// Consumes the marker files queued for this broker.
+    pub(crate) fn take_markers(&self, context: &mut HandlerContext<'_>) {
+        let forwards = context.behaviour().forwards_markers;
+        for path in context.env.files.markers(&self.id) {
+            let Some(text) = context.read(&path) else {
+                continue;
+            };
+            let is_done = match Marker::parse(&text) {
+                parsed if !forwards => parsed.is_ok(),
+                _ if !path.ends_with(".json") => false,
+                Ok(marker) if self.applied.is_some() => self.forward(context, &marker),
+                Ok(_) => false,
+                Err(_) => set_aside(context, &path, text),
+            };
+            if is_done {
+                context.remove(None, path, rules::MARKERS);
+            }
+        }
+    }
+
+    /// Passes on the partitions that have moved. Returns whether every write succeeded.
+    fn forward(&self, context: &mut HandlerContext<'_>, marker: &Marker) -> bool {
+        self.for_other_leaders(marker).all(|(leader, text)| {
+            let name = format!("f-{}-{}", self.id, digits(&text));
+            let path = format!("marker_queue/to-{leader}/{name}.json");
+            context.write(None, path, text, [rules::MARKER_FORWARDED; 2])
+        })
+    }
+
+    /// The marker's file for each other broker that leads some of its partitions.
+    fn for_other_leaders(&self, marker: &Marker) -> impl Iterator<Item = (&str, Arc<str>)> {
+        let mut leaders: BTreeMap<&str, Vec<TopicPartitions>> = BTreeMap::new();
+        let rows = (self.applied.iter()).flat_map(|view| &view.assignment().partitions);
+        for row in rows.filter(|row| *row.broker != *self.id) {
+            let has_row = |own: &TopicPartitions| {
+                own.topic == row.topic && own.partitions.contains(&row.partition)
+            };
+            if marker.partitions.iter().any(has_row) {
+                let partition = TopicPartitions {
+                    topic: row.topic.clone(),
+                    partitions: vec![row.partition],
+                };
+                leaders
+                    .entry(row.broker.as_str())
+                    .or_default()
+                    .push(partition);
+            }
+        }
+        leaders.into_iter().map(|(leader, partitions)| {
+            let own = Marker {
+                partitions,
+                ..marker.clone()
+            };
+            (leader, own.to_text().into())
+        })
+    }
+}
+
+/// Keeps a damaged marker under a name that is never read again. Returns whether that succeeded.
+fn set_aside(context: &mut HandlerContext<'_>, path: &str, text: Arc<str>) -> bool {
+    let (directory, name) = path.rsplit_once('/').unwrap_or_default();
+    let path = format!("{directory}/c-{}-{name}.bad", digits(&text));
+    context.write(None, path, text, [rules::MARKER_FORWARDED; 2])
+}
+
+/// Makes a name unique. kaas computes other digits.
+fn digits(text: &str) -> String {
+    format!("{:016x}", XxHash64::oneshot(0, text.as_bytes()))
+}
