@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use orrery_model::assignor::Partition;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::offsets::parse_key;
-use orrery_model::kaas::rules::FENCE;
+use orrery_model::kaas::rules::{FENCE, FENCED_FIRST};
 use orrery_model::protocol::event::{Event, EventKind, PartitionOffset};
 use orrery_model::sim::System;
 
@@ -30,7 +30,12 @@ pub fn commits<'e>(events: impl IntoIterator<Item = &'e Event>, group: &str) -> 
     let mut events = events.into_iter().filter(is_own).peekable();
     let (mut all, mut open) = (Commits::new(), BTreeMap::<_, Vec<_>>::new());
     while let Some(event) = events.next() {
-        let (at, is_fenced) = (event.at, events.peek().is_some_and(|next| is_fenced(next)));
+        let (at, is_fenced) = (
+            event.at,
+            events
+                .peek()
+                .is_some_and(|next| next.rule.as_str() == FENCE.id && is_fenced(next)),
+        );
         let mut add = |offsets: &[PartitionOffset], is_kept: bool| {
             for committed in offsets {
                 let (topic, partition) = (committed.topic.clone(), committed.partition);
@@ -71,7 +76,8 @@ pub fn commits<'e>(events: impl IntoIterator<Item = &'e Event>, group: &str) -> 
 
 /// Whether kaas rejected a write because the offsets file has a newer fence.
 pub fn is_fenced(event: &Event) -> bool {
-    matches!(event.what, EventKind::FileWriteFailed { .. }) && event.rule.as_str() == FENCE.id
+    matches!(event.what, EventKind::FileWriteFailed { .. })
+        && [FENCE.id, FENCED_FIRST.id].contains(&event.rule.as_str())
 }
 
 /// Adds what kaas has lost by writing the group's file without loading it.

@@ -4,8 +4,10 @@ use std::sync::Arc;
 
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::version::Version;
 use orrery_scenario::walkthrough::{Step, Text};
 use orrery_session::Session;
+use orrery_session::VERSION;
 use orrery_session::review::{Comparison, Line, Picture, Population, Shares};
 use orrery_verify::matrix::{Matrix, conclusion};
 use orrery_verify::offsets::situation::{Column, Outcome, Situation, Table};
@@ -16,13 +18,21 @@ use super::slides::{as_caption, plain};
 use super::{caption, costs};
 use crate::keys;
 
-/// `{repairs}`, `{situation NAME}`, `{situation NAME RULE=VARIANT}` or `{shares POPULATION}`.
+/// `{repairs}`, `{situation NAME}`, `{situation NAME RULE=VARIANT}`, `{situation NAME version=VERSION}` or `{shares POPULATION}`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Placeholder {
     Repairs,
     /// Without a design of its own, it has that of the session.
-    Situation(Situation, Option<Rules>),
+    Situation(Situation, Option<Other>),
     Shares(Population),
+}
+
+/// A column of the table beside the session's design.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Other {
+    /// The session's release with the changes of these rules.
+    Changed(Rules),
+    Release(Version),
 }
 
 impl Placeholder {
@@ -33,7 +43,11 @@ impl Placeholder {
             ["situation", name] => Self::Situation(name.parse().ok()?, None),
             ["situation", name, change] => {
                 let (rule, variant) = change.split_once('=')?;
-                Self::Situation(name.parse().ok()?, Some(Rules::only(rule, variant)?))
+                let other = match rule {
+                    VERSION => Other::Release(variant.parse().ok()?),
+                    _ => Other::Changed(Rules::only(rule, variant)?),
+                };
+                Self::Situation(name.parse().ok()?, Some(other))
             }
             ["shares", population] => Self::Shares(population.parse().ok()?),
             _ => return None,
@@ -56,8 +70,17 @@ impl Placeholder {
             Self::Repairs => Some(Picture::Repairs(Arc::new(
                 Table::of(session.design()).ok()?,
             ))),
-            Self::Situation(situation, design) => {
-                let column = Column::of(design.unwrap_or(session.design())).ok()?;
+            Self::Situation(situation, other) => {
+                let own = session.design();
+                let design = match other {
+                    None => own,
+                    Some(Other::Changed(rules)) => Rules {
+                        version: own.version,
+                        ..rules
+                    },
+                    Some(Other::Release(version)) => Rules::of(version),
+                };
+                let column = Column::of(design).ok()?.beside(own.released());
                 Picture::of_outcome(column.outcome(situation)?)
             }
             Self::Shares(population) => {
@@ -107,11 +130,10 @@ pub fn review_slides(
         .map(|own| own.design)
         == Some(selected.design);
     // Every other column has at most one change.
-    let change = selected
-        .design
-        .changes()
-        .next()
-        .unwrap_or(("offsetsLoad", "on-join"));
+    let change = match selected.design.version {
+        other if other != comparison.version => (VERSION, other.as_str()),
+        _ => (selected.design.changes().next()).unwrap_or(("offsetsLoad", "on-join")),
+    };
     let change = if is_chosen {
         String::new()
     } else {
@@ -119,10 +141,16 @@ pub fn review_slides(
     };
     let title = Message::new(keys::SLIDE_SITUATION)
         .with("design", vec![design_name(selected.design)])
-        .with("outcome", vec![selected.word()])
+        .with(
+            "outcome",
+            vec![match selected.loss {
+                Some(_) => selected.word(),
+                None => selected.qualified(),
+            }],
+        )
         .with("clause", vec![selected.situation.clause()]);
     let condition = selected
-        .condition()
+        .condition_of_loss()
         .map(|own| Message::new(keys::SLIDE_CONDITION).with("condition", vec![own]));
     let placeholder = format!("situation {}{change}", <&str>::from(selected.situation));
     slides.push(slide(&title, condition.as_slice(), placeholder));

@@ -107,7 +107,7 @@ fn send(backend: &mut Backend, frame: &Frame, mut body: Json) -> Result<u64, Mes
     {
         backend.charge(scenario::literal(group), stored, frame.body.len())?;
     }
-    if backend.flavor == Flavor::Kaas && fetches_all_topics(&body) {
+    if !backend.lists_all_offsets() && fetches_all_topics(&body) {
         backend.hint(Message::new(keys::LAB_KAAS_ALL_OFFSETS));
     }
     let sender = is_membership(frame.header.api).then(|| Sender {

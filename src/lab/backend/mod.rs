@@ -375,6 +375,12 @@ impl Backend {
         self.notices.extend(self.transcript.notice.take());
     }
 
+    /// Whether an OffsetFetch without topics gets all offsets of its group.
+    pub(crate) fn lists_all_offsets(&self) -> bool {
+        let kaas = self.simulation.system().kaas().ok();
+        kaas.is_none_or(|kaas| kaas.design().version.behaviour().fetches_like_kafka)
+    }
+
     fn observe(&mut self, event: &Event, input: Input) {
         if let Ok(cluster) = self.simulation.system().kaas() {
             self.markers
@@ -389,8 +395,10 @@ impl Backend {
             self.observer.has_lost_transactional_offsets = true;
             self.hint(keys::LAB_KAAS_TRANSACTIONAL_OFFSETS.into());
         }
-        self.observer.has_lost_transactional_offsets |=
-            event.rule == RuleId::Coordinator(kaas::rules::STAGED_MOVED);
+        if event.rule == RuleId::Coordinator(kaas::rules::STAGED_MOVED) {
+            self.observer.has_moved_transaction = true;
+            self.hint(keys::LAB_KAAS_MOVED_TRANSACTION.into());
+        }
         let lab = LabState {
             simulation: &self.simulation,
             topology: &self.topology,

@@ -33,11 +33,14 @@ pub(crate) struct Markers {
     pub(crate) has_merged: bool,
     /// Whether a broker passes on the markers of partitions that it no longer leads.
     forwards: bool,
+    /// These wait for the leaders of their partitions, and none replaces another.
+    forwarded: Vec<Marker>,
     fences: BTreeMap<i64, Fence>,
     /// The slot file that was written last.
     slot: Arc<str>,
 }
 
+#[derive(Clone)]
 struct Marker {
     producer: Producer,
     commit: bool,
@@ -138,20 +141,18 @@ impl Markers {
                 .any(|broker| broker.up && broker.id == *id);
             if is_up {
                 marker.write(id, topology, records, now);
-                marker
-                    .partitions
-                    .retain(|key| self.forwards && topology.partition(key).is_some());
-                let leaders = marker
-                    .partitions
-                    .iter()
-                    .filter_map(|key| topology.leader(key));
-                for leader in Vec::from_iter(leaders.filter(|leader| leader.up)) {
-                    marker.write(&leader.id, topology, records, now);
-                }
+                self.forwarded.extend(self.forwards.then(|| marker.clone()));
             }
-            !is_up || !marker.partitions.is_empty()
+            !is_up
         });
-        self.due = (!self.queued.is_empty()).then(|| (now + 1).next_multiple_of(POLL_MS));
+        self.forwarded.retain_mut(|marker| {
+            for broker in topology.brokers.iter().filter(|broker| broker.up) {
+                marker.write(&broker.id, topology, records, now);
+            }
+            (marker.partitions.iter()).any(|key| topology.partition(key).is_some())
+        });
+        let is_done = self.queued.is_empty() && self.forwarded.is_empty();
+        self.due = (!is_done).then(|| (now + 1).next_multiple_of(POLL_MS));
     }
 
     /// Reads a transaction from the slot file, and returns its producer id.

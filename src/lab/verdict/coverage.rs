@@ -90,6 +90,7 @@ impl Observer {
                 keys::LAB_NOTE_SHARED_REPORTS,
             ),
             (self.has_dropped_records, keys::LAB_RECORDS_DROPPED),
+            (self.has_moved_transaction, keys::LAB_KAAS_MOVED_TRANSACTION),
             (
                 self.has_lost_transactional_offsets,
                 keys::LAB_KAAS_TRANSACTIONAL_OFFSETS,

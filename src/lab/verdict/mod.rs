@@ -104,6 +104,8 @@ pub(super) struct Observer {
     pub(super) hung: BTreeMap<ConnectionId, (Arc<str>, Millis)>,
     /// Whether kaas has lost offsets that were committed in a transaction.
     pub(super) has_lost_transactional_offsets: bool,
+    /// Whether kaas has dropped the offsets of a transaction, because their group has moved.
+    pub(super) has_moved_transaction: bool,
     pub(super) has_dropped_records: bool,
     /// Whether a fault has crashed an instance.
     pub(super) has_crashes: bool,

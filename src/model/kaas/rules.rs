@@ -168,7 +168,9 @@ define_rules! {
     // Only kaas 0.3.63 has these.
     /// A damaged offsets file that is not cached fails the requests of its group, and is never overwritten.
     UNREADABLE = "unreadable-offsets", "offset_store.rs";
-    /// A fenced or failed write is reported to the client, and leaves the cache unchanged.
+    /// A file whose fence is newer than the broker's assignment is not overwritten, and the cache stays unchanged.
+    FENCED_FIRST = "fence-keeps-cache", "offset_store.rs, gh #318";
+    /// A failed write is reported to the client, and leaves the cache unchanged.
     WRITE_REFUSED = "write-refused", "offset_store.rs, gh #318";
     /// A commit or a transaction cannot name a partition that does not exist.
     UNKNOWN_PARTITION = "unknown-partition", "offset_commit.rs";

@@ -176,6 +176,12 @@ impl Rules {
         self.offsets_load == OffsetsLoad::IfUncached && self.version.behaviour().loads_on_use
     }
 
+    /// Whether it reads offsets files more often than its release.
+    #[must_use]
+    pub fn reads_more(self) -> bool {
+        self.offsets_load != OffsetsLoad::OnJoin && !self.is_adopted()
+    }
+
     /// The choice that leaves nothing to decide for the rule with this id, if the design has one.
     #[must_use]
     pub fn overriding(self, id: &str) -> Option<Choice> {

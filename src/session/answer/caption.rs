@@ -149,8 +149,7 @@ impl Session {
     /// When kaas loses offsets, if the actions so far have put this group, or any, at that risk.
     #[must_use]
     pub fn offsets_risk_condition(&self, group: Option<&str>) -> Option<Message> {
-        let exposed = self.slide_summary(true, group)?.exposed;
-        (!exposed.is_empty()).then(|| keys::OUTCOME_OFFSETS_CONDITION.into())
+        self.slide_summary(true, group)?.risk_condition()
     }
 
     /// How many groups have lost offsets in the actions so far, and how many others can lose them.

@@ -399,12 +399,22 @@ impl RunSummary {
         let has_unmoved = self.exposed.len() > self.moves
             && actions.any(|kind| matches!(kind, ActionKind::Stop(_)));
         let notes = [
-            has_unmoved.then_some(keys::OUTCOME_POD_LEAVES),
-            (!self.exposed.is_empty()).then_some(keys::OUTCOME_OFFSETS_KAAS),
-            saves_repeats.then_some(keys::OUTCOME_EARLY_COMMIT_SAVES),
+            has_unmoved.then(|| keys::OUTCOME_POD_LEAVES.into()),
+            self.risk_condition().map(|condition| {
+                Message::new(keys::OUTCOME_OFFSETS_KAAS).with("condition", vec![condition])
+            }),
+            saves_repeats.then(|| keys::OUTCOME_EARLY_COMMIT_SAVES.into()),
         ];
-        all.into_iter()
-            .chain(notes.into_iter().flatten().map(Message::new))
+        all.into_iter().chain(notes.into_iter().flatten())
+    }
+
+    /// When its release loses offsets, if any group is at that risk.
+    pub(super) fn risk_condition(&self) -> Option<Message> {
+        let key = match self.design.version.behaviour().loads_on_use {
+            true => keys::OUTCOME_OFFSETS_STALE,
+            false => keys::OUTCOME_OFFSETS_CONDITION,
+        };
+        (!self.exposed.is_empty()).then(|| key.into())
     }
 
     pub(super) fn can_erase_offsets(&self) -> bool {

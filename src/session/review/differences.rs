@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 
 use orrery_analysis::experiment::Weight;
-use orrery_model::protocol::design::{CommitCheck, OffsetsLoad};
+use orrery_model::protocol::design::CommitCheck;
 use orrery_verify::offsets::situation::{Column, Situation};
 use serde::Serialize;
 
@@ -127,11 +127,7 @@ impl Facts<'_> {
         let (proposals, (own, generated)) = (self.design.design, self.disputed);
         let others = [
             (own > 0 || generated > Some(0), Topic::Upgrade, Side::Worse),
-            (
-                proposals.offsets_load != OffsetsLoad::OnJoin,
-                Topic::ExtraReads,
-                Side::Unknown,
-            ),
+            (proposals.reads_more(), Topic::ExtraReads, Side::Unknown),
             (
                 proposals.commit_check == CommitCheck::Member,
                 Topic::RefusedCommits,
@@ -210,7 +206,7 @@ impl Facts<'_> {
         let exposure = |column: Option<&Column>, is_broken: bool| match column
             .and_then(|own| own.outcome(situation))
         {
-            Some(outcome) if outcome.condition().is_some() => Exposure::OnCondition,
+            Some(outcome) if outcome.condition_of_loss().is_some() => Exposure::OnCondition,
             Some(outcome) if outcome.loss.is_none() && !is_broken => Exposure::Never,
             _ => Exposure::Ordinarily,
         };

@@ -94,7 +94,7 @@ impl Facts<'_> {
             Topic::AllOffsets => either(keys::REVIEW_KEEPS_OFFSETS, keys::REVIEW_STILL_LOSES),
             Topic::Offsets(situation) => {
                 let [_, own] = self.offsets;
-                let condition = own.and_then(|own| own.outcome(situation)?.condition());
+                let condition = own.and_then(|own| own.outcome(situation)?.condition_of_loss());
                 let key = match side {
                     Side::Better if condition.is_some() => keys::REVIEW_KEEPS_IF_EXCEPT,
                     Side::Better => keys::REVIEW_KEEPS_IF,

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use orrery_analysis::answer::{Amount, Tone};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
-use orrery_model::protocol::design::{CommitCheck, Fallback, OffsetsLoad};
+use orrery_model::protocol::design::{CommitCheck, Fallback};
 use orrery_model::protocol::rules::Rules;
 use orrery_model::protocol::version::Version;
 use orrery_scenario::overridden_rules;
@@ -249,10 +249,7 @@ impl Review {
         let proposals = design.design;
         let has = |measure| facts.pairs.iter().any(|pair| pair.measure == measure);
         let limits = [
-            (
-                keys::REVIEW_LIMIT_READS,
-                proposals.offsets_load != OffsetsLoad::OnJoin,
-            ),
+            (keys::REVIEW_LIMIT_READS, proposals.reads_more()),
             (
                 keys::REVIEW_LIMIT_COMMIT_SYNC,
                 proposals.commit_check == CommitCheck::Member,
@@ -280,7 +277,11 @@ impl Review {
                 has(Metric::LongestPause) && !moves_others(facts.disputed) && !design.keeps_pace(),
             ),
             (keys::REVIEW_LIMIT_PAUSES, has(Metric::LongestPause)),
-            (keys::REVIEW_LIMIT_PROPOSAL, design.design.has_proposal()),
+            (
+                keys::REVIEW_LIMIT_PROPOSAL,
+                proposals.has_proposal()
+                    && !(proposals.is_adopted() && proposals.changes().count() == 1),
+            ),
         ];
         limits
             .into_iter()

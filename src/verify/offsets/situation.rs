@@ -252,7 +252,7 @@ impl Outcome {
         Message::new(keys::SITUATION_OUTCOME).with("outcome", self.code())
     }
 
-    /// What the loss needs, unless an ordinary order of events has it.
+    /// What the loss needs, unless an ordinary order of events has it. Without a loss, what is not kept.
     #[must_use]
     pub fn condition(&self) -> Option<Message> {
         let condition = match self.conditions.as_slice() {
@@ -263,6 +263,12 @@ impl Outcome {
             _ => "either",
         };
         Some(Message::new(keys::SITUATION_CONDITION).with("condition", condition))
+    }
+
+    /// The same, only if stored offsets are lost.
+    #[must_use]
+    pub fn condition_of_loss(&self) -> Option<Message> {
+        self.loss.and(self.condition())
     }
 
     /// The word with its condition.
@@ -304,7 +310,9 @@ impl Column {
         })
     }
 
-    fn beside(mut self, baseline: Rules) -> Self {
+    /// Its figures then show this design beside its own.
+    #[must_use]
+    pub fn beside(mut self, baseline: Rules) -> Self {
         self.outcomes
             .iter_mut()
             .for_each(|own| own.baseline = baseline);

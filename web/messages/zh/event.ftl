@@ -80,6 +80,7 @@ event-offsets-removed = 删除 { $count } 个 Offset
 event-offsets-ignored = 忽略了无效的 Offset 文件
 event-offsets-unstorable = 无法保存 Offset：组 ID 不是有效的文件名
 event-transaction-committed = 提交事务的 Offset
+event-transaction-dropped = 因组已迁移，丢弃了已提交事务的 Offset
 event-transaction-aborted = 丢弃已中止事务的 Offset
 event-transaction = 事务 { $id }：{ $from } → { $to }
 event-fenced = 被另一个实例取代（fenced）

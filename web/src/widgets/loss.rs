@@ -2,6 +2,7 @@
 
 use orrery_analysis::answer::Answer;
 use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::version::Version;
 use orrery_session::review::Picture;
 use orrery_verify::offsets::Names;
 use yew::prelude::*;
@@ -27,6 +28,10 @@ pub fn LossLink(props: &LossLinkProps) -> Html {
     let opened = use_state(|| None);
     let (setter, design, names) = (opened.setter(), props.design, props.names.clone());
     let onclick = move |_| setter.set(Picture::of_loss(design, &names).map(Same::new));
+    let example = match design.version.behaviour().loads_on_use {
+        true => keys::STORY_REWIND_EXAMPLE,
+        false => keys::STORY_LOSS_EXAMPLE,
+    };
     let on_close = use_callback(opened.setter(), |(), opened| opened.set(None));
     let actions = props.on_play.clone().map(|on_play| {
         let onclick = on_close.reform(move |_| on_play.emit(()));
@@ -37,14 +42,18 @@ pub fn LossLink(props: &LossLinkProps) -> Html {
             <button type="button" class="link" {onclick}>{ &props.label }</button>
             if let Some(picture) = (*opened).clone() {
                 <EventsDialog {picture} {on_close}>
-                    <div class="row"><p class="grow hint">{ t(keys::STORY_LOSS_EXAMPLE) }</p>{ actions }</div>
+                    <div class="row"><p class="grow hint">{ t(example) }</p>{ actions }</div>
                 </EventsDialog>
             }
         </>
     }
 }
 
-/// The link for kaas as released, if the answer concerns lost offsets.
-pub fn erasure_link(answer: &Answer) -> Html {
-    html! { if answer.can_erase_offsets { <LossLink label={t(keys::STORY_ERASURE)} /> } }
+/// The link for a release of kaas, if the answer concerns lost offsets.
+pub fn erasure_link(answer: &Answer, version: Version) -> Html {
+    let label = match version.behaviour().loads_on_use {
+        true => keys::STORY_REWIND,
+        false => keys::STORY_ERASURE,
+    };
+    html! { if answer.can_erase_offsets { <LossLink label={t(label)} design={Rules::of(version)} /> } }
 }

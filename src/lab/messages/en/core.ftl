@@ -21,6 +21,7 @@ lab-offsets-overwritten = Group { $group } committed before a JoinGroup had load
     } Committing them again repairs that, unless a consumer has fetched them first.
 lab-groups-full = groups, members and offsets take more than { $limit } bytes; stop consumers or delete groups
 lab-kaas-marker-replaced = A producer ended two transactions within 2 s. Like kaas, the lab replaced the marker file of the first with that of the second. On partitions that other brokers lead, both then have the outcome of the second, or the first stays open.
+lab-kaas-moved-transaction = A group moved during a transaction. Like kaas, the lab dropped the offsets of that transaction, so the group reads their records again.
 lab-kaas-transactional-offsets = A producer committed offsets in a transaction, and different brokers coordinate its transactional id and the group. Like kaas, the lab lost these offsets, so the group reads their records again. This is no fault of the service. To test without it, use --brokers 1 or --flavor kafka.
 lab-topics = The lab holds at most { $limit } topics and { $partitions } partitions, and { $total } topics including deleted ones.
 lab-topic-name = { $name } is not a valid topic name; use 1 to 249 letters, digits, ".", "_" or "-"

@@ -18,6 +18,7 @@ lab-kaas-all-offsets = 客户端请求了某个组的全部 Offset。与真实�
 lab-offsets-overwritten = 消费者组 { $group } 尚未通过 JoinGroup 加载 Offset 就进行了提交。与真实的 kaas 一样，实验集群重写了 Offset 文件，丢失了 { $count } 个分区的 Offset，例如 { $example }。在消费者读取这些 Offset 之前再次提交即可恢复。
 lab-groups-full = 组、成员和 Offset 占用超过 { $limit } 字节；请停止消费者或删除组
 lab-kaas-marker-replaced = 一个生产者在 2 秒内结束了两个事务。与 kaas 一样，实验集群用第二个事务的标记文件替换了第一个的。在由其他 broker 领导的分区上，两个事务都将采用第二个的结果，或者第一个事务一直未结束。
+lab-kaas-moved-transaction = 一个组在事务期间迁移。与 kaas 一样，实验集群丢弃了该事务的 Offset，因此该组会再次读取这些记录。
 lab-kaas-transactional-offsets = 生产者在事务中提交了 Offset，而其 transactional id 与消费者组由不同的 broker 协调。与 kaas 一样，实验集群丢失了这些 Offset，因此该组会再次读取相应记录。这不是服务的问题。若要排除此因素，请使用 --brokers 1 或 --flavor kafka。
 lab-topics = 实验集群最多容纳 { $limit } 个 topic 和 { $partitions } 个分区；包括已删除的在内，最多 { $total } 个 topic。
 lab-topic-name = { $name } 不是有效的 topic 名称；请使用 1 至 249 个字母、数字、“.”、“_”或“-”

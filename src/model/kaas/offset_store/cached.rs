@@ -139,7 +139,7 @@ impl Cached {
 /// The rules for a fenced write and for one that fails otherwise.
 pub(crate) const fn write_rules(context: &HandlerContext<'_>) -> [&'static RuleRef; 2] {
     match context.behaviour().writes_first {
-        true => [rules::WRITE_REFUSED; 2],
+        true => [rules::FENCED_FIRST, rules::WRITE_REFUSED],
         false => [rules::FENCE, rules::WRITE_ERROR],
     }
 }

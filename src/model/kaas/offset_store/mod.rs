@@ -16,10 +16,10 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use self::cached::{Cached, Write};
 pub(crate) use self::cached::{WriteOutcome, write_rules};
 pub(crate) use self::values::Offsets;
-use self::values::partition_offsets;
+use self::values::{partition_of, partition_offsets};
 use super::context::HandlerContext;
 use super::rules;
-use crate::kaas::offsets::{Fence, key_of, parse_key};
+use crate::kaas::offsets::{Fence, key_of};
 use crate::protocol::api::{FetchedOffset, Topic};
 use crate::protocol::design::OffsetsLoad;
 use crate::protocol::event::{EventKind, PartitionOffset};
@@ -160,7 +160,7 @@ impl OffsetStore {
     pub(crate) fn partitions(&self, group: &str) -> Vec<Topic<i32>> {
         let cached = self.cache.get(group).into_iter();
         let keys = cached.flat_map(|cached| cached.offsets.offsets.keys());
-        let mut all = Vec::from_iter(keys.filter_map(|key| parse_key(key)));
+        let mut all = Vec::from_iter(keys.filter_map(|key| partition_of(key)));
         all.sort_unstable();
         let topics = all.chunk_by(|one, next| one.0 == next.0).filter_map(|own| {
             Some(Topic {

@@ -93,7 +93,7 @@ impl Offsets {
     }
 
     pub(super) fn keys_of(&self, topic: &str) -> Vec<String> {
-        let is_own = |key: &&String| parse_key(key).is_some_and(|(own, _)| own == topic);
+        let is_own = |key: &&String| partition_of(key).is_some_and(|(own, _)| own == topic);
         self.offsets.keys().filter(is_own).cloned().collect()
     }
 
@@ -152,6 +152,12 @@ fn removed_offset(key: &str) -> PartitionOffset {
     }
 }
 
+/// Splits a key as kaas does when it goes through all of them, so `t/007` is partition 7.
+pub(super) fn partition_of(key: &str) -> Option<(&str, i32)> {
+    let (topic, partition) = key.rsplit_once('/')?;
+    Some((topic, partition.parse().ok()?))
+}
+
 /// Parses a `topic/partition` key. A malformed key yields partition -1.
 fn split_key(key: &str) -> (&str, i32) {
     parse_key(key).unwrap_or((key, -1))
@@ -160,6 +166,16 @@ fn split_key(key: &str) -> (&str, i32) {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_purge_takes_every_spelling_of_a_partition() {
+        let keys = ["t/+1", "t/007", "t/x", "t/1/2", "u/0"];
+        let offsets = Offsets {
+            offsets: keys.map(|key| (key.to_owned(), 5)).into(),
+            ..Offsets::default()
+        };
+        assert_eq!(offsets.keys_of("t"), ["t/+1", "t/007"]);
+    }
 
     #[test]
     fn files_omit_empty_metadata_and_an_unset_fence() {

@@ -116,6 +116,7 @@ inspect-offsets-unknown = The offsets are unknown until a coordinator has loaded
 inspect-offsets-partition = Stored in partition { $partition } of __consumer_offsets.
 inspect-offsets-in-memory = There is no offsets file. These offsets are lost when the coordinator stops.
 inspect-offsets-invalid = The offsets file is invalid. kaas treats it as empty, and the next commit replaces it: { $reason }
+inspect-offsets-unreadable = The offsets file is invalid, so commits and fetches fail until it is repaired or removed: { $reason }
 inspect-offsets-not-loaded = The coordinator has not loaded the file. OffsetFetch returns -1 until a consumer joins.
 inspect-offsets-fenced = The file's fence is newer than the coordinator's assignment, so commits fail with NOT_COORDINATOR.
 inspect-offsets-no-fence = Stored on the shared volume without a fence. A broker with an old assignment can overwrite the file.

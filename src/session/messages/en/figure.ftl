@@ -161,7 +161,7 @@ phase-text = { $kind ->
     [sweep] Each broker goes through the groups in its memory, and drops those that it no longer coordinates.
     [unswept] The faulty sweep misses the groups that have moved away, so they stay in their former broker's memory.
     [restore] The new coordinator reads members and committed offsets from its partitions of __consumer_offsets.
-    [loss] A commit reached { $broker } before a JoinGroup had loaded the offsets of { $group }. It rewrote the file without the other partitions.
+    [loss] A commit reached { $broker } before a JoinGroup had loaded the offsets of { $group }. It rewrote the file from its own cache.
     [reconnect] The consumers find the new coordinator. It knows them, so there is no rebalance.
     [rejoin] { $system ->
         [kafka] The consumers join their group again, and its partitions are assigned anew.
@@ -580,8 +580,9 @@ outcome-pins-added = { $count ->
     *[other] The controller also pinned { $count } active groups.
     }
 outcome-election = The controller was down, so no group could move until a new one was elected after { $time }.
+outcome-offsets-stale = The new coordinator may still have cached offsets from an earlier time. If a commit reaches it before the first JoinGroup, it writes them back.
 outcome-offsets-condition = kaas loses offsets if a commit reaches the new coordinator before the first JoinGroup.
-outcome-offsets-kaas = { outcome-offsets-condition } That depends on timing, so one simulated run cannot rule it out.
+outcome-offsets-kaas = { $condition } That depends on timing, so one simulated run cannot rule it out.
 outcome-can-lose-offsets = { $count ->
     [one] 1 group
    *[other] { $count } groups
@@ -693,7 +694,7 @@ outcome-in-group = in { $name }, { $effect }
 
 ## Answers: their causes
 
-outcome-why-lost = A commit reached a coordinator that had not loaded the stored offsets, and replaced their file.
+outcome-why-lost = A commit reached a coordinator that had not loaded the latest offsets, and replaced their file.
 outcome-why-no-broker = Consumers can neither fetch nor commit while no broker runs.
 outcome-why-missed = A new partition has no committed offset, so with auto.offset.reset=latest its first owner starts at its end.
 outcome-read-from-start =

@@ -83,6 +83,7 @@ inspect-offsets-unknown = 协调器加载该组之前，Offset 未知。
 inspect-offsets-partition = 存储在 __consumer_offsets 的分区 { $partition }。
 inspect-offsets-in-memory = 没有 Offset 文件。协调器停止后这些 Offset 会丢失。
 inspect-offsets-invalid = Offset 文件无效。kaas 将其视为空文件，下一次提交会覆盖它：{ $reason }
+inspect-offsets-unreadable = Offset 文件无效，修复或删除之前提交和获取都会失败：{ $reason }
 inspect-offsets-not-loaded = 协调器尚未加载该文件。在有消费者加入之前，OffsetFetch 返回 -1。
 inspect-offsets-fenced = 文件的 fence 比协调器的 assignment 更新，提交会以 NOT_COORDINATOR 失败。
 inspect-offsets-no-fence = 存储在共享卷上，没有 fence。使用旧 assignment 的 broker 可以覆盖该文件。

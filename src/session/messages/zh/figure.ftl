@@ -152,7 +152,7 @@ phase-text = { $kind ->
     [sweep] 每个 broker 逐个检查内存中的组，丢弃不再由自己协调的组。
     [unswept] 错误的清理规则漏掉了已迁走的组，它们因此留在原 broker 的内存中。
     [restore] 新协调器从自己的 __consumer_offsets 分区读取成员和已提交的 Offset。
-    [loss] 在 JoinGroup 加载 { $group } 的 Offset 之前，一次提交先到达 { $broker }。它重写了文件，其中没有其他分区。
+    [loss] 在 JoinGroup 加载 { $group } 的 Offset 之前，一次提交先到达 { $broker }。它用自己的缓存重写了文件。
     [reconnect] 消费者找到新协调器。协调器认识它们，所以不发生重平衡。
     [rejoin] { $system ->
         [kafka] 消费者重新加入它们的组，由协调器重新分配分区。
@@ -446,8 +446,9 @@ outcome-swept = { $brokers } 已从内存中清理 { $groups }。
 outcome-pins-removed = { $count } 个组的固定被移除，改按哈希放置。
 outcome-pins-added = 控制器还固定了 { $count } 个活跃的组。
 outcome-election = 控制器已宕机，在 { $time }后选出新的控制器之前，没有组能迁移。
+outcome-offsets-stale = 新协调器可能还缓存着以前的 Offset。如果提交先于第一个 JoinGroup 到达，它就会把这些旧值写回。
 outcome-offsets-condition = 如果提交先于第一个 JoinGroup 到达新协调器，kaas 就会丢失 Offset。
-outcome-offsets-kaas = { outcome-offsets-condition }这取决于时序，一次模拟无法排除。
+outcome-offsets-kaas = { $condition }这取决于时序，一次模拟无法排除。
 outcome-can-lose-offsets = { $design ->
     [proposal] 在这个设计下
    *[kaas] 在真实的 kaas 上
@@ -525,7 +526,7 @@ outcome-in-group = 在 { $name } 中，{ $effect }
 
 ## Answers: their causes
 
-outcome-why-lost = 协调器尚未加载已存储的 Offset 就收到了提交，Offset 文件因此被覆盖。
+outcome-why-lost = 协调器尚未加载最新的 Offset 就收到了提交，Offset 文件因此被覆盖。
 outcome-why-no-broker = 没有 broker 运行时，消费者既不能拉取也不能提交。
 outcome-why-missed = 新分区没有已提交的 Offset，因此在 auto.offset.reset=latest 下，它的第一个所有者从末尾开始读取。
 outcome-read-from-start =

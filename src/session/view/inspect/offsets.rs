@@ -34,13 +34,18 @@ pub fn offsets(system: &System, group: &str) -> OffsetsDetail {
             kaas_offsets(
                 &cluster.group_offsets(group, coordinator),
                 live_coordinator(system, group).is_some(),
+                cluster.design().version.behaviour().loads_on_use,
             )
         }
         System::Kafka(cluster) => kafka_offsets(cluster, group),
     }
 }
 
-fn kaas_offsets(offsets: &GroupOffsets, has_coordinator: bool) -> OffsetsDetail {
+fn kaas_offsets(
+    offsets: &GroupOffsets,
+    has_coordinator: bool,
+    loads_on_use: bool,
+) -> OffsetsDetail {
     let rows = offset_rows(offsets);
     let (mut note, mut warnings) = (None, Vec::new());
     match &offsets.file {
@@ -48,11 +53,15 @@ fn kaas_offsets(offsets: &GroupOffsets, has_coordinator: bool) -> OffsetsDetail 
             note = Some(Message::new(keys::INSPECT_OFFSETS_NONE))
         }
         None => warnings.push(Message::new(keys::INSPECT_OFFSETS_IN_MEMORY)),
-        Some(Err(error)) => warnings.push(
-            Message::new(keys::INSPECT_OFFSETS_INVALID).with("reason", vec![error.message.clone()]),
-        ),
+        Some(Err(error)) => {
+            let key = match loads_on_use && offsets.memory.is_none() {
+                true => keys::INSPECT_OFFSETS_UNREADABLE,
+                false => keys::INSPECT_OFFSETS_INVALID,
+            };
+            warnings.push(Message::new(key).with("reason", vec![error.message.clone()]));
+        }
         Some(Ok(file)) => {
-            if has_coordinator && offsets.memory.is_none() && !rows.is_empty() {
+            if has_coordinator && !loads_on_use && offsets.memory.is_none() && !rows.is_empty() {
                 warnings.push(Message::new(keys::INSPECT_OFFSETS_NOT_LOADED));
             }
             if has_coordinator && file.fence > offsets.stamp {

@@ -58,12 +58,12 @@ pub fn Headline(props: &HeadlineProps) -> Html {
             let offer = (props.on_reveal.iter())
                 .filter(|_| matches!(compared.worse, Some(Worse::Neither | Worse::Unknown)));
             let offer = offer.map(|on_reveal| link(t(keys::STORY_REVEAL), on_reveal));
-            let links = html! { <>{ for offer }{ erasure_link(compared) }</> };
+            let links = html! { <>{ for offer }{ erasure_link(compared, props.document.design().version) }</> };
             laid_out(compared, None, (links, Html::default()), &has_notes)
         }
         (_, Some(opening), _) => opening,
         (.., Some(told)) => {
-            let lesson = erasure_link(&told.answer);
+            let lesson = erasure_link(&told.answer, props.document.design().version);
             let is_at_risk =
                 (told.brief.as_ref()).is_some_and(|brief| brief.offsets_risk.is_some());
             let links = match is_at_risk {

@@ -7,6 +7,7 @@ use orrery_analysis::answer::{Answer, Command, Tone};
 use orrery_analysis::difference::overview::Overview;
 use orrery_analysis::ignore::{Ignore, entries};
 use orrery_figure::copies::draw;
+use orrery_model::protocol::version::Version;
 use yew::prelude::*;
 
 use super::accepted::{Accepted, IgnoreList, LIST, use_accepted};
@@ -116,7 +117,7 @@ pub fn PairView(props: &PairProps) -> Html {
     };
     let additions = Additions {
         figure,
-        link: erasure_link(&overview.answer),
+        link: erasure_link(&overview.answer, Version::V0_3_7),
         controls: Some(&controls),
     };
     let details = summary(

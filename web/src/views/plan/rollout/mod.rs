@@ -12,6 +12,7 @@ mod systems;
 use orrery_analysis::answer::{Command, Costs, Target};
 use orrery_analysis::evidence::Snapshot;
 use orrery_analysis::plan::{Forecast, PlanStart};
+use orrery_model::protocol::version::Version;
 use orrery_scenario::Flavor;
 use yew::prelude::*;
 
@@ -168,7 +169,7 @@ fn Planner(props: &PlannerProps) -> Html {
                     "h1",
                     Additions {
                         figure: figure(props, forecast),
-                        link: erasure_link(answer),
+                        link: erasure_link(answer, Version::V0_3_7),
                         controls: Some(&show_findings),
                     },
                 ),
