@@ -58,7 +58,7 @@ export class Driver {
   accept(socket: Socket, broker: string): void {
     const id = this.#nextId++;
     this.#sockets.set(id, socket);
-    socket.on("data", (bytes) => this.#ifOpen(id, (core) => core.receive(id, bytes)));
+    socket.on("data", (bytes: Buffer) => this.#ifOpen(id, (core) => core.receive(id, bytes)));
     // A reset by the client is an ordinary end of a connection, and "close" follows.
     socket.on("error", () => {});
     socket.on("close", () => {

@@ -41,7 +41,7 @@ test("a maintainer chooses a repair, reads its side effect, and sends the link",
   await idle(page);
   assert.match(
     await clipboard(page),
-    /`offsetsLoad=after-move`[\s\S]*Stored offsets[\s\S]*partition 1 is erased[\s\S]*kaas 0\.3\.7 does not have it/,
+    /\(offsetsLoad=after-move\)[\s\S]*Stored offsets[\s\S]*partition 1 is erased[\s\S]*kaas 0\.3\.7 does not have it/,
   );
 
   const guest = await openPage(t, { url: await copyLink(page) });

@@ -109,9 +109,9 @@ test("a crashed consumer's session runs down, and a click on the chart seeks", a
   await page.mouse.click(gap.x + gap.width / 4, gap.y + 4);
   const member = page.getByRole("group", { name: /^search-2, crashed, still a member.* s left in its session$/ });
   await assertInViewport(member);
-  // It crashed at 10 s, at most 3 s after its last heartbeat, with a session timeout of 45 s.
+  // It crashed at 40 s, at most 3 s after its last heartbeat, with a session timeout of 45 s.
   const expiry = (await now(page)) / 1000 + Number(/(\d+) s left/.exec(await member.getAttribute("aria-label"))[1]);
-  assert.ok(expiry >= 51 && expiry <= 56, `the session ends at ${expiry} s`);
+  assert.ok(expiry >= 81 && expiry <= 86, `the session ends at ${expiry} s`);
   assert.equal(await page.getByRole("img", { name: /^events\/\d: no consumer$/ }).count(), 3);
   await assertInViewport(page.getByRole("img", { name: "State diagram, current state: Stable" }));
   await assertInViewport(chart(page));
@@ -137,7 +137,7 @@ test("the group figure shows held requests, a target owner, idle consumers and s
   const page = await openPage(t, { path: GROUP_FIGURE });
   await button(page, "+ Consumer").click();
   await settled(page);
-  await page.getByRole("slider").fill("10500");
+  await page.getByRole("slider").fill("40500");
   await assertInViewport(page.getByRole("img", { name: "State diagram, current state: PreparingRebalance" }));
   assert.deepEqual(await page.locator(".request", { hasText: "held" }).allTextContents(), ["JoinGroup held"]);
   await button(page, "Undo").click();
@@ -243,7 +243,7 @@ test("Share exports a deployment's chart, and nothing from a view without a figu
   await page.getByRole("img", { name: /^KIP-848:/ }).waitFor();
   const svg = await exportedSvg(page);
   assert.ok(svg.includes(">Cooperative<") && !svg.includes("kaas-0"));
-  await showView(page, "Verify");
+  await showView(page, "Learn");
   await choose(page, "Share", "Download image (SVG)");
   await page.getByText("This view has no figure to export").waitFor();
 });

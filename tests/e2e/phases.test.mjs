@@ -68,7 +68,7 @@ test("the preview of assignment.json is its result, and unknown names are no suc
 test("the state diagram stays beside the sequence diagram, and records replace the chart", async (t) => {
   const page = await withNewConsumer(t);
   await button(page, "Records").click();
-  await page.getByText("committed offset 120").first().waitFor();
+  await page.getByText("committed offset 420").first().waitFor();
   await selectLine(page, "PreparingRebalance");
   await showTab(page, "Requests");
   await assertInViewport(region(page, "Steps and events").getByRole("img", { name: /PreparingRebalance.*JoinGroup/ }));

@@ -63,7 +63,7 @@ test("dragging across the chart seeks, and a click on a pause leads into it", as
   const pause = await page.locator(".paused").boundingBox();
   await page.mouse.click(pause.x + 20, pause.y + pause.height - 2);
   await rendered(page);
-  assert.match(await position(page), /^00:1[2-4]/);
+  assert.match(await position(page), /^00:4[2-4]/);
 });
 
 test("New starts from the given brokers, whose rolling restart is one edit in both systems", async (t) => {

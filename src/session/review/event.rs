@@ -57,7 +57,7 @@ impl Event {
     }
 }
 
-/// The actions of an event. Every design gets the same ones, [at its own pace](Self::paced).
+/// The actions of an event. Every design gets the same ones, at its own pace.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Script {
     pub(super) event: Event,
