@@ -216,14 +216,23 @@ impl TimeScale {
 
     /// Labels the breaks, and the ticks that have room between them.
     pub(crate) fn draw(&self, frame: Frame, top: i32, figure: &mut Figure) {
-        let taken = self.label_breaks(frame, top, figure);
         let label = |at, step| match step {
             DAY_MS.. => format!("{} d", at / DAY_MS),
             HOUR_MS.. => format!("{} h", at / HOUR_MS),
             _ if at >= DAY_MS => Clock::TimeOfDay.format(at),
             _ => Clock::Seconds.format(at),
         };
-        self.draw_ticks(frame, top, taken, label, figure);
+        let draw = |is_brief| {
+            let mut axis = Figure::default();
+            let taken = self.label_breaks(frame, top, is_brief, &mut axis);
+            (self.draw_ticks(frame, top, taken, label, &mut axis), axis)
+        };
+        // One tick shows no scale, so the labels of breaks then give up their words.
+        let (ticks, axis) = draw(false);
+        let is_crowded = ticks < 2 && !self.breaks.is_empty();
+        figure
+            .shapes
+            .extend(if is_crowded { draw(true).1 } else { axis }.shapes);
     }
 
     /// Labels the breaks and these instants. An instant is left out if one before it in the list has its room.
@@ -234,14 +243,20 @@ impl TimeScale {
         instants: impl Iterator<Item = (Millis, Text)>,
         figure: &mut Figure,
     ) {
-        let mut taken = self.label_breaks(frame, top, figure);
+        let mut taken = self.label_breaks(frame, top, false, figure);
         for (at, text) in instants {
             draw_tick(frame, (self.x(at), top), text, &mut taken, figure);
         }
     }
 
     /// Returns the room that the labels take.
-    fn label_breaks(&self, frame: Frame, top: i32, figure: &mut Figure) -> Vec<Range<i32>> {
+    fn label_breaks(
+        &self,
+        frame: Frame,
+        top: i32,
+        is_brief: bool,
+        figure: &mut Figure,
+    ) -> Vec<Range<i32>> {
         let (y, mut taken) = (top + AXIS_HEIGHT / 2 + 2, Vec::new());
         let labels = self.breaks.iter().map(|gap| {
             let time = match length(gap) {
@@ -250,7 +265,9 @@ impl TimeScale {
                 }
                 ms => frame.say(duration::approximate(ms)),
             };
-            let key = if self.compresses {
+            let key = if is_brief {
+                keys::TIMELINE_BRIEF
+            } else if self.compresses {
                 keys::TIMELINE_COMPRESSED
             } else {
                 keys::TIMELINE_BREAK
@@ -273,7 +290,7 @@ impl TimeScale {
         taken
     }
 
-    /// Draws the ticks outside `taken`. `label` gets a tick's time and the time between two.
+    /// Draws the ticks outside `taken`, and returns their number. `label` gets a tick's time and the time between two.
     pub(crate) fn draw_ticks(
         &self,
         frame: Frame,
@@ -281,7 +298,7 @@ impl TimeScale {
         taken: Vec<Range<i32>>,
         label: impl Fn(Millis, Millis) -> String,
         figure: &mut Figure,
-    ) {
+    ) -> usize {
         let (ms, width) = self.kept();
         let least =
             ms.div_ceil(u64::from((width / TICK_DISTANCE_MIN).max(1).unsigned_abs()) * 1_000);
@@ -324,14 +341,15 @@ impl TimeScale {
             (taken.len(), ticks.shapes)
         };
         // So could the labels of breaks, which take the room of ticks.
-        let (count, mut ticks) = draw(step);
-        if count < taken.len() + 2
-            && !self.breaks.is_empty()
-            && let Some(shorter) = steps().rfind(|shorter| *shorter < step)
+        let (mut count, mut ticks) = draw(step);
+        let mut shorter = steps().filter(|shorter| *shorter < step && !self.breaks.is_empty());
+        while count < taken.len() + 2
+            && let Some(step) = shorter.next_back()
         {
-            (_, ticks) = draw(shorter);
+            (count, ticks) = draw(step);
         }
         figure.shapes.extend(ticks);
+        count - taken.len()
     }
 
     /// Draws the line at a time, which passes behind `labels`.

@@ -572,6 +572,7 @@ bars-resumed = resumed
 bars-not-interrupted = no move; consumers keep their partitions
 bars-not-simulated = not moved; consumers are not simulated
 bars-moved-not-simulated = moved; consumers are not simulated
+timeline-brief = ({ $time })
 timeline-break = ({ $time } left out)
 timeline-compressed = ({ $time }, compressed)
 timeline-preview = preview
