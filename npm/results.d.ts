@@ -2703,6 +2703,7 @@ export type RuleId =
   | "eviction"
   | "expiry"
   | "explicit-entry-wins"
+  | "fence-keeps-cache"
   | "fenced-write"
   | "fetch"
   | "find"

@@ -174,7 +174,19 @@ impl Ranked<'_> {
         }
     }
 
+    /// The variation that is clearly worse than all others, if none of those is the best.
+    fn sole_loser(&self) -> Option<usize> {
+        let (last, others) = self.experiment.ranking.order.split_last()?;
+        let measured = |index: &usize| self.experiment.table.measured(*index, Metric::Unconsumed);
+        let most = measured(last)?;
+        let is_below = |index| measured(index).is_some_and(|own| own.is_clearly_below(most));
+        (self.best().is_none() && others.len() > 1 && others.iter().all(is_below)).then_some(*last)
+    }
+
     fn reason(&self) -> Option<Message> {
+        if let Some(loser) = self.sole_loser().filter(|_| self.rival().is_none()) {
+            return Some(Message::new(keys::RANKING_WHY_WORST).with("worst", self.name(loser)));
+        }
         Some(Message::new(
             match self.best().and_then(|index| self.variations.get(index)) {
                 _ if self.rival().is_some() => keys::RANKING_WHY_BATCHES,

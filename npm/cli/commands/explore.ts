@@ -38,7 +38,9 @@ async function explore(file: string | undefined, options: Options): Promise<void
     const settings = { depth, version: options.kaasVersion, rules };
     const [result, svg] = exploreWithProgress(head, settings, onProgress, options.format === "svg");
     if (svg) return print(svg);
-    const source = [file ?? [], options.rule ?? []].flat().join(", ");
+    const source = [file ?? [], options.kaasVersion ? `kaas ${options.kaasVersion}` : [], options.rule ?? []]
+      .flat()
+      .join(", ");
     await printResult(options, result, (all) => exploredDocument(result, source, all));
   } catch (error) {
     throw file === undefined ? error : inFile(error, file);

@@ -34,7 +34,10 @@ pub fn has_committed(simulation: &Simulation) -> bool {
         consumer.settings().auto_commit_interval_ms.is_some() && !is_idle
     });
     let groups = BTreeSet::from_iter(committing.map(|consumer| &consumer.settings().group));
-    groups.into_iter().all(|id| {
+    // During a move no coordinator has the group, and only its consumers know of their commits.
+    let knowing = running(simulation).filter(|own| own.positions().commits().next().is_some());
+    let known = BTreeSet::from_iter(knowing.map(|consumer| &consumer.settings().group));
+    groups.difference(&known).all(|id| {
         simulation
             .cluster()
             .resident_group(id)

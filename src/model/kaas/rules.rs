@@ -155,7 +155,7 @@ define_rules! {
     /// every 2 s.
     MARKERS = "markers", "marker_queue.rs, gh #175";
     /// Transactional offsets are held in memory by group and producer id, without checking the
-    /// producer epoch.
+    /// producer epoch; 0.3.7 drops their metadata.
     STAGED = "staged-offsets", "offset_store.rs", Defect;
     /// Pending offsets are resolved on the transaction coordinator, so they are lost if another
     /// broker coordinates the group.

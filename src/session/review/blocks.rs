@@ -176,13 +176,26 @@ fn judged(verdict: &Message, cause: &Option<Message>, layout: Layout) -> String 
     .join(" ")
 }
 
+fn shown_columns(table: &Table, all: bool) -> impl Iterator<Item = usize> + Clone {
+    (0..table.columns.len()).filter(move |index| all || [0, table.chosen].contains(index))
+}
+
+fn has_real_runs(table: &Table, all: bool) -> bool {
+    shown_columns(table, all).any(|index| {
+        table
+            .columns
+            .get(index)
+            .is_some_and(|own| own.real_runs().is_some())
+    })
+}
+
 impl Picture {
     /// Its title, its table, and what the table is based on.
     #[must_use]
     pub fn blocks(&self, layout: Layout) -> Vec<Block> {
         let (title, columns, rows) = self.as_table(&|own| own.text_in(layout.locale), layout.all);
         let basis = match self {
-            Self::Repairs(_) => Some(Table::real_details()),
+            Self::Repairs(table) => has_real_runs(table, layout.all).then(Table::real_details),
             Self::Guarantees(matrix) => matrix.summary(),
             Self::Events(..) | Self::Shares(_) => None,
         };
@@ -201,8 +214,7 @@ impl Picture {
         match self {
             Self::Repairs(table) => {
                 let [heading, real] = Table::labels();
-                let indexes = (0..table.columns.len())
-                    .filter(|index| all || [0, table.chosen].contains(index));
+                let indexes = shown_columns(table, all);
                 let columns = indexes.clone().filter_map(|index| table.columns.get(index));
                 let situation = |situation: Situation| {
                     let outcomes = columns.clone().filter_map(|own| own.outcome(situation));
@@ -217,7 +229,7 @@ impl Picture {
                 let rows = Situation::ALL
                     .map(situation)
                     .into_iter()
-                    .chain([row(text(&real), runs.collect())]);
+                    .chain(has_real_runs(table, all).then(|| row(text(&real), runs.collect())));
                 let names = indexes.map(|index| text(&table.heading(index)));
                 (
                     text(&keys::REVIEW_STORED_OFFSETS.into()),

@@ -273,3 +273,17 @@ fn the_phase_of_a_commit_is_no_difference_between_two_runs() {
     assert_ne!(one, other);
     assert_eq!(answer.worse, Some(Worse::Neither));
 }
+
+#[test]
+fn a_group_in_the_middle_of_a_move_has_committed() {
+    let crashed = after(&example(), [kill("kaas-1")]);
+    let playback = crashed.primary().playback();
+    let first = crashed.actions().last().unwrap().at;
+    let states = (0..playback.len()).map(|frame| playback.state_at(frame));
+    let moving = Vec::from_iter(
+        states
+            .filter(|state| state.now() > first)
+            .map(|state| orrery_analysis::experiment::rest::has_committed(&state)),
+    );
+    assert!(!moving.is_empty() && !moving.contains(&false), "{moving:?}");
+}

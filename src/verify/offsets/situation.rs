@@ -405,13 +405,17 @@ impl Table {
         name(design.unwrap_or_default())
     }
 
-    /// The outcome that says most about the chosen design: a loss that kaas does not have, or else its first loss.
+    /// The outcome that says most about the chosen design: a loss that kaas does not have, or else its first loss, or else a loss that it repairs.
     #[must_use]
     pub fn main_outcome(&self) -> Option<&Outcome> {
         let (kaas, own) = self.columns.first().zip(self.columns.get(self.chosen))?;
         let pairs = own.outcomes.iter().zip(&kaas.outcomes);
-        let main =
-            pairs.min_by_key(|(own, kaas)| (own.loss.is_none(), own.loss.and(kaas.loss).is_some()));
+        let main = pairs.min_by_key(|(own, kaas)| {
+            (
+                own.loss.is_none(),
+                own.loss.is_some() == kaas.loss.is_some(),
+            )
+        });
         main.map(|(own, _)| own)
     }
 

@@ -147,6 +147,11 @@ fn kaas_0_3_63_keeps_offsets_in_a_first_failover_and_rewinds_them_on_a_return() 
         words(old),
         ["erased", "rewound", "rewound", "erased", "kept"]
     );
+    let repaired = Table::of(own.design.with("offsetsLoad", "always").unwrap()).unwrap();
+    assert_eq!(
+        repaired.main_outcome().unwrap().situation,
+        Situation::Return
+    );
     let ran = table
         .columns
         .iter()

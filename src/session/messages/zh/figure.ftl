@@ -216,6 +216,7 @@ ranking-other-batches = { $percent ->
 ranking-why-batches = 重平衡要等待最后 poll 的成员。
 ranking-why-eager = Eager 撤销所有分区，但一轮即可重新分配；其他协议撤销的分区较少，但这些分区要再等一次心跳。
 ranking-why-incremental = 它只撤销需要更换所有者的分区。
+ranking-why-worst = { $worst } 造成的中断最多。其余范围相互重叠，它们之间的结果取决于心跳的时机。
 ranking-why-tie = 各范围相互重叠，结果取决于心跳的时机。
 ranking-assumption = 这些数字假设接管一个分区需要 { $ms } 毫秒。
 ranking-turn = 如果消费者接管一个分区约需 { $ms } 毫秒或更久，{ $above } 通常优于 { $below }。
@@ -240,9 +241,9 @@ contrast-listed = 被列出的残留组数为 { $count }
 contrast-not-joined = 等待加入的消费者数为 { $count }
 contrast-at-risk = { $count } 个组可能丢失 Offset
 contrast-why = { $variant ->
-    [offsetsLoad-if-uncached] broker 没有某个组的 Offset 时，会在提交前读取其文件，否则信任缓存。kaas 只在成员加入时读取文件。
-    [offsetsLoad-after-move] 组迁走时 broker 会丢弃其 Offset，并在下一次提交前读取文件。kaas 只在成员加入时读取文件。
-    [offsetsLoad-always] broker 在每个请求之前都读取组的文件，因此缓存不会过期。kaas 只在成员加入时读取文件。
+    [offsetsLoad-if-uncached] broker 没有某个组的 Offset 时，会在提交前读取其文件，否则信任缓存。kaas 0.3.7 只在成员加入时读取文件。
+    [offsetsLoad-after-move] 组迁走时 broker 会丢弃其 Offset，并在下一次提交前读取文件。kaas 0.3.7 只在成员加入时读取文件。
+    [offsetsLoad-always] broker 在每个请求之前都读取组的文件，因此缓存不会过期。kaas 0.3.7 只在成员加入时读取文件。
     [commitCheck-member] 成员加入之前，新协调器会拒绝它的提交，但不会拒绝使用 assign() 的消费者。kaas 两者都接受。
     [failoverPin-fallback] 控制器把宕机 broker 的组固定到其后备 broker，因此它们不会迁回。kaas 会删除它们的固定条目。
     [fallback-by-id] 每个组的 ID 决定其后备 broker，宕机 broker 的组因此被分散。在 kaas 中它们都迁到同一个 broker。

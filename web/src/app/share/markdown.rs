@@ -22,7 +22,13 @@ fn heading(document: &Document) -> String {
     let changes = changes
         .iter()
         .map(|change| format!("`{}={}`", change.rule, change.value));
-    let changes = changes.reduce(|list, change| list + ", " + &change);
+    let version = document.design().version;
+    let version = (version != Default::default())
+        .then(|| format!("`{}={}`", orrery_session::VERSION, version.as_str()));
+    let changes = version
+        .into_iter()
+        .chain(changes)
+        .reduce(|list, change| list + ", " + &change);
     start.extend(changes.map(|changes| Block::Prose {
         text: format!("{} {changes}", t(keys::SHARE_DESIGN)),
         tone: None,

@@ -12,12 +12,18 @@ pub fn moves(journals: &[Journal]) -> String {
     for journal in journals {
         for (step, entry) in (1..).zip(&journal.entries) {
             for moved in &entry.moves {
+                let [from, to] = [&moved.from, &moved.to].map(|id| {
+                    journal
+                        .system
+                        .broker_name(id.as_deref().unwrap_or_default())
+                        .to_string()
+                });
                 table.row(&[
                     &step.to_string(),
                     &entry.action.at.to_string(),
                     &moved.group,
-                    moved.from.as_deref().unwrap_or_default(),
-                    moved.to.as_deref().unwrap_or_default(),
+                    &from,
+                    &to,
                     &moved.reason,
                     moved.rule,
                     journal.system.name(),

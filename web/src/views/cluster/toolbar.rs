@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::rules::RULES;
 use orrery_scenario::Flavor;
 use orrery_session::DesignChange;
 use orrery_session::{Edit, Scene, Systems};
@@ -223,9 +223,9 @@ fn closed_draft(props: &ToolbarProps) -> Option<Html> {
 /// A reminder of each way in which the design differs from kaas.
 fn design_changes(document: &Document, on_setting: &Callback<Setting>) -> Html {
     let pill = |change: &DesignChange| {
-        let key = match Rules::default().get(change.rule) {
-            Some(_) => keys::CLUSTER_VARIANT,
-            None => keys::CLUSTER_PROPOSAL,
+        let key = match RULES.iter().any(|faulty| faulty.id == change.rule) {
+            true => keys::CLUSTER_VARIANT,
+            false => keys::CLUSTER_PROPOSAL,
         };
         html! {
             <button type="button" class="pill warn" onclick={on_setting.reform(|_| Setting::Editor(Some(Editor::Rules)))}>

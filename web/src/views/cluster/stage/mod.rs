@@ -68,10 +68,15 @@ pub struct StageProps {
 }
 
 impl StageProps {
-    /// The time that the answer covers. That of a comparison or a lab is about whole runs.
+    /// The time that the answer covers. That of a lab, of designs or of branches is about whole runs.
     fn stretch(&self) -> Option<Range<u64>> {
-        (self.options.comparison.is_none() && !self.document.is_live())
-            .then(|| self.result.session.stretch())
+        let own = || self.result.session.stretch();
+        match self.options.comparison {
+            _ if self.document.is_live() => None,
+            None => Some(own()),
+            // Each run ends when it has settled.
+            Some(comparison) => comparison.is_of_consumers().then(|| own().start..u64::MAX),
+        }
     }
 }
 
