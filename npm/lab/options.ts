@@ -80,6 +80,7 @@ function createCore(options: LabOptions): Core {
     if (ms !== undefined) check.integer(ms, name, 1, TIME_MS_MAX);
   }
   if (![undefined, "kaas", "kafka"].includes(flavor)) check.wrong(flavor, "flavor", '"kaas" or "kafka"');
+  if (![undefined, "0.3.7", "0.3.63"].includes(version)) check.wrong(version, "version", '"0.3.7" or "0.3.63"');
   if (brokers !== undefined) check.integer(brokers, "brokers", 1, BROKERS_MAX);
   for (const [name, value] of Object.entries({ topics, config, rules })) {
     check.options(value, name, Object.keys(value ?? {}));

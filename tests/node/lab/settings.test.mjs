@@ -128,3 +128,16 @@ test("the CommonJS build, which Jest loads, starts a lab", async () => {
   assert.equal((await fetch(lab.pageUrl)).status, 200);
   await lab.close();
 });
+
+test("the lab serves either release of kaas", async (t) => {
+  for (const [version, state] of [
+    ["0.3.7", "Empty"],
+    ["0.3.63", "Dead"],
+  ]) {
+    const clients = await labWithClients(t, { version });
+    const { groups } = await (await clients.admin()).describeGroups(["unknown"]);
+    assert.equal(groups[0].state, state, version);
+  }
+  await assert.rejects(startLab({ version: "0.4" }), /version/);
+  await assert.rejects(startLab({ flavor: "kafka", version: "0.3.63" }), /only in the flavor kaas/);
+});
