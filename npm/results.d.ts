@@ -2738,7 +2738,7 @@ export type RuleId =
   | "load"
   | "load-offsets"
   | "loading"
-  | "marker-forwarded"
+  | "marker-set-aside"
   | "markers"
   | "max-size"
   | "member-epoch"

@@ -31,16 +31,11 @@ pub(crate) struct Markers {
     queued: BTreeMap<(Arc<str>, Producer), Marker>,
     /// Whether that has happened since this was last taken.
     pub(crate) has_merged: bool,
-    /// Whether a broker passes on the markers of partitions that it no longer leads.
-    forwards: bool,
-    /// These wait for the leaders of their partitions, and none replaces another.
-    forwarded: Vec<Marker>,
     fences: BTreeMap<i64, Fence>,
     /// The slot file that was written last.
     slot: Arc<str>,
 }
 
-#[derive(Clone)]
 struct Marker {
     producer: Producer,
     commit: bool,
@@ -81,7 +76,6 @@ impl Markers {
         topology: &Topology,
         records: &mut Records,
     ) {
-        self.forwards = cluster.design().version.behaviour().forwards_markers;
         match (&event.what, &event.broker) {
             (EventKind::FileWritten { path }, _) if path.starts_with("txn_state/") => {
                 self.slot = path.clone()
@@ -109,7 +103,7 @@ impl Markers {
                 }
                 if from.starts_with("Prepare") && to.starts_with("Complete") {
                     let commit = *to == TransactionState::CompleteCommit.as_str();
-                    for (leader, mut marker) in
+                    for (leader, marker) in
                         self.take_markers(transaction, (id, *epoch), commit, topology)
                     {
                         if leader == *broker {
@@ -141,18 +135,10 @@ impl Markers {
                 .any(|broker| broker.up && broker.id == *id);
             if is_up {
                 marker.write(id, topology, records, now);
-                self.forwarded.extend(self.forwards.then(|| marker.clone()));
             }
             !is_up
         });
-        self.forwarded.retain_mut(|marker| {
-            for broker in topology.brokers.iter().filter(|broker| broker.up) {
-                marker.write(&broker.id, topology, records, now);
-            }
-            (marker.partitions.iter()).any(|key| topology.partition(key).is_some())
-        });
-        let is_done = self.queued.is_empty() && self.forwarded.is_empty();
-        self.due = (!is_done).then(|| (now + 1).next_multiple_of(POLL_MS));
+        self.due = (!self.queued.is_empty()).then(|| (now + 1).next_multiple_of(POLL_MS));
     }
 
     /// Reads a transaction from the slot file, and returns its producer id.
@@ -202,11 +188,12 @@ impl Markers {
 }
 
 impl Marker {
-    /// Writes it to the partitions that the broker leads. The others remain.
-    fn write(&mut self, broker: &str, topology: &Topology, records: &mut Records, now: Millis) {
-        let is_led = |key: &mut PartitionKey| topology.led_by(broker, &key.0, key.1).is_ok();
-        for key in self.partitions.extract_if(.., is_led) {
-            records.write_marker(&key, self.producer, self.commit, now);
+    /// As in kaas, a broker drops the marker for a partition that it no longer leads.
+    fn write(&self, broker: &str, topology: &Topology, records: &mut Records, now: Millis) {
+        for key in &self.partitions {
+            if topology.led_by(broker, &key.0, key.1).is_ok() {
+                records.write_marker(key, self.producer, self.commit, now);
+            }
         }
     }
 }

@@ -2,12 +2,10 @@
 //!
 //! A partition that `assignment.json` does not list counts as the broker's own.
 //!
-//! Source: kaas-rs/kaas 44f5471, marker_queue.rs, and kaas-rs/kaas-broker 635be275, txn_markers.rs, marker_watcher.rs.
+//! Source: kaas-rs/kaas 44f5471, marker_queue.rs, and kaas-rs/kaas-broker 0e1cd103, txn_markers.rs, marker_watcher.rs.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-
-use twox_hash::XxHash64;
 
 use super::context::HandlerContext;
 use super::coordinator::Broker;
@@ -42,33 +40,19 @@ impl Broker {
         Ok(())
     }
 
-    /// Consumes the marker files queued for this broker.
+    /// Consumes the marker files queued for this broker. It drops those of partitions that have moved.
     pub(crate) fn take_markers(&self, context: &mut HandlerContext<'_>) {
-        let forwards = context.behaviour().forwards_markers;
+        let sets_aside = context.behaviour().sets_markers_aside;
         for path in context.env.files.markers(&self.id) {
-            let Some(text) = context.read(&path) else {
+            let Some(text) = context.read(&path).filter(|_| !path.ends_with(".bad")) else {
                 continue;
             };
-            let is_done = match Marker::parse(&text) {
-                parsed if !forwards => parsed.is_ok(),
-                _ if !path.ends_with(".json") => false,
-                Ok(marker) if self.applied.is_some() => self.forward(context, &marker),
-                Ok(_) => false,
-                Err(_) => set_aside(context, &path, text),
-            };
-            if is_done {
+            let (aside, rules) = (format!("{path}.bad"), [rules::MARKER_SET_ASIDE; 2]);
+            if Marker::parse(&text).is_ok() || sets_aside && context.write(None, aside, text, rules)
+            {
                 context.remove(None, path, rules::MARKERS);
             }
         }
-    }
-
-    /// Passes on the partitions that have moved. Returns whether every write succeeded.
-    fn forward(&self, context: &mut HandlerContext<'_>, marker: &Marker) -> bool {
-        self.for_other_leaders(marker).all(|(leader, text)| {
-            let name = format!("f-{}-{}", self.id, digits(&text));
-            let path = format!("marker_queue/to-{leader}/{name}.json");
-            context.write(None, path, text, [rules::MARKER_FORWARDED; 2])
-        })
     }
 
     /// The marker's file for each other broker that leads some of its partitions.
@@ -98,16 +82,4 @@ impl Broker {
             (leader, own.to_text().into())
         })
     }
-}
-
-/// Keeps a damaged marker under a name that is never read again. Returns whether that succeeded.
-fn set_aside(context: &mut HandlerContext<'_>, path: &str, text: Arc<str>) -> bool {
-    let (directory, name) = path.rsplit_once('/').unwrap_or_default();
-    let path = format!("{directory}/c-{}-{name}.bad", digits(&text));
-    context.write(None, path, text, [rules::MARKER_FORWARDED; 2])
-}
-
-/// Makes a name unique. kaas computes other digits.
-fn digits(text: &str) -> String {
-    format!("{:016x}", XxHash64::oneshot(0, text.as_bytes()))
 }

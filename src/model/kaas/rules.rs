@@ -180,8 +180,8 @@ define_rules! {
     STAGED_MOVED = "staged-moved", "manager.rs", Defect;
     /// InitProducerId aborts the previous instance's open transaction, and must then be sent again.
     INIT_ABORTS = "init-aborts", "txn_state.rs, gh #201";
-    /// A broker forwards the markers of partitions that have moved, and renames a damaged marker to `.bad`.
-    MARKER_FORWARDED = "marker-forwarded", "marker_watcher.rs, gh #316";
+    /// A broker renames a damaged marker to `.bad`.
+    MARKER_SET_ASIDE = "marker-set-aside", "marker_watcher.rs, gh #320";
 }
 
 #[cfg(test)]

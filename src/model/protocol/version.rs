@@ -28,7 +28,7 @@ pub enum Version {
     #[serde(rename = "0.3.7")]
     #[strum(serialize = "0.3.7")]
     V0_3_7,
-    /// kaas-rs/kaas-broker 1fff0b86 for offsets, d36a563c for transactions and 635be275 for markers.
+    /// kaas-rs/kaas-broker 0e1cd103.
     #[serde(rename = "0.3.63")]
     #[strum(serialize = "0.3.63")]
     V0_3_63,
@@ -53,8 +53,8 @@ pub struct Behaviour {
     pub fences_like_kafka: bool,
     /// A transaction completes only after its offsets are resolved, also in the reaper.
     pub resolves_offsets_first: bool,
-    /// A broker forwards the markers of partitions that have moved, and sets a damaged one aside.
-    pub forwards_markers: bool,
+    /// A broker renames a marker that it cannot parse, and does not read it again.
+    pub sets_markers_aside: bool,
 }
 
 impl Version {
@@ -88,7 +88,7 @@ impl Version {
             escapes_file_names: is_new,
             fences_like_kafka: is_new,
             resolves_offsets_first: is_new,
-            forwards_markers: is_new,
+            sets_markers_aside: is_new,
         }
     }
 }

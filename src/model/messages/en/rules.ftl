@@ -58,4 +58,4 @@ rule-unknown-partition = A commit or a transaction cannot name a partition that 
 rule-group-id-length = A group whose escaped id has more than 246 bytes cannot commit.
 rule-staged-moved = EndTxn succeeds and drops the pending offsets of a group that has moved to another broker.
 rule-init-aborts = InitProducerId aborts the previous instance's open transaction, and must then be sent again.
-rule-marker-forwarded = A broker forwards the markers of partitions that have moved, and renames a damaged marker to .bad.
+rule-marker-set-aside = A broker renames a damaged marker to .bad.

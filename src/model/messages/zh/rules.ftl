@@ -58,4 +58,4 @@ rule-unknown-partition = 提交或事务不能包含不存在的分区。
 rule-group-id-length = 转义后的 id 超过 246 字节的组无法提交。
 rule-staged-moved = 组已迁移到其他 broker 时，EndTxn 成功返回，但丢弃其待提交的 Offset。
 rule-init-aborts = InitProducerId 中止上一个实例未结束的事务，之后必须重新发送。
-rule-marker-forwarded = broker 转发已迁移分区的标记，并把损坏的标记重命名为 .bad。
+rule-marker-set-aside = broker 把损坏的标记重命名为 .bad。
