@@ -1393,6 +1393,8 @@ bill: PlanBill,
 /** The report on a kaas volume. */
 export type KaasReport = {
 system: "kaas",
+/** The release that it is judged as. Null if that is not known, so that the problems of both count. */
+kaasVersion: KaasVersion | null,
 /** When the snapshot was taken, or else the time of its last write, in RFC 3339. */
 snapshotTime: string | null,
 /** The given or inferred number of transaction slots. */
@@ -1422,6 +1424,9 @@ ignored?: Array<Ignored>,
 /** Worst first: errors, warnings and notes, each in the order of their harm. */
 findings: Array<Finding>,
 };
+
+/** A release of kaas. The default is what a file without a version means. */
+export type KaasVersion = "0.3.7" | "0.3.63";
 
 /** A broker of Apache Kafka. */
 export type KafkaBrokerReport = {
@@ -2562,6 +2567,7 @@ export type FindingCode =
   | "marker-for-down-broker"
   | "marker-for-unknown-broker"
   | "marker-refused"
+  | "marker-set-aside"
   | "marker-superseded"
   | "metadata-without-offset"
   | "nfs-tombstone"
@@ -2583,6 +2589,7 @@ export type FindingCode =
   | "offsets-in-old-shape"
   | "offsets-no-redundancy"
   | "offsets-partition-offline"
+  | "offsets-under-old-name"
   | "offsets-under-replicated"
   | "offsets-unknown-field"
   | "offsets-white-space"
@@ -2610,7 +2617,8 @@ export type FindingCode =
   | "transaction-owes-markers"
   | "transaction-stuck-prepared"
   | "transaction-without-timeout"
-  | "under-replicated";
+  | "under-replicated"
+  | "upgrade-hides-offsets";
 
 export type Metric =
   | "arrived-records"

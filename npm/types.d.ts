@@ -202,7 +202,7 @@ export interface GateOptions extends AnswerOptions {
 }
 
 /** The options of every comparison. */
-export interface DiffOptions extends AnswerOptions {
+export interface DiffOptions extends AnswerOptions, VersionOption {
   redact?: boolean;
   /** See {@link GateOptions.ignore}. */
   ignore?: List;
@@ -231,8 +231,14 @@ export type KafkaTables = string | readonly VolumeFile[];
  */
 export function groupFromTables(tables: KafkaTables, groupId?: string): { group: AssignGroup; assignor: Assignor | null; notes: string[] };
 
+/** For a volume whose snapshot has no image tags that name a modelled release. */
+export interface VersionOption {
+  /** The release of kaas. Without it, the problems of both count. */
+  version?: ScenarioHead["version"];
+}
+
 /** Facts that a volume does not store. */
-export interface AnalysisOptions {
+export interface AnalysisOptions extends VersionOption {
   /** When the snapshot was taken; a string is RFC 3339. Default: the newest modification time, if the snapshot has kept them. */
   now?: string | Date;
   /** The chart's `broker.txnState.numSlots`. Default: inferred from the slots in which transactional ids are stored. */
@@ -258,13 +264,13 @@ export type Lazy<Own extends Report> = Omit<Own, "groups"> & { groups: Groups<Ow
  */
 export function diagnose(
   input: DiagnosisInput | DiagnosisInput[],
-  options?: AnswerOptions & { redact?: boolean; volume?: VolumeFile[] },
+  options?: AnswerOptions & VersionOption & { redact?: boolean; volume?: VolumeFile[] },
 ): DiagnosisReport;
 
 /** Like {@link diagnose}, for files and directories, which it streams. Node only. */
 export function diagnoseFiles(
   paths: List,
-  options?: AnswerOptions & { redact?: boolean; volume?: string; onProgress?: (path: string, bytes: number) => void },
+  options?: AnswerOptions & VersionOption & { redact?: boolean; volume?: string; onProgress?: (path: string, bytes: number) => void },
 ): Promise<DiagnosisReport>;
 
 /** An object has `text` or `bytes`. Its `name` or `path` appears in the evidence. */
@@ -295,7 +301,7 @@ export type Restored<Directory> = Directory extends string ? { restore: Restore 
 export function plan<System extends Flavor = Flavor>(files: Volume, changes: PlanChange | ProposedChange | readonly (PlanChange | ProposedChange)[], options?: PlanOptions & { flavor?: System }): Of<Plan, System>;
 
 /** See {@link plan}. */
-export interface PlanOptions extends AnswerOptions {
+export interface PlanOptions extends AnswerOptions, VersionOption {
   /** The groups with consumers. Default: those that are pinned or committed under the last two assignment versions. */
   active?: "entries" | "all" | (Iterable<string> & object);
   consumers?: PlanConsumers;

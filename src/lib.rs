@@ -51,6 +51,7 @@ pub use orrery_model::kaas::assignment::Health;
 pub use orrery_model::kaas::ownership::Tier;
 pub use orrery_model::kaas::routing::partition_for;
 pub use orrery_model::protocol::rules::Rules;
+pub use orrery_model::protocol::version::Version;
 pub use orrery_model::sim::{History, Simulation};
 pub use orrery_results::analyze::{AnalyzeOptions, KaasReport, KafkaReport, Report, analyze};
 pub use orrery_results::diagnose::{DiagnoseOptions, Diagnosis, DiagnosisReport, diagnose};

@@ -6,8 +6,9 @@ import { sentence } from "../lib/messages.js";
 import { TRANSACTION_SLOTS_MAX } from "../lib/report.js";
 import type { AnalysisOptions } from "../types.d.ts";
 import { invalidValue, parseInteger, UsageError } from "./usage.ts";
+import type { VersionFlag } from "./version-option.ts";
 
-export interface AnalysisFlags {
+export interface AnalysisFlags extends VersionFlag {
   now?: string;
   transactionSlots?: string;
 }
@@ -15,8 +16,9 @@ export interface AnalysisFlags {
 export const nowOption = () => new Option("--now <time>", sentence("help-now"));
 export const slotsOption = () => new Option("--transaction-slots <n>", sentence("help-transaction-slots"));
 
-export function parseAnalysisOptions({ now, transactionSlots: slots }: AnalysisFlags): AnalysisOptions {
+export function parseAnalysisOptions({ now, transactionSlots: slots, kaasVersion }: AnalysisFlags): AnalysisOptions {
   return {
+    version: kaasVersion,
     now: now === undefined ? undefined : parseTime(now),
     transactionSlots:
       slots === undefined ? undefined : parseInteger(slots, "--transaction-slots", 1, TRANSACTION_SLOTS_MAX),
@@ -24,7 +26,8 @@ export function parseAnalysisOptions({ now, transactionSlots: slots }: AnalysisF
 }
 
 /** Rejects the options that would otherwise be ignored for Apache Kafka. */
-export function rejectKaasOptions({ now, transactionSlots }: AnalysisFlags): void {
+export function rejectKaasOptions({ now, transactionSlots, kaasVersion }: AnalysisFlags): void {
+  if (kaasVersion !== undefined) throw new UsageError("kafka-kaas-option", { name: "--kaas-version" });
   if (now !== undefined) throw new UsageError("kafka-kaas-option", { name: "--now" });
   if (transactionSlots !== undefined) throw new UsageError("kafka-kaas-option", { name: "--transaction-slots" });
 }

@@ -9,7 +9,10 @@ export interface VersionFlag {
   kaasVersion?: ScenarioHead["version"];
 }
 
-export const versionOption = () =>
-  new Option("--kaas-version <version>", sentence("help-kaas-version")).argParser((value) =>
+export const versionOption = (help = "help-kaas-version") =>
+  new Option("--kaas-version <version>", sentence(help)).argParser((value) =>
     oneOf(value, "--kaas-version", ["0.3.7", "0.3.63"]),
   );
+
+/** For a command that judges a real cluster. */
+export const runningVersionOption = () => versionOption("help-running-version");

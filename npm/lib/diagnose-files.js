@@ -7,7 +7,7 @@ import { basename, join } from "node:path";
 import { answerLanguage } from "./answer.js";
 import * as check from "./arguments.js";
 import { DiagnosisInputs, isSecret, readPolicy } from "./core-glue.js";
-import { CHUNK_BYTES, reportOf } from "./diagnose.js";
+import { CHUNK_BYTES, giveVersion, reportOf } from "./diagnose.js";
 import { refuse } from "./error.js";
 import { abandon, withHandle } from "./failure.js";
 import { STDIN } from "./input.js";
@@ -32,7 +32,7 @@ export function diagnoseFiles(paths, settings) {
  * @returns {Promise<T>}
  */
 export async function withFiles(paths, settings, use) {
-  const options = check.options(settings, "options", ["redact", "volume", "onProgress", "lang"]);
+  const options = check.options(settings, "options", ["redact", "volume", "version", "onProgress", "lang"]);
   const { redact = false, volume, onProgress } = options;
   const language = answerLanguage(options);
   check.flag(redact, "redact");
@@ -44,6 +44,7 @@ export async function withFiles(paths, settings, use) {
   if (volume !== undefined) sources.volumes.push(check.text(volume, "volume"));
   const inputs = new DiagnosisInputs();
   try {
+    giveVersion(inputs, options);
     for (const path of sources.files) await stream(path, inputs, onProgress).catch(unreadable(path));
     for (const path of sources.volumes) {
       const opened = await openTree(path, undefined, (/** @type {number} */ bytes) => onProgress?.(path, bytes));

@@ -2,7 +2,7 @@
 import { answerLanguage } from "./answer.js";
 import * as check from "./arguments.js";
 import { core } from "./core.js";
-import { refuse } from "./error.js";
+import { ask, refuse } from "./error.js";
 import { withHandle } from "./failure.js";
 import { judgedFiles, withLoaded } from "./report.js";
 
@@ -15,13 +15,15 @@ const PATH = /^(?:[.~]*[/\\][^\s=:]+|[^\s=:]+\.(?:log|txt|json|jsonl|gz|zst|zip|
 
 /** @type {typeof import("./types.js").diagnose} */
 export function diagnose(input, settings) {
-  const { redact = false, volume, lang } = check.options(settings, "options", ["redact", "volume", "lang"]);
+  const options = check.options(settings, "options", ["redact", "volume", "version", "lang"]);
+  const { redact = false, volume, lang } = options;
   const language = answerLanguage({ lang });
   check.flag(redact, "redact");
   const files = Array.isArray(input)
     ? Array.from(input, (item, index) => fileOf(item, `input[${index}]`))
     : [fileOf(input, "input")];
   return withHandle(new (core().DiagnosisInputs)(), (inputs) => {
+    giveVersion(inputs, options);
     for (const { name, content } of files) {
       const bytes = typeof content === "string" ? new TextEncoder().encode(content) : content;
       inputs.begin(name);
@@ -30,6 +32,14 @@ export function diagnose(input, settings) {
     if (volume !== undefined) withLoaded(judgedFiles(volume, "volume"), (loaded) => inputs.volume("volume", loaded));
     return reportOf(inputs, redact, language);
   });
+}
+
+/**
+ * @param {import("./core-glue.js").DiagnosisInputs} inputs
+ * @param {{ version?: unknown }} options
+ */
+export function giveVersion(inputs, { version }) {
+  if (version !== undefined) ask(() => inputs.setVersion(JSON.stringify(check.text(version, "version"))));
 }
 
 /**

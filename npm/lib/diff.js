@@ -5,7 +5,7 @@ import { core } from "./core.js";
 import { ask, refuse } from "./error.js";
 import { withHandle } from "./failure.js";
 import { opened, whole } from "./output.js";
-import { analysisArguments, judgedSnapshot } from "./report.js";
+import { analysisArguments, inVersion, judgedSnapshot } from "./report.js";
 
 /** @import { Snapshot } from "./core-glue.js" */
 /** @import { Diff, DiffOptions } from "./types.js" */
@@ -14,7 +14,7 @@ import { analysisArguments, judgedSnapshot } from "./report.js";
 /** @typedef {{ name: string, snapshot: Snapshot }} Side */
 
 export const INTERVAL_MS_MAX = 2 ** 32 - 1;
-const OPTIONS = ["flavor", "redact", "failOn", "ignore", "now", "lang", "paths", "restore", "earlier"];
+const OPTIONS = ["flavor", "redact", "failOn", "ignore", "now", "lang", "paths", "restore", "earlier", "version"];
 
 export const diff = /** @type {typeof import("./types.js").diff} */ (
   (/** @type {unknown} */ first, /** @type {unknown} */ second, /** @type {Settings} */ third) => {
@@ -50,6 +50,7 @@ export function openDiff(sides, options) {
   const tables = sides.find(({ snapshot }) => snapshot.isTables());
   if (tables && sides.some(({ snapshot }) => !snapshot.isTables())) refuse("diff-mixed", { name: tables.name });
   return withHandle(comparison(options), (own) => {
+    for (const { snapshot } of sides) inVersion(snapshot, options);
     const snapshots = sides.map(({ snapshot }) => snapshot.share());
     const earlier = options.earlier === undefined ? undefined : snapshots.pop();
     return opened(ask(() => own.of(snapshots, earlier)));

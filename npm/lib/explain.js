@@ -6,7 +6,7 @@ import { ask } from "./error.js";
 import { withHandle } from "./failure.js";
 import { findTables } from "./kafka-tables.js";
 import { opened, whole } from "./output.js";
-import { ANALYSIS_OPTIONS, analysisArguments, loaded } from "./report.js";
+import { ANALYSIS_OPTIONS, analysisArguments, inVersion, loaded } from "./report.js";
 
 /** @import { Lookup, Snapshot } from "./core-glue.js" */
 /** @import { ExplainOptions, VolumeFile } from "./types.js" */
@@ -56,7 +56,11 @@ export function lookupOf(options) {
  */
 function read(source, settings) {
   // A caller may change its files between two calls, so their values are compared. An object is always read again.
-  const values = [settings?.flavor, typeof source === "string" ? source : Array.isArray(source) || {}];
+  const values = [
+    settings?.flavor,
+    settings?.version,
+    typeof source === "string" ? source : Array.isArray(source) || {},
+  ];
   for (const file of Array.isArray(source) ? /** @type {VolumeFile[]} */ (source) : []) {
     values.push(file?.path, file?.kind, file?.text, file?.problem, file?.modifiedMs, String(file?.repairs));
   }
@@ -66,6 +70,9 @@ function read(source, settings) {
   last = undefined;
   const tables = findTables(source, settings);
   const { files, written } = tables ? { files: [], written: true } : check.volume(source, "assignment");
-  last = { values, snapshot: tables ?? loaded(files), written };
+  // Until the version is accepted, no later call has these values.
+  last = { values: [], snapshot: tables ?? loaded(files), written };
+  inVersion(last.snapshot, settings ?? {});
+  last.values = values;
   return last;
 }

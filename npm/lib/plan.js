@@ -6,7 +6,7 @@ import { ask, refuse } from "./error.js";
 import { withHandle } from "./failure.js";
 import { findTables } from "./kafka-tables.js";
 import { whole } from "./output.js";
-import { loaded } from "./report.js";
+import { inVersion, loaded } from "./report.js";
 
 /** @import { Move, Plan } from "./types.js" */
 
@@ -32,6 +32,7 @@ export function openPlan(files, changes, settings, style) {
     "ignore",
     "lang",
     "paths",
+    "version",
   ]);
   const { active, failOn = [], redact = false } = options;
   check.flag(redact, "redact");
@@ -48,7 +49,7 @@ export function openPlan(files, changes, settings, style) {
   if (tables && rules.text !== undefined) refuse("kafka-kaas-option", { name: "rules" });
   const compute = (/** @type {import("./core-glue.js").Snapshot} */ snapshot) =>
     core().plan(
-      snapshot,
+      inVersion(snapshot, options),
       steps.text,
       groups,
       rules.text,

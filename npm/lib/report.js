@@ -12,7 +12,7 @@ import { opened, whole } from "./output.js";
 /** @import { Snapshot } from "./core-glue.js" */
 /** @import { AnalysisOptions, AnalyzeOptions, Report } from "./types.js" */
 
-export const ANALYSIS_OPTIONS = ["now", "transactionSlots"];
+export const ANALYSIS_OPTIONS = ["now", "transactionSlots", "version"];
 export const GATE_OPTIONS = ["failOn", "requireHealthy", "ignore", "lang"];
 export const TRANSACTION_SLOTS_MAX = 2 ** 32 - 1;
 
@@ -32,7 +32,19 @@ export const analyze = /** @type {typeof import("./types.js").analyze} */ (
  * @returns {import("./output.js").Opened<Report>}
  */
 export function openReport(snapshot, options) {
-  return opened(ask(() => withHandle(analysis(options), (own) => own.of(snapshot))));
+  return opened(ask(() => withHandle(analysis(options), (own) => own.of(inVersion(snapshot, options)))));
+}
+
+/**
+ * Gives a volume the release of kaas that the options name.
+ * @param {Snapshot} snapshot
+ * @param {{ version?: unknown }} options
+ */
+export function inVersion(snapshot, { version }) {
+  if (version === undefined) return snapshot;
+  if (snapshot.isTables()) refuse("kafka-kaas-option", { name: "version" });
+  ask(() => snapshot.setVersion(JSON.stringify(check.text(version, "version"))));
+  return snapshot;
 }
 
 /**

@@ -48,7 +48,8 @@ impl Cluster {
             .map(|start| start.active_groups())
             .unwrap_or_default();
         let texts = Vec::from_iter(volume.texts(&files));
-        let interpreter = interpret_volume(head, &texts, active).map_err(in_argument("head"))?;
+        let interpreter = interpret_volume(head, &texts, volume.version.simulated(), active)
+            .map_err(in_argument("head"))?;
         Ok(Self {
             interpreter,
             gaps: volume.gaps(),

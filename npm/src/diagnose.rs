@@ -24,6 +24,13 @@ impl DiagnosisInputs {
         Self::default()
     }
 
+    /// Names the release of kaas, as JSON, for the volumes that follow.
+    #[wasm_bindgen(js_name = setVersion)]
+    pub fn set_version(&mut self, version: &str) -> Result<(), JsValue> {
+        self.0.given_version = Some(crate::rules::parse_version(version)?);
+        Ok(())
+    }
+
     /// Ends the previous file and starts one.
     pub fn begin(&mut self, name: &str) {
         self.0.begin(name);

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use js_sys::Function;
-use orrery_analysis::volume::is_secret;
+use orrery_analysis::volume::{File, RunningVersion, Volume, is_secret};
 use orrery_figure::review;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Locale, Message};
@@ -43,6 +43,11 @@ pub fn compare_design(
         ));
     }
     let refused = |error: SessionError| in_argument("cluster")(error.0);
+    let files = Vec::from_iter(files.into_iter().map(File::from));
+    let running = match text {
+        Some(_) => RunningVersion::Unknown,
+        None => Volume::read(files.clone()).version,
+    };
     let mut files = contents(files);
     files.retain(|(path, _)| !is_secret(path));
     let job = match text {
@@ -54,7 +59,7 @@ pub fn compare_design(
             let scenario = scenario::parse_with(&text, options).map_err(in_argument("cluster"))?;
             Session::open(&scenario, None)
         }
-        None => Session::of_volume(files.into_iter().collect()),
+        None => Session::of_volume(files.into_iter().collect(), running.simulated()),
     };
     // The review simulates the cluster itself, so it needs only the session's actions.
     let opened = job.map_err(refused)?;

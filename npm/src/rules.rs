@@ -6,6 +6,7 @@ use orrery_model::base::json::de::Mismatch;
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::design::all_rules;
 use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::version::Version;
 use orrery_session::TimedDesign;
 use wasm_bindgen::prelude::*;
 
@@ -27,6 +28,12 @@ pub fn parse_rules(text: Option<String>) -> Result<Rules, JsValue> {
     rules.map_err(in_argument("rules"))
 }
 
+/// Parses the name of a release, given as JSON.
+pub fn parse_version(text: &str) -> Result<Version, JsValue> {
+    let json = json::parse(text).map_err(in_argument("version"))?;
+    read(&json, |node| node.parse()).map_err(in_argument("version"))
+}
+
 /// Refuses an unknown rule or timer, and a value that it cannot have.
 #[wasm_bindgen(js_name = checkRule)]
 pub fn check_rule(rule: &str, value: &str) -> Result<(), JsValue> {
@@ -42,9 +49,7 @@ pub fn choose(
 ) -> Result<(TimedDesign, Vec<Message>), JsValue> {
     let json = json::parse(text.as_deref().unwrap_or("{}")).map_err(in_argument("rules"))?;
     if let Some(version) = version {
-        let json = json::parse(&version).map_err(in_argument("version"))?;
-        design =
-            design.in_version(read(&json, |node| node.parse()).map_err(in_argument("version"))?);
+        design = design.in_version(parse_version(&version)?);
     }
     let (start, mut remarks) = (design, Vec::new());
     let read = read(&json, |node| {

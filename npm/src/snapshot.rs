@@ -9,6 +9,7 @@ use crate::files::{JsFile, accepted_assignment, read_copy};
 use crate::input::Input;
 use crate::memory::{PARSE_EXPANSION, buffer_address, reserve};
 use crate::messages::locale;
+use crate::rules::parse_version;
 
 /// Accumulates the files of a volume. Paths are relative to `__cluster`.
 #[wasm_bindgen]
@@ -104,6 +105,13 @@ impl Snapshot {
     #[must_use]
     pub fn of_volume(files: Vec<JsFile>) -> Self {
         Self(orrery::Snapshot::of_volume(read_copy(files)))
+    }
+
+    /// Takes the release of kaas, given as JSON, for the brokers whose images do not name one.
+    #[wasm_bindgen(js_name = setVersion)]
+    pub fn set_version(&mut self, version: &str) -> Result<(), JsValue> {
+        self.0 = self.0.in_version(parse_version(version)?);
+        Ok(())
     }
 
     /// Another handle, for a call that frees its arguments.

@@ -13,7 +13,6 @@ pub mod difference;
 pub mod evidence;
 pub mod experiment;
 pub mod explain;
-mod file_names;
 
 pub mod guard;
 pub mod ignore;

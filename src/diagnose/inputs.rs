@@ -14,6 +14,7 @@ use orrery_input::volume::{FileView, Volume};
 use orrery_input::{self as input, InputError, Opened, Text, tables};
 use orrery_model::base::cast::{u32_of, u64_of};
 use orrery_model::base::messages::{Locale, Message};
+use orrery_model::protocol::version::Version;
 
 use super::snapshots::VolumeState;
 use super::{FileKind, FileSummary, Investigation, Options, Report, assemble, keys};
@@ -26,6 +27,8 @@ const DOCUMENT_START_BYTES: usize = (1 << 20) + 1;
 /// The files of one incident.
 #[derive(Clone, Default)]
 pub struct Inputs {
+    /// The release of kaas that the user has named, for the volumes that follow.
+    pub given_version: Option<Version>,
     pub(super) store: Store,
     pub(super) files: Vec<FileSummary>,
     pub(super) volumes: Vec<VolumeState>,
@@ -145,6 +148,12 @@ impl Inputs {
     /// Like [`Self::add_volume`], with what its manifest says.
     pub fn add_copy(&mut self, name: &str, volume: &Volume, extras: &Extras) {
         self.end();
+        let given = self
+            .given_version
+            .map(|version| volume.in_version(extras, version));
+        let (volume, extras) = given
+            .as_ref()
+            .map_or((volume, extras), |(volume, extras)| (volume, extras));
         self.volumes
             .push(VolumeState::of(self.next_index(), volume, extras));
         self.list(name, FileKind::Volume, None);

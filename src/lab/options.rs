@@ -30,7 +30,7 @@ pub enum Source {
     /// The cluster after a scenario's last step. Its simulated consumers keep running.
     Scenario(Box<Scenario>),
     /// The cluster of a kaas volume.
-    Volume(Files),
+    Volume(Files, Version),
 }
 
 /// Changes to the initial cluster.
@@ -111,7 +111,7 @@ impl Options {
             Source::Empty => return self.empty(),
             _ if self.brokers.is_some() => return Err(Message::new(keys::LAB_BROKERS_GIVEN).into()),
             Source::Scenario(scenario) => Session::open(&scenario, None),
-            Source::Volume(files) => Session::of_volume(files),
+            Source::Volume(files, version) => Session::of_volume(files, version),
         };
         let prelude = job.and_then(|job| Prelude::of(job.preview(), self.flavor));
         let mut prelude = prelude.map_err(|error| error.0)?;

@@ -3,6 +3,7 @@
 use std::num::NonZeroU32;
 
 use orrery_analysis::answer::{self as source, Command, Layout, Target, Tone};
+use orrery_analysis::evidence::version;
 use orrery_analysis::guard::Contents;
 use orrery_analysis::problem::{Finding, Problem};
 use orrery_analysis::registry::Severity;
@@ -164,6 +165,8 @@ fn of_volume(
     let mut limits = options
         .limits
         .unwrap_or_else(|| analyzed.report.verdict.unchecked.clone());
+    let matters = (findings.iter()).any(|one| one.kind.matters() && one.kind.depends_on_version());
+    limits.extend(version::limit(volume.version, matters));
     if options.redact {
         snapshot.redaction(volume).clone().explanation(
             &mut lookup,

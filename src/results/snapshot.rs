@@ -17,6 +17,7 @@ use orrery_input::tables::{TableError, Tables};
 use orrery_input::volume::{File, Volume};
 use orrery_model::base::messages::Locale;
 use orrery_model::kaas::assignment::Assignment;
+use orrery_model::protocol::version::Version;
 
 use crate::Error;
 
@@ -81,6 +82,15 @@ impl Snapshot {
             ..Error::of("tables")(error)
         })?;
         Ok(Self::new(Contents::Tables(tables.into()), extras))
+    }
+
+    /// Takes this release of kaas for the brokers whose images do not name one. Kafka's tables stay as they are.
+    #[must_use]
+    pub fn in_version(&self, version: Version) -> Self {
+        match self.contents() {
+            Contents::Volume(volume) => Self::of_volume(volume.in_version(self.extras(), version)),
+            Contents::Tables(_) => self.clone(),
+        }
     }
 
     fn new(contents: Contents, extras: Extras) -> Self {

@@ -4,6 +4,7 @@ use std::fmt::{self, Display};
 
 use indexmap::IndexMap;
 use orrery_model::base::json::{Json, Kind, Member, Pos, quoted};
+use orrery_model::protocol::version::Version;
 use serde_json::Value;
 
 /// The member with this key. Of duplicates, the last counts.
@@ -163,6 +164,14 @@ pub fn with(mut json: Json, key: &str, value: Json) -> Json {
         fields.push(Member { key, at, value });
     }
     json
+}
+
+/// A head that means this release of kaas, unless it names its own.
+pub fn in_version(head: Json, version: Version) -> Json {
+    match head.get("version").is_some() || version == Version::default() {
+        true => head,
+        false => with(head, "version", string(version.as_str())),
+    }
 }
 
 /// The object without these members.

@@ -5,7 +5,8 @@ use orrery_model::base::json::Json;
 use orrery_model::base::limits::{BROKERS_MAX, within};
 use orrery_model::base::time::Millis;
 use orrery_model::client::{Settings, numbered};
-use orrery_scenario::value::with;
+use orrery_model::protocol::version::Version;
+use orrery_scenario::value::{in_version, with};
 use orrery_scenario::written::{ClusterStep, Start, WrittenStep};
 use orrery_scenario::{Interpreter, RunError};
 use serde_json::json;
@@ -89,8 +90,9 @@ impl Session {
     ///
     /// # Errors
     /// The cluster exceeds a limit.
-    pub fn of_volume(files: Files) -> Result<Job, SessionError> {
-        let origin = Origin::new(json!({"flavor": "kaas", "elections": "auto"}).into(), files)?;
+    pub fn of_volume(files: Files, version: Version) -> Result<Job, SessionError> {
+        let head = json!({"flavor": "kaas", "elections": "auto"}).into();
+        let origin = Origin::new(in_version(head, version), files)?;
         let groups = groups_pinned_to_running_brokers(origin.start.system().kaas()?);
         let step =
             (!groups.is_empty()).then(|| WrittenStep::from(ClusterStep::add_groups(groups)).at(0));
@@ -102,9 +104,10 @@ impl Session {
 pub fn interpret_volume(
     head: &str,
     files: &[(String, String)],
+    version: Version,
     mut groups: Vec<String>,
 ) -> Result<Interpreter, RunError> {
-    let mut interpreter = Interpreter::on_volume(head, files)?;
+    let mut interpreter = Interpreter::on_volume(head, files, version)?;
     groups.retain(|id| {
         let process = interpreter
             .kaas()

@@ -71,7 +71,7 @@ impl VolumeSnapshot {
         };
         let pods = simulation.snapshot().brokers.into_iter().map(|broker| {
             let pod = Pod {
-                version: None,
+                version: Some(cluster.design().version.as_str().to_owned()),
                 ready: broker.health != Health::Dead && !is_frozen(&broker.id),
                 instance: started.get(&*broker.id).copied().unwrap_or(0).to_string(),
             };
@@ -97,8 +97,10 @@ impl VolumeSnapshot {
             pods: Some(pods),
             ..Extras::default()
         };
+        let mut volume = Volume::read(files.clone());
+        volume.identify(&extras);
         Some(Self {
-            volume: Volume::read(files.clone()),
+            volume,
             files,
             extras,
         })

@@ -23,6 +23,7 @@ import {
   button,
   choose,
   clipboard,
+  copyLink,
   downloaded,
   openFile,
   openPage,
@@ -153,6 +154,32 @@ test("modification times, a snapshot time and a slot count give the command line
   await button(page, "Analyse again").click();
   await reload(page);
   assert.notEqual(await assertVerdict("--now", "2030-01-01T00:00:00Z", "--transaction-slots", "7"), inferred);
+});
+
+test("the version of a snapshot without image tags is chosen, and a reload and a link keep it", async (t) => {
+  const page = await openPage(t);
+  const path = snapshot("messy");
+  const field = (scope) => scope.getByRole("combobox", { name: "Version of kaas" });
+  const counts = (...flags) => {
+    const { verdict } = JSON.parse(cli(1, "analyze", path, "--format", "json", ...flags));
+    return verdict.summary.match(/^\d+ errors, \d+ warnings/)[0];
+  };
+  const [either, newer] = [counts(), counts("--kaas-version", "0.3.63")];
+  assert.notEqual(either, newer);
+  await openFile(page, path);
+  await page.getByText(either).first().waitFor();
+
+  await showTab(page, "Snapshot");
+  await field(page).selectOption("0.3.63");
+  await page.getByText(newer).first().waitFor();
+  await reload(page);
+  const linked = await openPage(t, { path: `/${new URL(await copyLink(page)).hash}` });
+  for (const scope of [page, linked]) {
+    await scope.getByText(newer).first().waitFor();
+    await showTab(scope, "Snapshot");
+    assert.equal(await field(scope).inputValue(), "0.3.63");
+  }
+  await assertAccessible(linked);
 });
 
 test("20,000 groups are sorted, filtered and selected with few rows in the DOM", async (t) => {

@@ -4,10 +4,11 @@
 
 use std::collections::BTreeSet;
 
-use orrery_analysis::answer::{System, Target, sections, then};
-use orrery_analysis::registry;
-use orrery_analysis::volume::Severity;
+use orrery_analysis::answer::{Step, System, Target, sections, then};
+use orrery_analysis::registry::{self, Versions};
+use orrery_analysis::volume::{RunningVersion, Severity};
 use orrery_model::base::messages::{Catalogue, Key, Locale};
+use orrery_model::protocol::version::Version;
 use orrery_testing::generated_page;
 
 use crate::messages::variables_by_id;
@@ -31,9 +32,13 @@ fn the_findings_reference_is_up_to_date() {
         In commands, RELEASE is the Helm release, BOOTSTRAP a broker's host:port, and STATE is /data/__cluster (/cluster with storage.controlPlane.enabled).\nA copy can be out of date, so check each step before you run its command. The commands need bash or zsh, and use the current kubectl namespace.\n\
         For an archive of `kaas-orrery copy`, `analyze` prints them with the real names.\n\
         With `fullnameOverride`, write that name for `${RELEASE:?}-kaas`. Creating or deleting a topic can move a few partition leaders.\n\n\
-        | Code | Severity |",
+        | Code | Severity | kaas |",
         ["Error.", "Warning.", "Note."],
-        ["Why it matters:", "What to do:"],
+        [
+            "Why it matters:",
+            "What to do:",
+            "What to do in kaas 0.3.63 instead:",
+        ],
     );
     generated_page(
         "FINDINGS",
@@ -49,9 +54,13 @@ fn the_findings_reference_is_up_to_date() {
         命令中的 RELEASE 是 Helm release 名称，BOOTSTRAP 是 broker 的 host:port，STATE 是 /data/__cluster（启用 storage.controlPlane.enabled 时为 /cluster）。\n快照可能已过时，请先核对每个步骤再运行其命令。这些命令需要 bash 或 zsh，并使用 kubectl 当前的命名空间。\n\
         对于 `kaas-orrery copy` 生成的归档，`analyze` 输出的命令带有真实名称。\n\
         设置了 `fullnameOverride` 时，用该名称代替 `${RELEASE:?}-kaas`。创建或删除主题可能迁移少量分区的 leader。\n\n\
-        | 代码 | 严重程度 |",
+        | 代码 | 严重程度 | kaas |",
         ["错误。", "警告。", "提示。"],
-        ["为何重要：", "处理方法："],
+        [
+            "为何重要：",
+            "处理方法：",
+            "在 kaas 0.3.63 中改用以下方法：",
+        ],
     );
     generated_page(
         "FINDINGS",
@@ -65,11 +74,11 @@ fn reference(
     locale: Locale,
     introduction: &str,
     [error, warning, info]: [&str; 3],
-    [impact, action]: [&str; 2],
+    [impact, action, later_action]: [&str; 3],
 ) -> String {
     let template = |key: Key| key.format(locale, &[]).replace("{$", "{");
 
-    let mut table = format!("# {introduction}\n|---|---|\n");
+    let mut table = format!("# {introduction}\n|---|---|---|\n");
     let mut entries = String::new();
     for kind in registry::findings_in(System::Kaas) {
         let code = kind.name;
@@ -79,31 +88,46 @@ fn reference(
             Severity::Info => info,
         };
         let label = severity.trim_end_matches(['.', '。']);
-        table += &format!("| [{code}](#{code}) | {label} |\n");
+        let versions = match kind.versions {
+            Versions::Until(only) | Versions::Since(only) => only.as_str().to_owned(),
+            Versions::Both | Versions::Differently => Version::ALL.map(Version::as_str).join(", "),
+        };
+        table += &format!("| [{code}](#{code}) | {label} | {versions} |\n");
         entries += &format!(
             "\n## {code}\n\n**{severity}** {}\n\n**{impact}** {}\n\n**{action}**\n",
             template(kind.texts.unwrap()[0]),
             orrery::messages::format(Catalogue::Findings, code, locale, &[]).unwrap(),
         );
         let steps = kind.step_templates();
-        for (index, section) in sections(&steps).into_iter().enumerate() {
-            if index > 0 || steps.get(1).is_some_and(|step| step.is_alternative) {
-                entries += &format!("\n**{}**\n", section.heading.text_in(locale));
-            }
-            for (number, step) in section.steps {
-                for text in step.condition.iter().chain(&step.warnings) {
-                    entries += &format!("\n{}\n", text.text_in(locale));
-                }
-                let marker = number.map(|number| format!("{number}. "));
-                let marker = marker.unwrap_or_default();
-                let text = step.notes.iter().cloned().fold(step.action.clone(), then);
-                entries += &format!("\n{marker}{}\n", text.text_in(locale));
-                if let Some(command) = &step.command {
-                    let command = command.text(&Target::default());
-                    entries += &format!("\n{}    {command}\n", " ".repeat(marker.len()));
-                }
-            }
+        entries += &listed(&steps, locale);
+        let later = kind.step_templates_in(RunningVersion::Known(Version::V0_3_63));
+        let actions = |steps: &[Step]| Vec::from_iter(steps.iter().map(|step| step.action.text()));
+        if actions(&later) != actions(&steps) {
+            entries += &format!("\n**{later_action}**\n{}", listed(&later, locale));
         }
     }
     table + &entries
+}
+
+fn listed(steps: &[Step], locale: Locale) -> String {
+    let mut entries = String::new();
+    for (index, section) in sections(steps).into_iter().enumerate() {
+        if index > 0 || steps.get(1).is_some_and(|step| step.is_alternative) {
+            entries += &format!("\n**{}**\n", section.heading.text_in(locale));
+        }
+        for (number, step) in section.steps {
+            for text in step.condition.iter().chain(&step.warnings) {
+                entries += &format!("\n{}\n", text.text_in(locale));
+            }
+            let marker = number.map(|number| format!("{number}. "));
+            let marker = marker.unwrap_or_default();
+            let text = step.notes.iter().cloned().fold(step.action.clone(), then);
+            entries += &format!("\n{marker}{}\n", text.text_in(locale));
+            if let Some(command) = &step.command {
+                let command = command.text(&Target::default());
+                entries += &format!("\n{}    {command}\n", " ".repeat(marker.len()));
+            }
+        }
+    }
+    entries
 }

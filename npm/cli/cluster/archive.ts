@@ -26,7 +26,7 @@ export interface Pod {
   ready: boolean;
   /** Changes whenever the broker restarts. */
   instance: string;
-  /** The tag or digest of its image. */
+  /** The tag of its image, its digest, or both as `TAG@DIGEST`. */
   version?: string;
 }
 
@@ -53,6 +53,8 @@ export interface Contents {
   parts: Part[];
   /** By broker id. */
   pods?: Record<string, Pod>;
+  /** The release that the user has named. */
+  kaasVersion?: string;
   rollout?: Rollout;
   /** By broker id. `Healthz` in src/input/copy/manifest.rs explains the fields. */
   healthz?: Record<string, Record<string, number>>;

@@ -6,12 +6,13 @@ import { createGunzip } from "node:zlib";
 
 import { progress } from "../terminal.ts";
 import { reasonOf } from "../usage.ts";
+import type { VersionFlag } from "../version-option.ts";
 import type { ClusterReader } from "./archive.ts";
 import { ASK_BROKERS, healthzIn } from "./healthz.ts";
 import { readWorkload } from "./kubernetes.ts";
 import { failure, type Limits, ProgramError, runProgram } from "./program.ts";
 
-export interface KaasFlags {
+export interface KaasFlags extends VersionFlag {
   release: string;
   namespace?: string;
   context?: string;
@@ -71,6 +72,7 @@ export function kaasReader(flags: KaasFlags, limits: Limits): ClusterReader {
       },
       parts: [{ name: "volume", startedAt, endedAt, outcome: status === "0" ? "complete" : "changed" }],
       pods: Object.keys(pods).length > 0 ? pods : undefined,
+      kaasVersion: flags.kaasVersion,
       rollout,
       healthz: healthzIn(ended.stderr),
       lacksOffsets: ended.stderr.includes(NO_OFFSETS),

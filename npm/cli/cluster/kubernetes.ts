@@ -58,7 +58,7 @@ export async function readWorkload(kubectl: Kubectl, release: string): Promise<W
     pods[`kaas-${ordinal}`] = {
       ready: ready === "True" && deletedAt === "",
       instance,
-      version: /[:@]([^/:@]+)$/.exec(image)?.[1],
+      version: /[:@]([^/]+)$/.exec(image)?.[1],
     };
   }
   const set = sets.find((set) => set.name === name);

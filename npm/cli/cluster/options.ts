@@ -5,6 +5,7 @@ import { split } from "shlex";
 import { sentence } from "../../lib/messages.js";
 import { ExitCode, warn } from "../output.ts";
 import { invalidValue, parseDuration, reasonOf, UsageError } from "../usage.ts";
+import { runningVersionOption } from "../version-option.ts";
 import type { ClusterReader } from "./archive.ts";
 import { type KaasFlags, kaasReader } from "./kaas.ts";
 import { type KafkaFlags, kafkaReader, type Scope } from "./kafka.ts";
@@ -22,11 +23,12 @@ export interface ClusterFlags extends Partial<KaasFlags & KafkaFlags> {
 
 export function withClusterOptions(command: Command): Command {
   const ofKafka = (flags: string, key: string) =>
-    new Option(flags, sentence(key)).conflicts(["release", "namespace", "context"]);
+    new Option(flags, sentence(key)).conflicts(["release", "namespace", "context", "kaasVersion"]);
   return command
     .option("--release <name>", sentence("help-copy-release"))
     .option("-n, --namespace <name>", sentence("help-copy-namespace"))
     .option("--context <name>", sentence("help-copy-context"))
+    .addOption(runningVersionOption())
     .addOption(ofKafka("--bootstrap-server <address>", "help-copy-bootstrap-server"))
     .addOption(ofKafka("--command-config <file>", "help-copy-command-config"))
     .addOption(ofKafka("--exec <prefix>", "help-copy-exec"))

@@ -17,6 +17,7 @@ import { openCluster, snapshotOf } from "../input.ts";
 import { type OutputOptions, print, printOpened, REDACTED_PATH, warn, warnAboutCopy } from "../output.ts";
 import { progress } from "../terminal.ts";
 import { allOption, collect, formatOption, parseConditions, redactOption, suggestion, UsageError } from "../usage.ts";
+import { runningVersionOption } from "../version-option.ts";
 import { safe } from "../words.js";
 
 interface Options extends OutputOptions, AnalysisFlags, IgnoreFlags {
@@ -35,6 +36,7 @@ export function analyzeCommand(): Command {
     .option("--require-healthy", sentence("help-analyze-require-healthy"))
     .addOption(ignoreOption())
     .addOption(ignoreFileOption())
+    .addOption(runningVersionOption())
     .addOption(nowOption())
     .addOption(slotsOption())
     .addOption(formatOption())
@@ -49,6 +51,7 @@ export function analyzeCommand(): Command {
         "format",
         "all",
         "redact",
+        "kaasVersion",
         "now",
         "transactionSlots",
       ]),

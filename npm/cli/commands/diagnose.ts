@@ -8,9 +8,10 @@ import { orrery, volumes } from "../library.ts";
 import { ExitCode, type OutputOptions, printResult, warn } from "../output.ts";
 import { progress } from "../terminal.ts";
 import { allOption, formatOption, redactOption } from "../usage.ts";
+import { runningVersionOption, type VersionFlag } from "../version-option.ts";
 import { writeFiles } from "../write-files.ts";
 
-interface Options extends OutputOptions {
+interface Options extends OutputOptions, VersionFlag {
   redact?: boolean;
   volume?: string;
   scenario?: string;
@@ -22,6 +23,7 @@ export function diagnoseCommand(): Command {
     .description(sentence("help-diagnose-details"))
     .argument("<paths...>", sentence("help-diagnose-paths"))
     .option("--volume <path>", sentence("help-volume"))
+    .addOption(runningVersionOption())
     .option("--scenario <file>", sentence("help-diagnose-scenario"))
     .addOption(formatOption())
     .addOption(allOption())
@@ -35,7 +37,7 @@ async function diagnose(paths: string[], options: Options): Promise<void> {
   const onProgress = (path: string, bytes: number) => {
     if (bytes >= 1e6) progress("progress-reading", { path, megabytes: Math.floor(bytes / 1e6) });
   };
-  const settings = { redact, volume, onProgress, lang };
+  const settings = { redact, volume, version: options.kaasVersion, onProgress, lang };
   if (format === "json") {
     const report = await orrery.diagnoseFiles(paths, settings);
     await printResult(options, report, () => []);

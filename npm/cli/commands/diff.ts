@@ -19,6 +19,7 @@ import {
   redactOption,
   UsageError,
 } from "../usage.ts";
+import { runningVersionOption } from "../version-option.ts";
 import { safe } from "../words.js";
 
 interface Options extends OutputOptions, AnalysisFlags, IgnoreFlags {
@@ -40,6 +41,7 @@ export function diffCommand(): Command {
     .option("--earlier <copy>", sentence("help-diff-earlier"))
     .addOption(ignoreOption())
     .addOption(ignoreFileOption())
+    .addOption(runningVersionOption())
     .option("--now <time>", sentence("help-diff-now"))
     .addOption(new Option("--restore <directory>", sentence("help-diff-restore")).conflicts("redact"))
     .addOption(formatOption())
@@ -53,9 +55,9 @@ async function diff(before: string, after: string[], options: Options): Promise<
   const series = [before, ...after];
   const paths = earlier === undefined ? series : [...series, earlier];
   if (paths.filter((path) => path === volumes.STDIN).length > 1) throw new UsageError("usage-stdin");
-  const { now } = parseAnalysisOptions(options);
+  const { now, version } = parseAnalysisOptions(options);
   const failOn = parseConditions(options.failOn);
-  const settings = { redact, lang, now, restore, earlier, paths, failOn, ignore: await readIgnored(options) };
+  const settings = { redact, lang, now, version, restore, earlier, paths, failOn, ignore: await readIgnored(options) };
   if (new Set(series).size === 1 && withHandle(comparison(settings), (own) => own.failsOnWorse()))
     throw new UsageError("usage-same-copy");
   const labels = paths.map((path, index) =>

@@ -6,7 +6,7 @@ import { lookupOf } from "../../lib/explain.js";
 import { readTables } from "../../lib/kafka-tables.js";
 import { sentence } from "../../lib/messages.js";
 import { opened as read } from "../../lib/output.js";
-import { loaded } from "../../lib/report.js";
+import { inVersion, loaded } from "../../lib/report.js";
 import { readInputs, type TableInput } from "../../lib/table-files.js";
 import type { Assignment, ExplainOptions, Health } from "../../types.d.ts";
 import {
@@ -32,6 +32,7 @@ import {
   resolveBroker,
   UsageError,
 } from "../usage.ts";
+import { runningVersionOption } from "../version-option.ts";
 import { safe } from "../words.js";
 
 interface Options extends OutputOptions, AnalysisFlags {
@@ -60,6 +61,7 @@ export function explainCommand(): Command {
     .option("--brokers <ids>", sentence("help-explain-brokers"), collect)
     .option("--dead <ids>", sentence("help-explain-dead"), collect)
     .option("--draining <ids>", sentence("help-explain-draining"), collect)
+    .addOption(runningVersionOption().conflicts("brokers"))
     .addOption(nowOption().conflicts("brokers"))
     .addOption(slotsOption().conflicts("brokers"))
     .addOption(figureFormatOption())
@@ -93,7 +95,7 @@ async function explain(group: string, source: string | undefined, options: Optio
     return explainInKafka(group, opened?.tables ? [...tables, ...opened.tables] : null, options);
   if (options.partitions !== undefined) throw new UsageError("kafka-partitions-option");
   if (opened) prepareVolume(opened, redact ? REDACTED_PATH : String(path), redact);
-  if (opened) return show(opened.volume, group, analysis, options);
+  if (opened) return show(inVersion(opened.volume, analysis), group, analysis, options);
   const text = JSON.stringify(assignmentOf(parseBrokers(options)));
   const mayMeanKafka = options.flavor === undefined && !options.brokers?.join().includes("kaas");
   return show(loaded([{ path: "assignment.json", kind: "file", text }]), group, {}, options, mayMeanKafka);

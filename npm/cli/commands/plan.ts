@@ -22,9 +22,10 @@ import {
   redactOption,
   UsageError,
 } from "../usage.ts";
+import { runningVersionOption, type VersionFlag } from "../version-option.ts";
 import { safe } from "../words.js";
 
-interface Options extends OutputOptions, IgnoreFlags {
+interface Options extends OutputOptions, IgnoreFlags, VersionFlag {
   how?: string;
   batch?: string;
   active?: string;
@@ -69,6 +70,7 @@ export function planCommand(): Command {
     .option("--max-poll-interval-ms <n>", sentence("help-plan-poll"))
     .option("--partitions <n>", sentence("help-plan-partitions"))
     .option("--fail-on <limit>", sentence("help-plan-fail-on"), collect)
+    .addOption(runningVersionOption())
     .addOption(ignoreOption())
     .addOption(ignoreFileOption())
     .addOption(figureFormatOption())
@@ -83,7 +85,7 @@ export function planCommand(): Command {
 async function runPlan(paths: string[], steps: Step[], options: Options): Promise<void> {
   const changes = parseChanges(steps, options);
   const consumers = parseConsumers(options);
-  const { redact, lang } = options;
+  const { redact, lang, kaasVersion: version } = options;
   const failOn = parseConditions(options.failOn);
   const ignore = await readIgnored(options);
   const volume = await readCluster(paths, (path) => loadVolume(path, redact));
@@ -94,7 +96,8 @@ async function runPlan(paths: string[], steps: Step[], options: Options): Promis
   const style = options.format === "svg" ? "{}" : undefined;
   const planned = withVolume(volume, (files) => {
     try {
-      return openPlan(files, changes, { active, consumers, failOn, ignore, redact, flavor, lang, paths }, style);
+      const settings = { active, consumers, failOn, ignore, redact, flavor, version, lang, paths };
+      return openPlan(files, changes, settings, style);
     } catch (error) {
       if (!(error instanceof orrery.OrreryError) || error.file !== undefined) throw error;
       if (flavor === "kafka" || changes.length === 1) throw error;

@@ -240,5 +240,8 @@ fn volume_source(files: Vec<JsFile>) -> Result<Source, JsValue> {
     let files: Vec<_> = files.into_iter().map(File::from).collect();
     let volume = Volume::read(files.clone());
     accepted_assignment(&volume, "volume")?;
-    Ok(Source::Volume(volume.texts(&files)))
+    Ok(Source::Volume(
+        volume.texts(&files),
+        volume.version.simulated(),
+    ))
 }

@@ -79,14 +79,14 @@ pub fn accepted_assignment(
 }
 
 /// The path and text of each file of a snapshot.
-pub fn contents(snapshot: Vec<JsFile>) -> Vec<(String, String)> {
+pub fn contents(snapshot: Vec<impl Into<File>>) -> Vec<(String, String)> {
     let content = |file: File| {
         Some((
             file.path,
             file.text.filter(|_| file.kind == FileKind::File)?,
         ))
     };
-    let files = snapshot.into_iter().map(File::from);
+    let files = snapshot.into_iter().map(Into::<File>::into);
     files
         .filter(|file| !file.view().is_desktop_metadata() && !is_manifest(&file.path))
         .filter_map(content)

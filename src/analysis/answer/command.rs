@@ -9,7 +9,6 @@ use serde_json::json;
 
 use super::shell::{Shell, Target, Variable, path_word, word};
 use super::{Guarded, exec_function};
-use crate::file_names::needs_escape;
 
 const ALL_OFFSETS: &str = "all-offsets.csv";
 const BACKUP_NAME_MAX: usize = 60;
@@ -68,6 +67,8 @@ pub enum Command {
     /// Prints the offsets file of this kaas group. The user names it if that depends on the version of kaas.
     PrintOffsets(Name),
     RepairFile(Name, Fix),
+    /// Gives the first file the name of the second, unless that exists.
+    RenameFile([Name; 2]),
     /// Writes this file of producer ids.
     SetNextBlock(Name),
     /// Creates and deletes a topic, which makes kaas' controller write a new assignment.
@@ -191,8 +192,9 @@ impl Command {
             Self::Options(text) | Self::Setting(text) => text.clone(),
             Self::Copy(system) => format!("kaas-orrery copy {} -o .", system.options(shell)),
             Self::Analyze => format!(
-                "kaas-orrery analyze {}{}",
+                "kaas-orrery analyze {}{}{}",
                 shell.copy(0, Variable::Copy),
+                shell.version(),
                 shell.ignore()
             ),
             Self::Check => {
@@ -203,8 +205,9 @@ impl Command {
                 let paths = (0..shell.target.paths.len().max(1))
                     .map(|index| shell.copy(index, Variable::Copy));
                 format!(
-                    "kaas-orrery plan {} --restart all",
-                    Vec::from_iter(paths).join(" ")
+                    "kaas-orrery plan {}{} --restart all",
+                    Vec::from_iter(paths).join(" "),
+                    shell.version()
                 )
             }
             Self::Diagnose => format!("kaas-orrery diagnose {}", shell.variable(Variable::Logs)),
@@ -216,7 +219,8 @@ impl Command {
                     earlier(shell.target.paths.len() > 2),
                 );
                 format!(
-                    "after=$({copy}) || [ -s \"$after\" ]{AND}kaas-orrery diff {before} \"$after\" --fail-on worse{ignore}{earlier}"
+                    "after=$({copy}) || [ -s \"$after\" ]{AND}kaas-orrery diff {before} \"$after\" --fail-on worse{ignore}{earlier}{}",
+                    shell.version()
                 )
             }
             Self::CompareAccepting(system, options) => {
@@ -232,8 +236,9 @@ impl Command {
                     shell.copy(1, Variable::After),
                 );
                 format!(
-                    "kaas-orrery diff {before} {after}{}{} --restore {}",
+                    "kaas-orrery diff {before} {after}{}{}{} --restore {}",
                     earlier(*has_earlier),
+                    shell.version(),
                     shell.ignore(),
                     path_word(directory)
                 )
@@ -292,10 +297,10 @@ impl Command {
                 ))
             }
             Self::PrintOffsets(group) => {
-                let path = group
-                    .as_deref()
-                    .filter(|id| !needs_escape(id))
-                    .and_then(|id| Version::V0_3_7.offsets_path(id));
+                let path = group.as_deref().and_then(|id| {
+                    let [old, new] = Version::ALL.map(|version| version.offsets_path(id));
+                    old.filter(|old| Some(old) == new.as_ref())
+                });
                 shell.in_pod("cat ") + &shell.file(path.as_deref())
             }
             Self::RepairFile(path, fix) => {
@@ -306,6 +311,14 @@ impl Command {
                 };
                 shell.in_pod(&format!("sed -z -i '{edit}; w /dev/stdout' "))
                     + &shell.file(path.as_deref())
+            }
+            Self::RenameFile([path, new]) => {
+                let rename = shell.in_pod(r#"sh -c 'ln "$1" "$2" && rm "$1"' sh"#);
+                let (file, new) = (
+                    shell.file(path.as_deref()),
+                    shell.file_or(new.as_deref(), Variable::NewFile),
+                );
+                format!("{rename} {file} {new}")
             }
             Self::SetNextBlock(path) => {
                 let write = shell.in_pod(r#"sh -c '[ "$1" -gt 0 ] && mkdir -p "${2%/*}" && echo "{\"nextBlock\":$1}" | tee "$2"' sh"#);
@@ -438,9 +451,10 @@ impl System {
     pub(super) fn options(self, shell: &Shell<'_>) -> String {
         match self {
             Self::Kaas => format!(
-                "--release {}{}",
+                "--release {}{}{}",
                 shell.release("", "", Ok("")),
-                shell.scope()
+                shell.scope(),
+                shell.version()
             ),
             Self::Kafka => shell.kafka_options(),
         }

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::copy::{Extras, Source, is_withheld};
 use orrery_model::base::messages::Message;
+use orrery_model::protocol::version::Version;
 
 use super::fields::Entered;
 use crate::wording::shell_word;
@@ -20,6 +21,8 @@ pub struct Target {
     pub paths: Vec<String>,
     /// The entries of `--ignore`.
     pub ignore: Vec<String>,
+    /// The value of `--kaas-version`.
+    pub given_version: Option<Version>,
     /// Whether no snapshot was taken, so that nothing suggests the user's current namespace.
     pub asks_for_namespace: bool,
 }
@@ -33,6 +36,7 @@ impl Target {
             source,
             paths,
             ignore,
+            given_version: copies.last().and_then(|extras| extras.given_version),
             asks_for_namespace: false,
         }
     }
@@ -85,6 +89,7 @@ pub enum Variable {
     Pod,
     Principal,
     File,
+    NewFile,
     Group,
     NewGroup,
     Topic,
@@ -252,6 +257,13 @@ impl<'t> Shell<'t> {
             .collect()
     }
 
+    pub(super) fn version(&self) -> String {
+        option(
+            "--kaas-version",
+            self.target.given_version.map(Version::as_str),
+        )
+    }
+
     /// Joins `start`, the name of the Helm release, `middle` and `end` into one shell word.
     pub(super) fn release(&self, start: &str, middle: &str, end: Result<&str, Variable>) -> String {
         let release = match &self.target.source {
@@ -296,6 +308,10 @@ impl<'t> Shell<'t> {
     }
 
     pub(super) fn file(&self, path: Option<&str>) -> String {
+        self.file_or(path, Variable::File)
+    }
+
+    pub(super) fn file_or(&self, path: Option<&str>, unknown: Variable) -> String {
         let state = match &self.target.source {
             Some(Source::Kaas {
                 state_directory, ..
@@ -303,7 +319,7 @@ impl<'t> Shell<'t> {
             _ => None,
         };
         let state = self.resolve(Variable::State, state).ok_or(Variable::State);
-        self.joined([("", state), ("/", path.ok_or(Variable::File))])
+        self.joined([("", state), ("/", path.ok_or(unknown))])
     }
 
     /// The options that kubectl, `copy` and `guard` share.

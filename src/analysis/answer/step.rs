@@ -155,6 +155,12 @@ impl Step {
             .rfold(text, |text, warning| then(warning, text))
     }
 
+    /// The same after its condition.
+    pub(crate) fn conditioned(&self) -> Message {
+        let condition = self.condition.clone().into_iter();
+        condition.rfold(self.prose(), |text, first| then(first, text))
+    }
+
     /// All parts in one paragraph, for a list of remedies without a layout. The command stands in backticks.
     #[must_use]
     pub fn paragraph(&self, target: &Target) -> Message {

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_input::tables::{Group, Tables, UNNAMED_GROUP};
-use orrery_input::volume::Volume;
+use orrery_input::volume::{RunningVersion, Volume};
 use orrery_model::base::hash::fnv1a_32;
 use orrery_model::base::messages::Locale;
 use serde::Serialize;
@@ -33,6 +33,8 @@ pub struct Restore {
     pub left_out: Vec<LeftOut>,
     /// In kaas, a reset can erase the partitions that it omits, and only the group's file shows that it was stored.
     pub(crate) is_kaas: bool,
+    /// The release of kaas, if its coordinators may give no offsets to a group that has not joined.
+    pub(crate) needs_join: Option<RunningVersion>,
     /// Whether offsets may come from an earlier snapshot.
     pub(crate) has_earlier: bool,
     /// Whether all snapshots have the id of each topic to restore, and so show any that was created again.
@@ -43,6 +45,8 @@ pub struct Restore {
     pub(crate) idle: BTreeSet<Arc<str>>,
     /// The name of the offsets file of each kaas group whose id is encoded there.
     pub(crate) file_names: BTreeMap<Arc<str>, Arc<str>>,
+    /// The other id of each group that [`Obstacle::GroupUnknown`] leaves out.
+    pub(crate) other_ids: BTreeMap<Arc<str>, String>,
     /// The restore that the user may choose for the groups that can have lost offsets unseen.
     pub uncleared: Option<Box<Self>>,
 }
@@ -114,12 +118,13 @@ impl Restore {
         harmed: BTreeSet<&str>,
         ignore: &Ignore,
     ) -> Self {
+        let [before, after] = inputs.pair;
         let mut restore = Self {
             is_kaas: true,
+            needs_join: Some(after.version).filter(|own| !own.surely(|kaas| kaas.loads_on_use)),
             has_earlier: inputs.earlier.is_some(),
             ..Self::default()
         };
-        let [before, after] = inputs.pair;
         let assignment = after.accepted().filter(|_| !harmed.is_empty());
         let topics = assignment.map(|assignment| {
             BTreeSet::from_iter(assignment.partitions.iter().map(|row| &*row.topic))
@@ -132,15 +137,21 @@ impl Restore {
         };
         for id in harmed {
             let rows = with_restore_offsets(in_volumes(inputs.pair, id), history, id);
-            let Some(group) = history.group_of_file(id) else {
+            if let Some(other) = history.other_id(id) {
                 restore.csv(id, rows, ignore, |_, _| Some(Obstacle::GroupUnknown));
+                restore.other_ids.insert(id.into(), other.clone());
                 continue;
-            };
+            }
             let csv = restore.csv(id, rows, ignore, obstacle);
-            restore.add(&group, csv, false);
-            restore
-                .file_names
-                .extend((*group != *id).then(|| (group, id.into())));
+            restore.add(id, csv, false);
+            let name = match after.version.known() {
+                Some(version) => Some(version.file_stem(id)),
+                None => (after.file_of(id).or(before.file_of(id))).map(|file| file.name().into()),
+            };
+            (restore.file_names).extend(
+                name.filter(|name| name != id)
+                    .map(|name| (id.into(), name.into())),
+            );
         }
         restore
     }

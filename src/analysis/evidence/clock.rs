@@ -6,8 +6,6 @@
 use orrery_input::volume::Volume;
 use orrery_model::base::time::WallTime;
 
-use crate::file_names::decoded;
-
 /// The times of a snapshot, in Unix milliseconds on the brokers' clock.
 #[derive(Clone, Copy, Debug)]
 pub struct Clock {
@@ -75,7 +73,7 @@ impl Clock {
             age_ms.is_none_or(|ms| ms.unsigned_abs() < COMMIT_MS_MAX)
         });
         recent
-            .flat_map(|file| [Some(file.group_id.clone()), decoded(&file.group_id)])
+            .flat_map(|file| [Some(file.group_id.clone()), file.other_id()])
             .flatten()
     }
 

@@ -50,9 +50,7 @@ impl GroupRef {
             }
             let file = files.next_if(|(_, file)| *file.group_id == *id);
             all.push(Self {
-                file: file
-                    .map(|(at, _)| at)
-                    .or_else(|| volume.file_index(id).filter(|_| id.contains('/'))),
+                file: file.map(|(at, _)| at).or_else(|| volume.file_index(id)),
                 entries: Some(entries),
             });
         }
@@ -69,8 +67,7 @@ impl GroupRef {
     pub fn resolve(self, volume: &Volume) -> Group<'_> {
         let rows = rows(volume);
         let named = self.entries.map(|entries| id(rows, entries.first));
-        let files = || volume.files_for(named.unwrap_or_default());
-        let file = self.file.and_then(|at| files().get(usize_of(at)));
+        let file = self.file.and_then(|at| volume.file_at(at));
         let id = named.or(file.map(|file| file.group_id.as_str()));
         Group {
             id: id.unwrap_or_default(),

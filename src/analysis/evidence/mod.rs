@@ -13,6 +13,7 @@ pub(crate) mod settings;
 pub(crate) mod slots;
 pub(crate) mod unchecked;
 pub mod unseen;
+pub mod version;
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -16,7 +16,8 @@ pub fn notes(volume: &Volume, group: &str) -> Vec<Message> {
     if volume.has_all_groups() && !volume.knows_group(group) {
         return vec![Message::new(keys::EXPLAIN_UNKNOWN_GROUP)];
     }
-    let offsets_not_loaded = Message::new(keys::EXPLAIN_OFFSETS_NOT_LOADED);
+    let offsets_not_loaded =
+        Message::new(keys::EXPLAIN_OFFSETS_NOT_LOADED).with("kaas", volume.version.variant());
     let idle = idle_note(volume, group);
     transaction_note(volume)
         .into_iter()
@@ -25,11 +26,14 @@ pub fn notes(volume: &Volume, group: &str) -> Vec<Message> {
         .collect()
 }
 
-/// kaas uses the id as a path, and confirms a commit even if it cannot write the file.
+/// kaas 0.3.7 uses the id as a path, and confirms a commit even if it cannot write the file.
 fn storage_note(volume: &Volume, group: &str) -> Option<Message> {
+    if volume.version.surely(|kaas| kaas.escapes_file_names) {
+        let refused = Message::new(keys::EXPLAIN_REFUSED).with("limit", u64_of(NAME_MAX));
+        return (!volume.version.simulated().is_file_name(group)).then_some(refused);
+    }
     let name = group.rsplit('/').next().unwrap_or(group);
-    let mut nested = volume.nested_groups.iter();
-    let reason = if nested.any(|file| file.group_id == group) {
+    let reason = if volume.file_of(group).is_some() && name.len() <= NAME_MAX {
         return None;
     } else if group.contains('\0') {
         "nul"

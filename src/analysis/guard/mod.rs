@@ -241,13 +241,16 @@ impl Guard {
                 }
                 let ignore = &self.evidence.ignore;
                 let awaited = preparation.awaited(&copy, blocking, has_timed_out, ignore);
+                let upgrade = self.moves.upgrade_warning(&copy, ignore);
                 let start = Start {
                     earlier,
                     before: copy.clone(),
                 };
-                self.evidence
-                    .notices
-                    .extend(preparation.take_warning(&start, awaited.as_ref()));
+                self.evidence.notices.extend(preparation.take_warning(
+                    &start,
+                    upgrade,
+                    awaited.as_ref(),
+                ));
                 match awaited {
                     Some(awaited) if !preparation.is_stuck(now_ms) => awaited,
                     Some(awaited) => return Ok(self.give_up(Cause::Timeout(awaited))),

@@ -1,4 +1,4 @@
-//! Finds the kaas groups that the step would move while they may be committing. Such a move can erase offsets.
+//! Finds the kaas groups that the step would move while they may be committing. Such a move can lose offsets.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,8 +9,9 @@ use super::copy::ClusterCopy;
 use super::groups::committed_since;
 use super::step::Step;
 use crate::answer::Remedy;
+use crate::detectors::kaas::names::{hidden_by_upgrade, upgrade_warning};
+use crate::detectors::kaas::transactions::staged_offsets;
 use crate::evidence::clock::{COMMIT_MS_MAX, Clock};
-use crate::file_names::{decoded, group_of};
 use crate::ignore::{Ignore, Subject};
 use crate::plan::{PlanStart, exposed_by};
 use crate::problem::{Problem, Standing};
@@ -25,6 +26,8 @@ pub(super) struct MoveWatch {
     /// When each group's file last changed, by the guard's own clock, which holds even if that of the volume is wrong.
     changed_ms: BTreeMap<String, u64>,
     first_ms: Option<u64>,
+    /// Those of the last snapshot.
+    staged_offsets: Vec<(String, String)>,
     /// The groups that the user has been told of.
     named: BTreeSet<String>,
 }
@@ -37,7 +40,12 @@ impl MoveWatch {
             .flat_map(|previous| committed_since(previous, copy));
         self.changed_ms
             .extend(changed.map(|id| (id.clone(), copy.ended_ms)));
-        if previous.is_none_or(|previous| !has_same_placement(previous, copy)) {
+        let staged = (copy.volume())
+            .map(|volume| staged_offsets(volume, &Clock::of(volume, copy.extras.time)));
+        let former = std::mem::replace(&mut self.staged_offsets, staged.unwrap_or_default());
+        if former != self.staged_offsets
+            || previous.is_none_or(|previous| !has_same_placement(previous, copy))
+        {
             self.moving = self.moving_groups(copy);
         }
     }
@@ -51,17 +59,14 @@ impl MoveWatch {
             .committing(volume)
             .filter(|_| self.first_ms.is_none_or(is_recent));
         let seen = self.changed_ms.iter().filter(|(_, ms)| is_recent(**ms));
-        let pins = volume
-            .accepted()
-            .into_iter()
-            .flat_map(|file| &file.consumer_groups);
-        let is_pinned = |id: &str| pins.clone().any(|pin| *pin.group_id == *id);
+        let staging = self.staged_offsets.iter().map(|(_, group)| group.clone());
         let groups = by_file
             .chain(seen.map(|(id, _)| id.clone()))
-            .map(|name| group_of(&name, is_pinned).unwrap_or(name))
-            // The hash of an encoded name does not tell where its group is.
+            .chain(staging)
+            // The hash of a name that may be escaped does not tell where its group is.
             .filter(|id| {
-                self.moving.as_ref().is_none_or(|ids| ids.contains(id)) || decoded(id).is_some()
+                self.moving.as_ref().is_none_or(|ids| ids.contains(id))
+                    || volume.file_of(id).is_some_and(|file| file.is_ambiguous)
             })
             .filter(|id| !ignore.exempt(&Subject::at_risk(id)));
         let groups = BTreeSet::from_iter(groups);
@@ -71,6 +76,7 @@ impl MoveWatch {
             keys::GUARD_STILL_RUNNING,
         )
         .with("items", listed_groups(&groups)?)
+        .in_version(volume.version)
         .repaired_by([Remedy::StopRunning(&groups).step()]);
         problem.groups = Vec::from_iter(groups);
         Some(problem)
@@ -95,7 +101,19 @@ impl MoveWatch {
         Some(
             Message::new(keys::GUARD_STOP_CONSUMERS)
                 .with("items", items)
-                .with("why", why),
+                .with("why", why)
+                .with("kaas", problem.facts().version.variant()),
+        )
+    }
+
+    /// Names the groups whose offsets the step hides if it is an upgrade. A step whose moves are known is none.
+    pub fn upgrade_warning(&self, copy: &ClusterCopy, ignore: &Ignore) -> Option<Message> {
+        let volume = copy.volume().filter(|_| self.moving.is_none())?;
+        let ids = hidden_by_upgrade(volume).map(|file| &*file.group_id);
+        upgrade_warning(
+            ids.filter(|id| {
+                !ignore.covers(&Subject::of_group(id, registry::UPGRADE_HIDES_OFFSETS))
+            }),
         )
     }
 
@@ -115,6 +133,6 @@ fn has_same_placement(one: &ClusterCopy, other: &ClusterCopy) -> bool {
                 .iter()
                 .map(|file| (&file.group_id, file.content.loaded().map(|file| file.fence)))
         });
-        one.assignment == other.assignment && old.eq(new)
+        one.assignment == other.assignment && one.version == other.version && old.eq(new)
     })
 }

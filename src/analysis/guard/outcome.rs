@@ -6,7 +6,7 @@ use orrery_model::base::messages::Message;
 
 use super::verdict::{Facts, Ground, Verdict, decide};
 use super::{Awaited, Cause, Ending, Exit, Guard, Phase, Start};
-use crate::answer::{Answer, Remedy, System, Target, Tone, Worse, then};
+use crate::answer::{Answer, Remedy, Target, Tone, Worse, then};
 use crate::difference::{Compared, advice};
 use crate::ignore::{Subject, check_accepting};
 use crate::judge::{Gate, GateStatus};
@@ -193,8 +193,10 @@ impl Guard {
         limits: &[Message],
     ) {
         self.advise_on_command(answer, exit);
-        if self.evidence.system() == System::Kaas && !self.evidence.restarted().is_empty() {
-            answer.advise(&Remedy::LoadOffsetsAfterStep);
+        if let Some(volume) = self.evidence.last.as_ref().and_then(|copy| copy.volume())
+            && !self.evidence.restarted().is_empty()
+        {
+            answer.advise(&Remedy::LoadOffsetsAfterStep(volume.version));
         }
         if verdict.status == GateStatus::Passed {
             let basis = self.evidence.basis_of_pass(extras);

@@ -118,11 +118,16 @@ impl Preparation {
     }
 
     /// The risk of the step: early, so that the user can still cancel it, and again at its start if it has changed.
-    pub fn take_warning(&mut self, start: &Start, awaited: Option<&Awaited>) -> Option<Message> {
+    pub fn take_warning(
+        &mut self,
+        start: &Start,
+        upgrade: Option<Message>,
+        awaited: Option<&Awaited>,
+    ) -> Option<Message> {
         if awaited.is_some() && self.warned.is_some() {
             return None;
         }
-        let risk = risk(start)?;
+        let risk = upgrade.into_iter().chain(risk(start)).reduce(then)?;
         (self.warned.replace(risk.clone()).as_ref() != Some(&risk)).then_some(risk)
     }
 

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use orrery_model::kaas::cluster::{Caches, Cluster, Committer};
 use orrery_model::kaas::movement::Move;
+use orrery_model::kaas::ownership::View;
 use orrery_model::protocol::rules::Rules;
 
 use super::classes::{GroupClasses, Groups};
@@ -23,6 +24,8 @@ pub struct Exposure {
     pub committer: Committer,
     /// What brokers have cached at the start.
     pub caches: Caches,
+    /// Whether a previous coordinator that is not killed may write once more.
+    pub has_two_writers: bool,
 }
 
 impl Exposure {
@@ -30,15 +33,47 @@ impl Exposure {
     pub const OF_SNAPSHOT: Self = Self {
         committer: Committer::Assigned,
         caches: Caches::Unknown,
+        has_two_writers: false,
     };
 
     /// The moved groups that can lose offsets. None of them has joined its new coordinator yet.
-    pub(super) fn of(self, cluster: &Cluster, moved: &[Move]) -> BTreeSet<Arc<str>> {
+    /// `writers` has the brokers that were running, and were not killed.
+    pub(super) fn of(
+        self,
+        cluster: &Cluster,
+        moved: &[Move],
+        writers: &[Arc<str>],
+    ) -> BTreeSet<Arc<str>> {
         // A group without a coordinator goes to whichever broker starts next.
         let takeover = |one: &Move| (one.group_id.clone(), one.to.clone().unwrap_or_default());
         let takeovers = Vec::from_iter(moved.iter().map(takeover));
-        cluster.offsets_at_risk(&takeovers, self.committer, self.caches)
+        let mut at_risk = cluster.offsets_at_risk(&takeovers, self.committer, self.caches);
+        let overlapping = moved.iter().filter(|one| {
+            self.has_two_writers
+                && !at_risk.contains(&one.group_id)
+                && one.to.is_some()
+                && one.from.as_ref().is_some_and(|from| writers.contains(from))
+        });
+        let takeovers = Vec::from_iter(overlapping.map(takeover));
+        if !takeovers.is_empty() {
+            at_risk.extend(cluster.offsets_at_risk_with_two_writers(&takeovers, self.committer));
+        }
+        at_risk
     }
+}
+
+/// The groups whose staged offsets are dropped, because they or their open transaction change their coordinator.
+pub(super) fn with_dropped_transactions<'s>(
+    start: &'s PlanStart,
+    views: [Option<&'s View>; 2],
+) -> impl Iterator<Item = Arc<str>> {
+    let moved = start.staged_offsets.iter().filter(move |(id, group)| {
+        let [old, new] = views.map(|view| {
+            view.map(|view| (view.transaction_owner(id).broker, view.coordinator(group)))
+        });
+        old != new
+    });
+    moved.map(|(_, group)| group.as_str().into())
 }
 
 /// The groups that can lose offsets if pods leave the broker list after SIGTERM, and the number of moves in that case.
@@ -65,8 +100,10 @@ pub(super) async fn if_pods_are_replaced<P: Progress>(
     }
     let classes = GroupClasses::for_changes(groups, &replaced, design);
     let played = play(&classes, &replaced, design, Some(exposure), progress).await?;
-    let at_risk = played.at_risk.into_iter().flatten().collect();
-    Ok(Some((classes.expand(&at_risk), played.plan.moves)))
+    Ok(Some((
+        Vec::from_iter(played.exposed(&classes)),
+        played.plan.moves,
+    )))
 }
 
 /// The groups that can lose offsets if these brokers' pods are replaced in turn, and leave the broker list meanwhile.

@@ -1,10 +1,10 @@
 //! The facts about a plan for kaas.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_input::volume::Gap;
 use orrery_model::base::messages::Message;
+use orrery_model::protocol::rules::Rules;
 use orrery_model::sim::Progress;
 
 use super::classes::{GroupClasses, Groups};
@@ -16,6 +16,7 @@ use super::play::{play, simulate};
 use super::{
     Active, Change, Consumers, Metric, Plan, PlanOptions, PlanStart, ShutdownMode, impact,
 };
+use crate::answer::then;
 use crate::keys;
 use crate::plan::facts::{Lack, about_moves, consumers_assumption, ends_elsewhere};
 use crate::wording::counted;
@@ -26,10 +27,21 @@ pub(super) async fn predict<P: Progress>(
     options: &PlanOptions,
     progress: &P,
 ) -> Result<(Plan, Facts), P::Error> {
-    let (start, rules) = (groups.start, options.rules);
-    let (design, exposure) = (rules, Exposure::OF_SNAPSHOT);
+    let start = groups.start;
+    let design = Rules {
+        version: start.version.simulated(),
+        ..options.rules
+    };
+    let proposal = Proposal::of(design, changes);
+    // A proposal is tried as in the comparison of designs.
+    let exposure = Exposure {
+        has_two_writers: proposal.is_none(),
+        ..Exposure::OF_SNAPSHOT
+    };
     let classes = GroupClasses::for_changes(groups, changes, design);
     let played = play(&classes, changes, design, Some(exposure), progress).await?;
+    let mut exposed = played.exposed(&classes);
+    let drops_transactions = !played.dropped.is_empty();
     let (mut plan, step_kinds) = (played.plan, played.kinds);
     plan.moved = classes.expand_moves(&plan.moved);
     for step in &mut plan.steps {
@@ -37,12 +49,16 @@ pub(super) async fn predict<P: Progress>(
     }
     impact::estimate(&mut plan, &options.consumers, progress).await?;
 
-    let at_risk = played.at_risk.into_iter().flatten().collect();
-    let mut exposed = BTreeSet::from_iter(classes.expand(&at_risk));
     let replaced = if_pods_are_replaced(groups, changes, design, exposure, progress).await?;
     let (also_exposed, moves) = replaced.unwrap_or((Vec::new(), plan.moves));
     // Whether a pod leaves the broker list depends on timing, so these groups can move too.
     exposed.extend(also_exposed);
+    let mut moved = plan.steps.iter().flat_map(|step| &step.moved);
+    let is_every_move = moved.all(|one| exposed.contains(&one.group_id));
+    let risk = Message::new(keys::PLAN_REASON_LOSS)
+        .with("kaas", start.version.variant())
+        .with("state", if is_every_move { "all" } else { "some" });
+    let dropped = drops_transactions.then(|| keys::PLAN_REASON_TRANSACTIONS.into());
     exposed.retain(|id| !start.accepted.contains(id));
     let may_commit = |id: &&Arc<str>| {
         start
@@ -100,7 +116,6 @@ pub(super) async fn predict<P: Progress>(
         )
     };
     let has_restart = has_restart(changes);
-    let proposal = Proposal::of(design, changes);
     let facts = Facts {
         system: System::Kaas,
         requires_go: options.requires_go.unwrap_or(proposal.is_none()),
@@ -115,6 +130,7 @@ pub(super) async fn predict<P: Progress>(
             .filter(may_commit)
             .map(ToString::to_string)
             .collect(),
+        risk: Some(dropped.into_iter().fold(risk, then)),
         step_kinds,
         without_moves: about_moves(
             if start.gaps.is_empty() {

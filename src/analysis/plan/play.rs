@@ -17,7 +17,7 @@ use orrery_model::sim::Progress;
 
 use super::action::StepKind;
 use super::classes::{GroupClasses, reduced_assignment};
-use super::exposure::Exposure;
+use super::exposure::{Exposure, with_dropped_transactions};
 use super::failover::Failover;
 use super::impact::{GroupCount, Impact};
 use super::order::rollout_order;
@@ -40,6 +40,16 @@ pub(super) struct Played {
     pub(super) kinds: Vec<StepKind>,
     /// The representatives that can lose offsets.
     pub(super) at_risk: Vec<BTreeSet<Arc<str>>>,
+    /// The groups that lose the offsets of an open transaction.
+    pub(super) dropped: BTreeSet<Arc<str>>,
+}
+
+impl Played {
+    /// All groups that can lose offsets in any step.
+    pub(super) fn exposed(&self, classes: &GroupClasses<'_>) -> BTreeSet<Arc<str>> {
+        let at_risk = classes.expand(&self.at_risk.iter().flatten().cloned().collect());
+        at_risk.into_iter().chain(self.dropped.clone()).collect()
+    }
 }
 
 /// Like [`simulate`]. With an `exposure`, it also tries at each move whether the group can lose offsets.
@@ -60,6 +70,7 @@ pub(super) async fn play<P: Progress>(
         joined: Impact::default(),
         exposure,
         at_risk: Vec::new(),
+        dropped: BTreeSet::new(),
     };
     for group in &classes.empty {
         touch(&mut run.cluster, group);
@@ -94,6 +105,7 @@ pub(super) async fn play<P: Progress>(
         plan,
         kinds,
         at_risk: run.at_risk,
+        dropped: run.dropped,
     })
 }
 
@@ -158,17 +170,25 @@ struct PlanRun<'k> {
     exposure: Option<Exposure>,
     /// By step.
     at_risk: Vec<BTreeSet<Arc<str>>>,
+    dropped: BTreeSet<Arc<str>>,
 }
 
 impl PlanRun<'_> {
     fn step(&mut self, step: StepAction) -> Result<PlanStep, ModelError> {
         let before = self.cluster.reference().cloned();
         let stopped = step.failover(self.cluster.lease().0.as_deref());
+        let mut writers = self.cluster.live();
+        writers.retain(|id| !step.kills(id));
         step.apply(&mut self.cluster)?;
+        let views = [
+            before.as_deref(),
+            self.cluster.reference().map(|view| &**view),
+        ];
+        (self.dropped).extend(with_dropped_transactions(self.classes.groups.start, views));
         let moved = self.moved_since(before.as_deref());
         let at_risk = self
             .exposure
-            .map(|exposure| exposure.of(&self.cluster, &moved));
+            .map(|exposure| exposure.of(&self.cluster, &moved, &writers));
         self.at_risk.extend(at_risk);
         let joined = self.join(&step.commands, stopped);
         let after = self.cluster.reference();
@@ -304,6 +324,11 @@ impl StepAction {
             }
             _ => Failover::Stopped,
         }
+    }
+
+    fn kills(&self, id: &str) -> bool {
+        let mut commands = self.commands.iter();
+        commands.any(|command| matches!(command, Command::Kill { broker } if broker == id))
     }
 
     fn apply(&self, cluster: &mut Cluster) -> Result<(), ModelError> {

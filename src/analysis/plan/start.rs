@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_input::copy::Extras;
-use orrery_input::volume::{Gap, Volume};
+use orrery_input::volume::{Gap, RunningVersion, Volume};
 use orrery_model::base::cast::u32_of;
 use orrery_model::kaas::assignment::Assignment;
 use orrery_model::kaas::offsets::Fence;
@@ -12,6 +12,7 @@ use orrery_model::sim::Simulation;
 
 use crate::detectors;
 use crate::detectors::kaas::brokers::out_of_service;
+use crate::detectors::kaas::transactions::staged_offsets;
 use crate::evidence::Snapshot;
 use crate::evidence::clock::Clock;
 use crate::ignore::{Ignore, Subject};
@@ -23,6 +24,10 @@ use crate::problem::Problem;
 pub struct PlanStart {
     /// The initial assignment.
     pub assignment: Arc<Assignment>,
+    /// The release of the brokers.
+    pub version: RunningVersion,
+    /// Each open transaction with each group whose offsets it has staged.
+    pub staged_offsets: Vec<(String, String)>,
     /// The groups. A pinned group need not be listed.
     pub groups: BTreeMap<Arc<str>, GroupFacts>,
     /// What the copy of the volume lacks.
@@ -86,6 +91,8 @@ impl PlanStart {
         Self {
             problems: out_of_service(&assignment),
             assignment: Arc::new(assignment),
+            version: RunningVersion::Unknown,
+            staged_offsets: Vec::new(),
             groups: groups
                 .into_iter()
                 .map(|id| (id, GroupFacts::default()))
@@ -129,7 +136,7 @@ impl PlanStart {
             .map(|entry| &entry.group_id);
         let nested = pinned
             .filter(|id| id.contains('/'))
-            .filter_map(|id| volume.file_of(id));
+            .filter_map(|id| volume.file_of(id).filter(|file| file.is_nested()));
         let groups = volume.groups.iter().chain(nested).map(|file| {
             let offsets = file.content.loaded();
             let facts = GroupFacts {
@@ -141,16 +148,19 @@ impl PlanStart {
             (Arc::from(file.group_id.as_str()), facts)
         });
         let clock = Clock::of(volume, snapshot.time);
+        let staged_offsets = staged_offsets(volume, &clock);
+        let staging = staged_offsets.iter().map(|(_, group)| group.clone());
+        let committing = clock.committing(volume).chain(staging);
         Some(Self {
             assignment: assignment.clone(),
+            version: volume.version,
             groups: groups.collect(),
             gaps: volume.gaps(),
             problems: Vec::new(),
             has_file_times: clock.has_file_times(),
             has_stateful_set: snapshot.extras.rollout.is_some(),
-            committing: clock
-                .has_file_times()
-                .then(|| clock.committing(volume).collect()),
+            committing: clock.has_file_times().then(|| committing.collect()),
+            staged_offsets,
             accepted: BTreeSet::new(),
         })
     }
@@ -171,6 +181,7 @@ impl PlanStart {
     fn exempt(&mut self, ignore: &mut Ignore) {
         if !ignore.is_empty() {
             self.groups.retain(|id, _| !ignore.exempt_group(id));
+            (self.staged_offsets).retain(|(_, group)| !ignore.exempt_group(group));
             let entries = &mut Arc::make_mut(&mut self.assignment).consumer_groups;
             entries.retain(|entry| !ignore.exempt_group(&entry.group_id));
             let ids = (self.groups.keys()).chain(entries.iter().map(|entry| &entry.group_id));
@@ -203,6 +214,8 @@ impl PlanStart {
         Some(Self {
             problems: out_of_service(cluster.reference()?.assignment()),
             assignment: cluster.reference()?.assignment().clone(),
+            version: RunningVersion::Known(cluster.design().version),
+            staged_offsets: Vec::new(),
             groups: groups.collect(),
             gaps: Vec::new(),
             has_file_times: true,

@@ -5,7 +5,9 @@
 )]
 
 use orrery_model::base::messages::{Localize, Message};
+use orrery_model::protocol::version::Version;
 
+use crate::answer::{Step, then};
 use crate::keys;
 use crate::volume::Problem;
 
@@ -13,6 +15,12 @@ impl Problem {
     /// The advice as a translatable message.
     #[must_use]
     pub fn advice_message(&self) -> Message {
+        // The catalogue has the paragraphs of the steps that are safe in every release.
+        if self.facts().version.simulated() != Version::default()
+            && let Some(steps) = self.steps().iter().map(Step::conditioned).reduce(then)
+        {
+            return steps.localized(self.message.locale());
+        }
         let mut advice = self.facts().advice(self.kind);
         // The advice has every argument of the message, also those that it does not show.
         advice.args.clone_from(&self.message.args);

@@ -10,6 +10,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use orrery_input::volume::RunningVersion;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 
@@ -22,6 +23,8 @@ use crate::wording::listed;
 /// A field is `None` if it does not apply to the finding.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Facts {
+    /// The release of kaas, if the kind depends on it.
+    pub version: RunningVersion,
     /// The broker that the finding is about.
     pub broker: Option<Arc<str>>,
     /// The unavailable broker whose groups are on `broker`.
@@ -78,6 +81,7 @@ impl Facts {
     /// The names that redaction must replace. The groups to stop and the entries are dropped, because pseudonyms are of no use there.
     pub fn names_mut(&mut self) -> impl Iterator<Item = &mut Arc<str>> {
         let Self {
+            version: _,
             broker,
             home,
             transaction,
@@ -186,6 +190,15 @@ impl Problem {
         self.facts().skew == Some(Skew::Leaders)
     }
 
+    /// Words it for this release of kaas, if its kind depends on that.
+    pub(crate) fn in_version(mut self, version: RunningVersion) -> Self {
+        if !self.kind.depends_on_version() || version.known().is_none() {
+            return self;
+        }
+        self.facts_mut().version = version;
+        self.with("kaas", version.variant())
+    }
+
     pub(crate) fn with_group(mut self, group: &str) -> Self {
         self.groups = vec![group.to_owned()];
         self.is_about_group = true;
@@ -245,7 +258,8 @@ impl Problem {
 
     /// The broker that the finding's steps restart.
     pub(crate) fn restarted_broker(&self) -> Option<&Arc<str>> {
-        self.acted_on().filter(|_| self.kind.restarts_broker())
+        self.acted_on()
+            .filter(|_| self.kind.restarts_broker(self.facts().version))
     }
 
     pub(crate) fn set_restart(&mut self, exposed: Option<Arc<[String]>>, accepts: Vec<String>) {

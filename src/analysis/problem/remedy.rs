@@ -22,8 +22,13 @@ impl Problem {
         };
         let known = Known {
             system: None,
+            version: facts.version,
             arguments: facts.arguments().into_iter().chain(self.names()).collect(),
-            advice: Some(facts.advice(self.kind)),
+            advice: Some(
+                facts
+                    .advice(self.kind)
+                    .with("kaas", facts.version.variant()),
+            ),
             files: self
                 .preconditions()
                 .iter()

@@ -48,6 +48,7 @@ pub(super) fn groups(volume: &Volume) -> Vec<String> {
         volume
             .nested_groups
             .iter()
+            .chain(&volume.hidden_groups)
             .map(|file| file.group_id.as_str()),
     );
     let slots = volume.slots.iter().filter_map(|slot| slot.content.loaded());

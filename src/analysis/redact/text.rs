@@ -200,6 +200,7 @@ const SAFE_ARGS: &[&str] = &[
     "groups",
     "health",
     "high",
+    "kaas",
     "limit",
     "low",
     "metric",
@@ -220,7 +221,7 @@ const SAFE_ARGS: &[&str] = &[
     "which",
 ];
 /// JSON field names used by kaas.
-pub(super) const FIELDS: [&str; 32] = [
+pub(super) const FIELDS: [&str; 34] = [
     "assignmentVersion",
     "assignment_version",
     "broker",
@@ -238,6 +239,8 @@ pub(super) const FIELDS: [&str; 32] = [
     "groups",
     "health",
     "id",
+    "lastEpoch",
+    "lastPid",
     "lastSeen",
     "metadata",
     "nextBlock",

@@ -2,7 +2,9 @@
 
 mod kinds;
 
+use orrery_input::volume::RunningVersion;
 use orrery_model::base::messages::{Catalogue, Key, Message};
+use orrery_model::protocol::version::Version;
 use serde::Serialize;
 
 use crate::answer::{Action, Command, Known, Procedure, Step, System, Urgency, actions};
@@ -19,6 +21,7 @@ pub struct Kind {
     pub(crate) stored_as: &'static [&'static str],
     /// `None` if both have it.
     pub system: Option<System>,
+    pub versions: Versions,
     pub seen_in: RequiredInput,
     pub severity: Severity,
     pub urgency: Urgency,
@@ -34,6 +37,19 @@ pub struct Kind {
     /// Its message and its advice. `None` if its detector chooses the sentence.
     pub texts: Option<[Key; 2]>,
     pub(crate) steps: Procedure,
+}
+
+/// The releases of kaas that have a kind.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Versions {
+    /// Both have it alike, or it concerns only Apache Kafka.
+    Both,
+    /// Both have it, with other effects or steps. Its messages select on `$kaas`.
+    Differently,
+    /// No later release has it.
+    Until(Version),
+    /// No earlier release causes it. What it leaves on the volume outlasts a rollback.
+    Since(Version),
 }
 
 /// The evidence that a kind usually needs.
@@ -130,6 +146,7 @@ impl Kind {
             name,
             stored_as: &[],
             system,
+            versions: Versions::Both,
             seen_in: RequiredInput::Log,
             severity: Severity::Error,
             urgency,
@@ -171,11 +188,32 @@ impl Kind {
         ))
     }
 
-    /// Its steps, with shell variables in place of names.
+    /// Its steps, with shell variables in place of names. They are safe in every release of kaas.
     pub fn step_templates(&self) -> Vec<Step> {
-        let known = Known::unnamed();
+        self.step_templates_in(RunningVersion::Unknown)
+    }
+
+    /// The same for the brokers of one release.
+    pub fn step_templates_in(&self, version: RunningVersion) -> Vec<Step> {
+        let known = Known {
+            version,
+            ..Known::unnamed()
+        };
         let advice = self.texts.map(|[_, advice]| known.sentence(advice));
         Known { advice, ..known }.steps(self.steps)
+    }
+
+    /// Whether brokers of this release can have it.
+    pub(crate) fn occurs_in(&self, version: RunningVersion) -> bool {
+        match self.versions {
+            Versions::Until(last) => version.candidates().any(|own| own <= last),
+            _ => true,
+        }
+    }
+
+    /// Whether it takes the release to tell if it is a problem, or what to do.
+    pub const fn depends_on_version(&self) -> bool {
+        matches!(self.versions, Versions::Differently | Versions::Until(_))
     }
 
     /// Whether it only summarizes the tables of a report.
@@ -252,8 +290,8 @@ impl Kind {
     }
 
     /// Whether its steps restart a kaas broker.
-    pub(crate) fn restarts_broker(&self) -> bool {
-        let mut steps = self.step_templates().into_iter();
+    pub(crate) fn restarts_broker(&self, version: RunningVersion) -> bool {
+        let mut steps = self.step_templates_in(version).into_iter();
         steps.any(|step| matches!(step.command, Some(Command::Guarded(_))))
     }
 }

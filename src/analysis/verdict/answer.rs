@@ -304,11 +304,11 @@ fn part_of(
         (Line::RemovedBrokers(_), _) if assessment.headline == Headline::UnlistedBroker => {
             Part::Reason
         }
-        (Line::Cluster { .. } | Line::Groups(_), None) => Part::Overview,
+        (Line::Cluster { .. } | Line::Version(_) | Line::Groups(_), None) => Part::Overview,
         (Line::OffsetsTopic { .. } | Line::ListedBrokers(_), None) => Part::Overview,
         (Line::CheckPods | Line::CheckConsumers, _) => Part::Omitted,
         (Line::NoTrend, None) => Part::Step,
-        (Line::NowTooEarly | Line::UnreadArchive(_), _) => Part::Limit,
+        (Line::NowTooEarly | Line::UnreadArchive(_) | Line::AssumedVersion(_), _) => Part::Limit,
         (Line::SnapshotTime(_) | Line::Repaired(_) | Line::Skipped { .. }, _)
             if !status.has_problem() =>
         {

@@ -3,7 +3,9 @@
 use orrery_input::Repair;
 use orrery_input::tables::Location;
 use orrery_model::base::messages::Message;
+use orrery_model::protocol::version::Version;
 
+use crate::evidence::version;
 use crate::keys;
 use crate::problem::Precondition;
 use crate::tables::Lag;
@@ -35,6 +37,10 @@ pub(crate) enum Line {
         generated_at: String,
     },
     NoAssignment,
+    /// The release of kaas.
+    Version(Version),
+    /// What is assumed in place of it.
+    AssumedVersion(Message),
     /// A scale-down may have removed these brokers.
     RemovedBrokers(Vec<String>),
     SnapshotTime(String),
@@ -123,7 +129,8 @@ impl Line {
             }
             Self::SnapshotTime(at) => Message::new(keys::VERDICT_TIME).with("time", at.as_str()),
             Self::NowTooEarly => keys::VERDICT_NOW_TOO_EARLY.into(),
-            Self::UnreadArchive(note) => note.clone(),
+            Self::UnreadArchive(note) | Self::AssumedVersion(note) => note.clone(),
+            Self::Version(own) => version::note(*own),
             Self::Repaired(repair) => repair.message(),
             Self::Groups(count) => Message::new(keys::TABLES_SUMMARY_GROUPS).with("count", *count),
             Self::Lag(lag) => lag.summary(),

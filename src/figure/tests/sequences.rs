@@ -83,7 +83,10 @@ fn volume() -> Session {
         )
     };
     let files = cluster.file_paths().into_iter().map(file).collect();
-    Session::of_volume(files).unwrap().finish().unwrap()
+    Session::of_volume(files, Default::default())
+        .unwrap()
+        .finish()
+        .unwrap()
 }
 
 /// The session at each phase of its action, and at the action's end.

@@ -6,6 +6,7 @@ use orrery_model::base::cast::{u32_of, u64_of};
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::WallTime;
+use orrery_model::protocol::version::Version;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer};
 
@@ -27,6 +28,8 @@ pub(crate) struct Manifest {
     pub source: Source,
     parts: Vec<Part>,
     pods: Option<BTreeMap<String, Pod>>,
+    #[serde(rename = "kaasVersion")]
+    given_version: Option<Version>,
     rollout: Option<Rollout>,
     #[serde(default)]
     healthz: BTreeMap<String, Healthz>,
@@ -45,7 +48,7 @@ pub struct Pod {
     pub ready: bool,
     /// It changes whenever the broker restarts.
     pub instance: String,
-    /// The tag or digest of its image; `None` in a snapshot from before 0.9.0.
+    /// The tag of its image, its digest, or both as `TAG@DIGEST`; `None` in a snapshot from before 0.9.0.
     pub version: Option<String>,
 }
 
@@ -204,6 +207,7 @@ impl Manifest {
             source: self.source.clone().checked(),
             time: times.max_by_key(|time| time.unix_ms()),
             pods: self.pods.clone(),
+            given_version: self.given_version,
             rollout: self.rollout.clone().map(|rollout| Rollout {
                 ready_replicas: u32_of(ready_pods.count()),
                 ..rollout

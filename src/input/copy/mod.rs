@@ -14,6 +14,7 @@ use std::sync::Arc;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::split_number;
 use orrery_model::base::time::WallTime;
+use orrery_model::protocol::version::Version;
 
 pub use self::calls::{Call, Tool};
 pub(crate) use self::manifest::Manifest;
@@ -36,6 +37,8 @@ pub struct Extras {
     pub time: Option<WallTime>,
     /// The pods of kaas by broker id; `None` if they were not read.
     pub pods: Option<BTreeMap<String, Pod>>,
+    /// The release of kaas that the user has named, for the brokers whose images do not.
+    pub given_version: Option<Version>,
     /// The `StatefulSet` of kaas; `None` if it was not read.
     pub rollout: Option<Rollout>,
     /// What each kaas broker that has answered says about itself.

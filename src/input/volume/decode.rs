@@ -87,6 +87,7 @@ impl Volume {
 pub(super) fn group_file(group_id: &str, file: FileView<'_>) -> GroupFile {
     GroupFile {
         group_id: group_id.to_owned(),
+        is_ambiguous: false,
         path: format!("__consumer_offsets/{group_id}.json"),
         modified_ms: file.rounded_time(),
         content: content(file, OffsetsFile::parse),
@@ -141,6 +142,8 @@ fn stray(path: String, file: File) -> Stray {
         StrayKind::NfsTombstone
     } else if name.ends_with(".tmp") {
         StrayKind::Leftover
+    } else if name.ends_with(".json.bad") && path.starts_with("marker_queue/") {
+        StrayKind::SetAside
     } else {
         StrayKind::Other
     };

@@ -7,14 +7,15 @@
 mod decode;
 mod file;
 mod gaps;
+mod groups;
 mod paths;
 mod reader;
+mod version;
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use orrery_model::base::cast::{u32_of, usize_of};
 use orrery_model::base::json::JsonError;
 use orrery_model::base::messages::Locale;
 use orrery_model::kaas::assignment::{Assignment, Decoder, JsonIndex};
@@ -24,6 +25,7 @@ use orrery_model::kaas::transaction_files::{Fences, Marker, ProducerIds, Slot};
 pub use self::file::{File, FileKind, FileView, NOT_UTF8};
 pub use self::gaps::Gap;
 pub use self::reader::Reader;
+pub use self::version::{RunningVersion, Tag};
 use crate::Repair;
 use crate::copy::{Extras, MANIFEST};
 
@@ -32,12 +34,16 @@ use crate::copy::{Extras, MANIFEST};
 pub struct Volume {
     /// The prefix removed from the input paths, such as `""`, `__cluster` or `backup/__cluster`.
     pub root: String,
+    /// The release of its brokers.
+    pub version: RunningVersion,
     /// `assignment.json`; `None` if it is missing.
     pub assignment: Option<Content<AssignmentFile>>,
     /// Files and directories named `*.json` in `__consumer_offsets`, sorted by group id.
     pub groups: Vec<GroupFile>,
     /// Files named `*.json` below sub-directories of `__consumer_offsets`, sorted by group id.
     pub nested_groups: Vec<GroupFile>,
+    /// Files that only an earlier release than that of the brokers reads, sorted by group id.
+    pub hidden_groups: Vec<GroupFile>,
     /// Transaction slots, sorted by number. kaas reads those below its configured count.
     pub slots: Vec<SlotFile>,
     /// Producer id blocks, sorted by path.
@@ -92,8 +98,10 @@ pub struct AssignmentFile {
 /// The offsets file of a consumer group.
 #[derive(Clone, Debug, PartialEq)]
 pub struct GroupFile {
-    /// Group id: the name without `.json`.
+    /// Group id: the name without `.json`, and without any escapes.
     pub group_id: String,
+    /// Whether the name may be an escaped id, and neither the release nor a pin decides. It then stands for itself.
+    pub is_ambiguous: bool,
     /// Relative path.
     pub path: String,
     /// Modification time in Unix milliseconds, rounded down to a second.
@@ -150,6 +158,8 @@ pub enum StrayKind {
     NfsTombstone,
     /// `txn_state/slot-X.json` where X is not a valid slot number.
     NoSlot,
+    /// `NAME.json.bad`, a marker that its broker could not decode.
+    SetAside,
     /// Any other name.
     Other,
 }
@@ -195,8 +205,9 @@ impl Volume {
     pub fn simulated_files(&self, files: &[File]) -> BTreeMap<String, String> {
         let mut texts = self.texts(files);
         for group in &self.groups {
-            let path = format!("__consumer_offsets/{}.json", group.group_id);
-            texts.entry(path).or_insert_with(|| "unreadable".to_owned());
+            texts
+                .entry(group.path.clone())
+                .or_insert_with(|| "unreadable".to_owned());
         }
         texts
     }
@@ -242,30 +253,6 @@ impl Volume {
     pub fn has_all_offsets_files(&self) -> bool {
         let was_read = !matches!(self.assignment, Some(Content::Unreadable(_)));
         was_read && self.has_all_groups() && !self.lacks_offsets_folder
-    }
-
-    /// The offsets file that a coordinator opens for this group. The id may contain slashes.
-    #[must_use]
-    pub fn file_of(&self, group_id: &str) -> Option<&GroupFile> {
-        let at = self.file_index(group_id)?;
-        self.files_for(group_id).get(usize_of(at))
-    }
-
-    /// The index of the group's file in [`Self::files_for`].
-    pub fn file_index(&self, group_id: &str) -> Option<u32> {
-        let files = self.files_for(group_id);
-        let at = files.binary_search_by(|file| file.group_id.as_str().cmp(group_id));
-        at.ok().map(u32_of)
-    }
-
-    /// The list that would hold the group's file: `nested_groups` if the id contains a slash,
-    /// otherwise `groups`.
-    pub fn files_for(&self, group_id: &str) -> &[GroupFile] {
-        if group_id.contains('/') {
-            &self.nested_groups
-        } else {
-            &self.groups
-        }
     }
 }
 

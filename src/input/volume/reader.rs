@@ -151,7 +151,9 @@ impl Reader {
             self.truncation.get_or_insert(reason.text_in(locale));
             Extras::default()
         });
-        (self.decode(), extras)
+        let mut volume = self.decode();
+        volume.identify(&extras);
+        (volume, extras)
     }
 
     /// Refuses a copy that a later release has written. It is whole, so it must not count as damaged.
@@ -207,9 +209,7 @@ impl Reader {
                 Some(_) => volume.unread.push((ROOT_DIR.to_owned(), Some(reason))),
             }
         }
-        for files in [&mut volume.groups, &mut volume.nested_groups] {
-            files.sort_by(|left, right| left.group_id.cmp(&right.group_id));
-        }
+        (volume.groups).sort_by(|left, right| left.group_id.cmp(&right.group_id));
         volume.groups.dedup_by(|next, kept| {
             let is_same = next.group_id == kept.group_id;
             if is_same {

@@ -11,6 +11,7 @@ use orrery_analysis::volume::report::{
 use orrery_input::volume::Volume;
 use orrery_model::base::json;
 use orrery_model::base::list::List;
+use orrery_model::protocol::version::Version;
 use orrery_scenario::Flavor;
 use serde::Serialize;
 use ts_rs::TS;
@@ -27,6 +28,8 @@ pub struct KaasReport {
     system: Flavor,
     #[serde(flatten)]
     pub assessment: Assessment,
+    /// The release that it is judged as. Null if that is not known, so that the problems of both count.
+    pub kaas_version: Option<Version>,
     /// When the snapshot was taken, or else the time of its last write, in RFC 3339.
     pub snapshot_time: Option<String>,
     /// The given or inferred number of transaction slots.
@@ -120,6 +123,7 @@ pub(super) fn report(
             details,
             &options,
         ),
+        kaas_version: volume.version.known(),
         snapshot_time: report.snapshot_time,
         transaction_slots: report.transaction_slots,
         assignment_accepted: report.assignment_accepted,

@@ -9,6 +9,7 @@ use orrery_model::protocol::api::ErrorCode;
 use orrery_model::protocol::event::{Event, Inputs};
 use orrery_model::protocol::handler::ResponseEnvelope;
 use orrery_model::protocol::rules::Verdict;
+use orrery_model::protocol::version::Version;
 use orrery_model::sim::Simulation;
 use serde::Serialize;
 use ts_rs::TS;
@@ -18,7 +19,7 @@ use crate::error::{Path, ScenarioError};
 use crate::keys;
 use crate::read::without_steps;
 use crate::step::Action;
-use crate::value::{ForJavaScript, brief, member};
+use crate::value::{ForJavaScript, brief, in_version, member};
 use crate::written::ClusterCommand;
 use crate::{StepParser, command_from_json, read_json, wire};
 
@@ -71,12 +72,17 @@ impl Interpreter {
     /// # Errors
     /// Every problem found, each with its JSON path, line and column.
     pub fn new(head: &str) -> Result<Self, RunError> {
-        Self::on_volume(head, &[])
+        Self::on_volume(head, &[], Version::default())
     }
 
     /// Like [`Self::new`], with the path below `__cluster` and the content of each file of a volume.
-    pub fn on_volume(head: &str, files: &[(String, String)]) -> Result<Self, RunError> {
-        let start = without_steps(read_json(head)?, files)?;
+    /// `version` is that of the volume, which the head can replace.
+    pub fn on_volume(
+        head: &str,
+        files: &[(String, String)],
+        version: Version,
+    ) -> Result<Self, RunError> {
+        let start = without_steps(in_version(read_json(head)?, version), files)?;
         Ok(Self {
             parser: StepParser::new(&start.head),
             simulation: start.start(None)?,

@@ -67,7 +67,16 @@ pub(super) fn exposed_groups(
         };
         let mut others = run.scene().groups.iter().map(|group| &group.id);
         if others.any(|group| !exposed.contains(group) && may_commit(group)) {
-            let planned = planned_groups(session, run, &stops, Exposure { committer, caches });
+            let planned = planned_groups(
+                session,
+                run,
+                &stops,
+                Exposure {
+                    committer,
+                    caches,
+                    ..Exposure::OF_SNAPSHOT
+                },
+            );
             exposed.extend(planned.into_iter().filter(may_commit));
         }
     }

@@ -59,6 +59,7 @@ pub(super) fn measure(
         let exposure = Exposure {
             committer,
             caches: Caches::Empty,
+            ..Exposure::OF_SNAPSHOT
         };
         let mut steps = steps_with_risk(cluster, &changes, design, exposure)?;
         steps.drain(..steps.len().saturating_sub(counted));

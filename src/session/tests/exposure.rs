@@ -21,7 +21,7 @@ pub fn before(archive: &str) -> Session {
     let mut copies = tar::Archive::new(GzDecoder::new(file));
     let mut entries = copies.entries().unwrap().map(Result::unwrap);
     let first = entries.find(|entry| entry.path().unwrap().ends_with("0001-before.tar"));
-    Session::of_volume(files(first.unwrap()))
+    Session::of_volume(files(first.unwrap()), Default::default())
         .unwrap()
         .finish()
         .unwrap()

@@ -255,7 +255,10 @@ fn a_volume_opens_as_it_is_and_fails_over_in_both_systems() {
             r#"{"offsets":{}}"#.into(),
         ),
     ]);
-    let session = Session::of_volume(files).unwrap().finish().unwrap();
+    let session = Session::of_volume(files, Default::default())
+        .unwrap()
+        .finish()
+        .unwrap();
     assert_eq!(
         (assignment(&session), session.outcome(Flavor::Kaas)),
         (text, None)

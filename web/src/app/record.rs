@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use orrery_analysis::volume::File;
+use orrery_model::protocol::version::Version;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
@@ -45,6 +46,9 @@ struct VolumeRecord<'a> {
     /// How many of the separate files, from their end, are those of the copy before.
     #[serde(skip_serializing_if = "Option::is_none")]
     separate: Option<usize>,
+    /// The release of kaas that the user has named.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    version: Option<Version>,
 }
 
 /// Whether a record holds the files of an opened volume.
@@ -84,6 +88,7 @@ pub fn write(
         let record = VolumeRecord {
             name: Cow::Borrowed(&volume.name),
             files: files.into(),
+            version: volume.extras.given_version,
             separate: (field == "before").then(|| all.len() - files.len()),
         };
         fields.insert(field.to_owned(), raw(&record));
@@ -147,16 +152,27 @@ impl Record {
     /// Analyses the volume, if there is one, and rebuilds the document.
     pub async fn restore(self, task: &Task) -> TaskResult<Restored> {
         let document = match self.volume {
-            Some(VolumeRecord { name, files, .. }) => {
+            Some(VolumeRecord {
+                name,
+                files,
+                version,
+                ..
+            }) => {
                 let volume =
-                    OpenedVolume::read(name.into_owned(), files.into_owned(), task).await?;
+                    OpenedVolume::read_as(name.into_owned(), files.into_owned(), version, task)
+                        .await?;
                 Document::of_volume_record(&self.document, volume)?
             }
             None => Document::of_record(&self.document, self.files)?,
         };
         let before = match self.before {
-            Some(VolumeRecord { name, files, .. }) if document.volume().is_some() => {
-                let volume = OpenedVolume::read(name.into(), files.into(), task);
+            Some(VolumeRecord {
+                name,
+                files,
+                version,
+                ..
+            }) if document.volume().is_some() => {
+                let volume = OpenedVolume::read_as(name.into(), files.into(), version, task);
                 Some(OpenedCopy::Volume(volume.await?))
             }
             Some(tables) => Some(OpenedCopy::Tables(OpenedTables::read(&tables.files)?)),

@@ -8,6 +8,7 @@ use orrery_analysis::answer::Target;
 use orrery_analysis::volume::report::Options;
 use orrery_analysis::volume::{File, Reader, Volume, may_open};
 use orrery_input::copy::Extras;
+use orrery_model::protocol::version::Version;
 
 use crate::app::diagnosis::Diagnosis;
 use crate::app::messages::{keys, locale, t, tell};
@@ -30,7 +31,17 @@ pub struct OpenedVolume {
 
 impl OpenedVolume {
     /// Decodes and analyses the files.
-    pub async fn read(name: String, mut files: Vec<File>, task: &Task) -> TaskResult<Same<Self>> {
+    pub async fn read(name: String, files: Vec<File>, task: &Task) -> TaskResult<Same<Self>> {
+        Self::read_as(name, files, None, task).await
+    }
+
+    /// The same, with the release of kaas that the user has named.
+    pub async fn read_as(
+        name: String,
+        mut files: Vec<File>,
+        version: Option<Version>,
+        task: &Task,
+    ) -> TaskResult<Same<Self>> {
         task.begin(keys::OPEN_ANALYSING);
         let (mut hasher, mut bytes) = (DefaultHasher::new(), 0);
         for file in &mut files {
@@ -41,6 +52,10 @@ impl OpenedVolume {
             task.pause().await?;
         }
         let (volume, extras) = decode(&files, task).await?;
+        let (volume, extras) = match version {
+            Some(version) => volume.in_version(&extras, version),
+            None => (volume, extras),
+        };
         let options = Options {
             now: extras.time,
             ..Options::default()

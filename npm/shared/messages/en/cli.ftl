@@ -152,6 +152,7 @@ help-twin-details =
 help-twin-file = scenario file for either system; with --rule, also a volume snapshot
 help-rule = a changed rule of kaas, such as offsetsLoad=after-move; repeatable
 help-kaas-version = the release of kaas: 0.3.7 or 0.3.63 (default: the scenario's, or else 0.3.7)
+help-running-version = the release of kaas, if the image tags do not show it: 0.3.7 or 0.3.63 (default: problems of both count)
 
 help-open = serve the web interface on 127.0.0.1
 help-open-details =

@@ -158,6 +158,7 @@ help-twin-details =
 help-twin-file = 任一系统的场景文件；带 --rule 时也可以是卷快照
 help-rule = kaas 的一条改动后的规则，例如 offsetsLoad=after-move；可重复
 help-kaas-version = kaas 的版本：0.3.7 或 0.3.63（默认：场景中的版本，否则为 0.3.7）
+help-running-version = kaas 的版本，用于镜像标签未表明版本时：0.3.7 或 0.3.63（默认：两个版本的问题都计算在内）
 
 help-open = 在 127.0.0.1 上提供页面
 help-open-details =

@@ -1,5 +1,7 @@
 //! The commands of declared steps, without their names.
 
+use orrery_model::protocol::version::Version;
+
 use crate::answer::{BrokerAction, Command, ResetTo, System};
 use crate::registry;
 
@@ -60,6 +62,8 @@ pub enum Action {
     Group(&'static str),
     /// Corrects the problem's offsets file, if it has one right content.
     Repair,
+    /// Gives that file the name under which the newest release of kaas looks for it.
+    Rename,
     /// Resets the problem's partitions to their first offsets.
     Reset,
     /// Restarts the coordinator of the problem's group under `guard`.
@@ -84,6 +88,10 @@ impl Action {
             Self::Recompute => Command::Recompute,
             Self::Backup => Command::SaveFile(file),
             Self::PutBack => Command::PutFile(file),
+            Self::Rename => {
+                let new = group.and_then(|id| Version::V0_3_63.offsets_path(&id));
+                Command::RenameFile([file, new])
+            }
             Self::List => Command::ListFile(file),
             Self::Pods => Command::ListPods,
             Self::Pod => Command::DescribePod(broker),

@@ -11,6 +11,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_input::copy::Rollout;
+use orrery_input::volume::RunningVersion;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
@@ -31,8 +32,8 @@ pub(crate) const MOVED_NAMED_MAX: usize = 3;
 /// More edits than these are too long to paste.
 pub(crate) const EDITS_MAX: usize = 100;
 
-/// A group, and the edit that its offsets file needs if that is known.
-pub type OffsetsRepair = (String, Option<Fix>);
+/// A group, and its offsets file with the edit that it needs if that is known.
+pub type OffsetsRepair = (String, Option<(String, Fix)>);
 
 /// A topic whose replication is throttled.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,6 +59,7 @@ pub enum Remedy<'a> {
     CheckGap,
     /// Asks the logs of the consumers what the snapshots do not show.
     CheckResets,
+    CheckRepeats,
     /// Asks where consumers start in a new partition.
     CheckResetPolicy,
     DescribeAgain,
@@ -113,7 +115,7 @@ pub enum Remedy<'a> {
         options: String,
         problems: String,
     },
-    LoadOffsetsAfterStep,
+    LoadOffsetsAfterStep(RunningVersion),
     ContinueRollout,
 
     // Controllers
@@ -132,7 +134,11 @@ pub enum Remedy<'a> {
     // Files of kaas
     /// Comes before anything that can move a group in kaas.
     SaveOffsets,
-    RepairOffsets(&'a [OffsetsRepair]),
+    RepairOffsets {
+        repairs: &'a [OffsetsRepair],
+        /// Whether a coordinator may have cached one of the files as empty.
+        needs_restart: bool,
+    },
     RepairProducerIds(&'a [String]),
 
     // Clients
@@ -144,7 +150,7 @@ pub enum Remedy<'a> {
     /// Comes before the restart of one kaas broker. The groups that this can move are not always known.
     StopExposed(Option<&'a [String]>),
     /// What a consumer with `assign()` needs after a restart of kaas.
-    LoadOffsets,
+    LoadOffsets(RunningVersion),
     StartConsumers,
     CheckConsumers,
 
@@ -203,6 +209,9 @@ impl Remedy<'_> {
             Self::CheckGap => Step::new(keys::WORSE_DO_CHECK_GAP).under(keys::HEADING_EVIDENCE),
             Self::CheckResets => {
                 run(keys::WORSE_DO_CHECK_RESETS, Command::Diagnose).under(keys::HEADING_EVIDENCE)
+            }
+            Self::CheckRepeats => {
+                Step::new(keys::WORSE_DO_CHECK_REPEATS).under(keys::HEADING_EVIDENCE)
             }
             Self::CheckResetPolicy => {
                 Step::new(keys::WORSE_DO_CHECK_POLICY).under(keys::HEADING_EVIDENCE)
@@ -318,7 +327,7 @@ impl Remedy<'_> {
             .under(keys::GUARD_HEADING_CHECK_AGAIN)
             .running(Command::CompareAccepting(*system, options.clone()))
             .routine(),
-            Self::LoadOffsetsAfterStep => Self::LoadOffsets
+            Self::LoadOffsetsAfterStep(version) => Self::LoadOffsets(*version)
                 .step()
                 .under(keys::GUARD_HEADING_FINISH)
                 .routine(),
@@ -351,7 +360,10 @@ impl Remedy<'_> {
             Self::ElectLeaders => run(keys::WORSE_DO_ELECT, Command::ElectLeaders),
 
             Self::SaveOffsets => run(keys::STEP_SAVE_OFFSETS, Command::Copy(System::Kaas)),
-            Self::RepairOffsets(repairs) => repair_offsets(repairs),
+            Self::RepairOffsets {
+                repairs,
+                needs_restart,
+            } => repair_offsets(repairs, *needs_restart),
             Self::RepairProducerIds(brokers) => {
                 let files = brokers.iter().map(|id| format!("producer_ids/{id}.json"));
                 let files = Vec::from_iter(files).join(", ");
@@ -363,7 +375,10 @@ impl Remedy<'_> {
             Self::StopAllConsumers => Step::new(keys::PLAN_DO_STOP_ALL),
             Self::StopExposed(None) => Step::new(keys::STEP_STOP_EXPOSED),
             Self::StopExposed(Some(ids)) => Step::for_groups(keys::STEP_STOP_NAMED, *ids),
-            Self::LoadOffsets => run(keys::STEP_LOAD_OFFSETS, Command::LoadOffsets),
+            Self::LoadOffsets(version) => {
+                Step::new(Message::new(keys::STEP_LOAD_OFFSETS).with("kaas", version.variant()))
+                    .running(Command::LoadOffsets)
+            }
             Self::StartConsumers => Step::new(keys::PLAN_DO_START_CONSUMERS),
             Self::CheckConsumers => run(keys::WORSE_DO_CONSUMERS, Command::Diagnose),
 
@@ -416,12 +431,13 @@ fn reassign(text: Message) -> Step {
         .running(Command::Reassign(Vec::new()))
 }
 
-fn repair_offsets(repairs: &[OffsetsRepair]) -> Step {
+fn repair_offsets(repairs: &[OffsetsRepair], needs_restart: bool) -> Step {
     let ids = repairs.iter().map(|(id, _)| id);
-    let mut step = Step::for_groups(keys::PLAN_DO_REPAIR_OFFSETS, ids);
-    let edits = repairs.iter().filter_map(|(id, fix)| {
-        let path = format!("__consumer_offsets/{id}.json");
-        Some(Command::RepairFile(Some(path), (*fix)?))
+    let text = Message::new(keys::PLAN_DO_REPAIR_OFFSETS).with("restart", u32::from(needs_restart));
+    let mut step = Step::for_groups(text, ids);
+    let edits = repairs.iter().filter_map(|(_, edit)| {
+        let (path, fix) = edit.clone()?;
+        Some(Command::RepairFile(Some(path), fix))
     });
     let edits = Vec::from_iter(edits.take(EDITS_MAX));
     if (1..repairs.len()).contains(&edits.len()) {

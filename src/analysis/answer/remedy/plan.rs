@@ -11,7 +11,7 @@ impl Remedy<'_> {
             Self::KeepBrokerRunning | Self::KeepMajority | Self::StopFewerBrokers => {
                 keys::PLAN_HEADING_CHANGE
             }
-            Self::SaveOffsets | Self::RepairOffsets(_) | Self::RepairProducerIds(_) => {
+            Self::SaveOffsets | Self::RepairOffsets { .. } | Self::RepairProducerIds(_) => {
                 keys::PLAN_HEADING_REPAIR
             }
             Self::AddReplicas

@@ -1,6 +1,8 @@
 //! The form in which a problem declares its steps, and the steps that this gives for the facts of one case.
 
+use orrery_input::volume::RunningVersion;
 use orrery_model::base::messages::{Key, Message};
+use orrery_model::protocol::version::Version;
 
 use super::{Action, Remedy, Restoration, Throttle};
 use crate::answer::{Command, Step, System};
@@ -21,6 +23,11 @@ pub enum Operation {
     Follow(Procedure),
     /// Steps for one system.
     On(System, Procedure),
+    /// Steps for kaas 0.3.7, which must also be safe in 0.3.63 because they apply in doubt, and those for 0.3.63.
+    ByVersion {
+        old: Procedure,
+        new: Procedure,
+    },
     /// The advice of a finding is the step.
     Advice(Action),
     /// Repairs the files that a moved group or a started broker would read.
@@ -50,6 +57,7 @@ pub(crate) struct FileRepair {
 #[derive(Default)]
 pub(crate) struct Known<'a> {
     pub system: Option<System>,
+    pub version: RunningVersion,
     /// The arguments of the sentences.
     pub arguments: Vec<(&'static str, String)>,
     pub advice: Option<Message>,
@@ -110,6 +118,10 @@ impl Known<'_> {
             Operation::Unless(_) => Vec::new(),
             Operation::Use(remedy) => vec![remedy.step()],
             Operation::Follow(procedure) => self.follow(procedure),
+            Operation::ByVersion { old, new } => self.follow(match self.version.simulated() {
+                Version::V0_3_7 => old,
+                Version::V0_3_63 => new,
+            }),
             Operation::Advice(action) => {
                 Vec::from_iter(self.advice.clone().map(|text| run(text, *action)))
             }
@@ -145,7 +157,11 @@ impl Known<'_> {
 
     pub fn sentence(&self, key: Key) -> Message {
         let arguments = self.arguments.iter();
-        arguments.fold(Message::new(key), |message, (name, value)| {
+        let text = match self.version.known() {
+            Some(_) => Message::new(key).with("kaas", self.version.variant()),
+            None => key.into(),
+        };
+        arguments.fold(text, |message, (name, value)| {
             message.with(name, value.as_str())
         })
     }
@@ -193,7 +209,7 @@ pub(crate) fn actions(procedure: Procedure) -> Vec<Action> {
             vec![*action]
         }
         Operation::StartBrokers => vec![Action::Topics("--under-replicated-partitions")],
-        Operation::Follow(inner) => actions(inner),
+        Operation::Follow(inner) | Operation::ByVersion { old: inner, .. } => actions(inner),
         _ => Vec::new(),
     };
     procedure.iter().flat_map(of).collect()

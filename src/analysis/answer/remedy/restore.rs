@@ -1,5 +1,6 @@
 //! The steps that give groups their lost offsets back.
 
+use orrery_input::volume::RunningVersion;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 
@@ -19,8 +20,8 @@ pub(crate) struct Restoration {
     pub resets: Vec<(Message, Command)>,
     /// An alternative to the last reset.
     pub other_reset: Option<(Message, Command)>,
-    /// Whether a pod of kaas was replaced, added or removed.
-    pub has_changed_pods: bool,
+    /// The release of kaas, if a group with `assign()` may get no offsets until it has joined.
+    pub needs_join: Option<RunningVersion>,
 }
 
 /// The files with the older offsets.
@@ -96,7 +97,10 @@ impl Restoration {
             self.other_reset
                 .map(|(text, reset)| Step::alternative(text).running(reset)),
         );
-        steps.extend(self.has_changed_pods.then(|| Remedy::LoadOffsets.step()));
+        steps.extend(
+            self.needs_join
+                .map(|version| Remedy::LoadOffsets(version).step()),
+        );
         steps.extend(has_consumers.then(|| Step::new(keys::DIFF_DO_START)));
         if let Some(first) = steps.first_mut() {
             *first = first.clone().unless(condition);

@@ -1,6 +1,8 @@
 //! The steps and procedures that the declarations of several problems share.
 
-use super::Operation::{Follow, On, Or, RepairFiles, Run, Say, StopExposed, Unless, Use};
+use super::Operation::{
+    ByVersion, Follow, On, Or, RepairFiles, Run, Say, StopExposed, Unless, Use,
+};
 use super::{Action, Operation, Procedure, Remedy};
 use crate::answer::System;
 use crate::keys::*;
@@ -40,12 +42,21 @@ pub const RELOAD_OFFSETS: Procedure = &[
     CHECK_RESULT,
 ];
 
-pub const REMOVE_BYTE_ORDER_MARK: Procedure = &[
-    Say(STEP_STOP_CONSUMERS),
-    SAVE_FILE,
-    Run(STEP_REMOVE_BYTE_ORDER_MARK, Action::Repair),
-    Follow(RELOAD_OFFSETS),
-];
+pub const REMOVE_BYTE_ORDER_MARK: Procedure = &[ByVersion {
+    old: &[
+        Say(STEP_STOP_CONSUMERS),
+        SAVE_FILE,
+        REMOVE_MARK,
+        Follow(RELOAD_OFFSETS),
+    ],
+    new: &[
+        Unless(STEP_UNLESS_CONSUMING),
+        SAVE_FILE,
+        REMOVE_MARK,
+        CHECK_RESULT,
+    ],
+}];
+const REMOVE_MARK: Operation = Run(STEP_REMOVE_BYTE_ORDER_MARK, Action::Repair);
 
 pub const RAISE_NEXT_BLOCK: Procedure = &[
     StopExposed,

@@ -25,7 +25,7 @@ use crate::evidence::changes::topics::deleted_in_kaas;
 use crate::evidence::changes::volumes::{LazyDiff, has_gone_back, is_older};
 use crate::evidence::clock::Clock;
 use crate::evidence::positions::Positions;
-use crate::evidence::{Snapshot, group_ids};
+use crate::evidence::{Snapshot, group_ids, version};
 use crate::ignore::{Field, Ignore, Subject};
 use crate::problem::{Problem, Standing};
 use crate::wording::{listed, listed_groups};
@@ -236,6 +236,9 @@ impl Regressions {
             .chain(idle_moves(inputs.pair, diff, ignore))
             .chain(unknown.map(|id| not_compared(id)));
         worse.add_problems(offsets, problems, ignore);
+        let matters =
+            (worse.problems.iter()).any(|one| one.kind.matters() && one.kind.depends_on_version());
+        worse.limits.extend(version::limit(after.version, matters));
         worse
     }
 }
@@ -320,9 +323,9 @@ fn not_cleared(history: &OffsetHistory, ignore: &mut Ignore) -> Option<Problem> 
     .with("time", Vec::from_iter(apart_ms.map(duration::approximate)));
     Some(
         problem
-            .headed(keys::WORSE_MAYBE_SKIPPED)
+            .headed(keys::WORSE_MAYBE_LOST)
             .about_each(Field::Group, groups)
-            .repaired_by([Remedy::CheckResets.step()]),
+            .repaired_by([Remedy::CheckResets.step(), Remedy::CheckRepeats.step()]),
     )
 }
 
@@ -330,13 +333,18 @@ fn is_same(one: &Volume, other: &Volume) -> bool {
     one.newest_modified_ms == other.newest_modified_ms
         && one.groups == other.groups
         && one.nested_groups == other.nested_groups
+        && one.hidden_groups == other.hidden_groups
         && one.assignment == other.assignment
         && (&one.slots, &one.producer_ids) == (&other.slots, &other.producer_ids)
         && (&one.fences, &one.markers) == (&other.fences, &other.markers)
 }
 
 /// The groups whose new coordinator may not have loaded their offsets.
-fn idle_moves(volumes: [&Volume; 2], diff: &LazyDiff, ignore: &Ignore) -> Option<Problem> {
+fn idle_moves(
+    volumes @ [_, after]: [&Volume; 2],
+    diff: &LazyDiff,
+    ignore: &Ignore,
+) -> Option<Problem> {
     let (_, moved) = diff.without_created_and_deleted();
     let idle = moved.into_iter().filter(|id| {
         matches!(volumes.map(|volume| volume.file_of(id)), [Some(old), Some(new)] if !has_advanced(old, new))
@@ -347,6 +355,7 @@ fn idle_moves(volumes: [&Volume; 2], diff: &LazyDiff, ignore: &Ignore) -> Option
         keys::WORSE_IDLE_MOVES,
         listed_groups(idle),
     )
+    .map(|problem| problem.in_version(after.version))
 }
 
 /// A broker that fails or returns explains moves, even if its pod stays.

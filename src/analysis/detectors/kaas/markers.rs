@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use orrery_input::volume::{BrokerFile, Content, Volume};
+use orrery_input::volume::{BrokerFile, Content, StrayKind, Volume};
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
 use orrery_model::kaas::transaction_files::{Marker, Transaction};
@@ -40,6 +40,8 @@ pub(super) fn findings(volume: &Volume, view: Option<&View>, slots: SlotCount) -
             Content::Directory => {}
         }
     }
+    let set_aside = (volume.strays.iter()).filter(|file| file.kind == StrayKind::SetAside);
+    found.extend(set_aside.map(|file| Problem::new(MARKER_SET_ASIDE, &file.path)));
     found
 }
 

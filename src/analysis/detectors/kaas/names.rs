@@ -2,15 +2,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use orrery_input::volume::{Content, Stray, StrayKind, Volume};
+use orrery_input::volume::{Content, GroupFile, Stray, StrayKind, Volume};
 use orrery_model::base::cast::{u32_of, usize_of};
 use orrery_model::base::hash::fnv1a_32;
+use orrery_model::base::json::quoted;
+use orrery_model::base::messages::Message;
 use orrery_model::kaas::file_names::NAME_MAX;
 use orrery_model::kaas::files::ASSIGNMENT;
 
 use super::entries::entry_finding;
 use super::unicode::{decomposed, folded};
 use crate::evidence::groups::{Group, GroupRef};
+use crate::keys;
 use crate::problem::Problem;
 use crate::registry::*;
 
@@ -55,9 +58,33 @@ impl NameChecker {
         for file in &volume.nested_groups {
             found.push(Problem::new(GROUP_IN_SUBDIRECTORY, &file.path).with_group(&file.group_id));
         }
+        found.extend(hidden_by_upgrade(volume).map(|file| renamed(UPGRADE_HIDES_OFFSETS, file)));
+        found.extend(volume.hidden_groups.iter().map(|file| {
+            match volume.file_of(&file.group_id).is_some() {
+                false => renamed(OFFSETS_UNDER_OLD_NAME, file),
+                true => renamed(NOT_A_GROUP_FILE, file).worded(keys::FINDING_REPLACED_OFFSETS_FILE),
+            }
+        }));
         found.extend(volume.strays.iter().filter_map(check_stray));
         found
     }
+}
+
+/// The offsets files that brokers read now, and would not find after an upgrade.
+pub(crate) fn hidden_by_upgrade(volume: &Volume) -> impl Iterator<Item = &GroupFile> {
+    let files = volume.groups.iter().chain(&volume.nested_groups);
+    files.filter(|file| file.later_path().is_some())
+}
+
+/// Names these groups before a step that may be an upgrade.
+pub(crate) fn upgrade_warning<'g>(groups: impl Iterator<Item = &'g str>) -> Option<Message> {
+    let items = Vec::from_iter(groups.map(quoted)).join(", ");
+    Message::new(keys::UPGRADE_WARNING).naming("items", items)
+}
+
+fn renamed(kind: &'static Kind, file: &GroupFile) -> Problem {
+    let finding = Problem::new(kind, &file.path).with_group(&file.group_id);
+    finding.with("target", file.later_path().unwrap_or_default())
 }
 
 /// Creates a finding located at the group's offsets file, or else at its entry.
@@ -86,10 +113,15 @@ fn check_group(volume: &Volume, group: &Group<'_>) -> Vec<Problem> {
     if id.trim() != id {
         add(GROUP_ID_ENDS_IN_BLANK);
     }
-    if id.contains('/') {
+    // A file with an escaped name shows that the brokers do not take the id as a path.
+    if id.contains('/') && group.file.is_none_or(GroupFile::is_nested) {
         add(GROUP_ID_IS_A_PATH);
     }
-    let bytes = id.len();
+    let names = volume
+        .version
+        .candidates()
+        .map(|version| version.file_stem(id).len());
+    let bytes = names.max().unwrap_or_default();
     if bytes >= NAME_MAX {
         let (kind, limit) = if bytes == NAME_MAX {
             (GROUP_ID_AT_LENGTH_LIMIT, NAME_BYTES_MAX)
@@ -164,8 +196,8 @@ fn check_stray(stray: &Stray) -> Option<Problem> {
         }
         StrayKind::NfsTombstone => Some(Problem::new(NFS_TOMBSTONE, path)),
         StrayKind::Other if offsets => Some(Problem::new(NOT_A_GROUP_FILE, path)),
-        // The transaction checks report misnamed slots.
-        StrayKind::NoSlot | StrayKind::Other => None,
+        // The checks of transactions and markers report these.
+        StrayKind::NoSlot | StrayKind::SetAside | StrayKind::Other => None,
     }
 }
 

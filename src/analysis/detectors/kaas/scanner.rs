@@ -1,7 +1,7 @@
 //! Runs all checks in batches and sorts their findings.
 
 use orrery_input::copy::Extras;
-use orrery_input::volume::Volume;
+use orrery_input::volume::{RunningVersion, Volume};
 use orrery_model::kaas::offsets::Fence;
 use orrery_model::kaas::ownership::View;
 
@@ -15,6 +15,7 @@ use crate::problem::Problem;
 
 /// Runs the checks: first group by group, then for the volume as a whole.
 pub(crate) struct Scanner {
+    version: RunningVersion,
     found: Vec<Problem>,
     sorted: SortedRuns,
     deferred: Vec<Deferred>,
@@ -27,6 +28,7 @@ pub(crate) struct Scanner {
 impl Scanner {
     pub fn new(volume: &Volume, view: Option<&View>, clock: &Clock) -> Self {
         Self {
+            version: volume.version,
             found: Vec::new(),
             sorted: SortedRuns::default(),
             deferred: Vec::new(),
@@ -42,15 +44,19 @@ impl Scanner {
         let (found, topics) = (&mut self.found, self.topics.as_ref());
         source.check_entries(index, group, |deferred| self.deferred.push(deferred));
         // `check_volume` handles nested files, because some belong to no listed group.
-        if let Some(file) = group.file.filter(|_| !group.id.contains('/')) {
+        if let Some(file) = group.file.filter(|file| !file.is_nested()) {
             offsets::check_file(found, file, view, topics, self.ahead);
         }
         found.extend(self.names.check_group(volume, group));
     }
 
-    /// Sorts the findings added since the last call.
+    /// Sorts the findings added since the last call, and keeps those that the release of the brokers can have.
     pub fn sort(&mut self) {
-        self.sorted.add(std::mem::take(&mut self.found));
+        let found = self
+            .found
+            .drain(..)
+            .filter(|one| one.kind.occurs_in(self.version));
+        (self.sorted).add(found.map(|one| one.in_version(self.version)).collect());
     }
 
     /// Runs the volume-wide checks, after the last group.

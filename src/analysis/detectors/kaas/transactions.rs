@@ -1,5 +1,6 @@
 //! Checks of transactions, producer id blocks and producer fences.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::volume::{BrokerFile, Content, SlotFile, StrayKind, Volume};
@@ -15,6 +16,7 @@ use orrery_model::protocol::api::node_id;
 
 use crate::evidence::clock::Clock;
 use crate::evidence::slots::SlotCount;
+use crate::evidence::view_of;
 use crate::keys;
 use crate::problem::{NO_BROKER, Problem};
 use crate::registry::*;
@@ -115,7 +117,9 @@ impl<'a> Context<'a> {
         found.extend(self.check_prepared(txn));
         found.extend(self.check_group_coordinators(txn));
         found.extend(self.check_allocation(txn));
-        if txn.state.epoch == i16::MAX {
+        let mut releases = self.volume.version.candidates();
+        let ends_early = releases.any(|version| version.behaviour().fences_like_kafka);
+        if txn.state.epoch >= i16::MAX - i16::from(ends_early) {
             found.push(
                 new_finding(PRODUCER_EPOCH_AT_LIMIT, txn)
                     .with("epoch", txn.state.epoch.to_string()),
@@ -164,7 +168,8 @@ impl<'a> Context<'a> {
             return None;
         }
         let pending = partitions(&txn.state.partitions);
-        let kind = if pending.is_empty() {
+        let is_completed = (self.volume.version).surely(|kaas| kaas.resolves_offsets_first);
+        let kind = if pending.is_empty() && !is_completed {
             TRANSACTION_STUCK_PREPARED
         } else {
             TRANSACTION_OWES_MARKERS
@@ -384,6 +389,24 @@ pub(super) fn partitions(topics: &[TopicPartitions]) -> Vec<String> {
                 .iter()
                 .map(move |number| format!("{}/{number}", topic.topic))
         })
+        .collect()
+}
+
+/// Each transactional id with each group whose offsets it has staged, and would store if neither coordinator changed.
+/// One that is past its timeout is about to be aborted anyway.
+pub(crate) fn staged_offsets(volume: &Volume, clock: &Clock) -> Vec<(String, String)> {
+    let open = transactions(volume, SlotCount::of(volume, None)).filter(|txn| {
+        let age_ms = clock.age_ms(txn.state.ongoing_since_ms).unwrap_or(0);
+        txn.state.state == TransactionState::Ongoing && age_ms < txn.state.timeout_ms.into()
+    });
+    let view = LazyCell::new(|| view_of(volume));
+    let pairs = open.flat_map(|txn| txn.state.groups.iter().map(move |group| (txn.id, group)));
+    let together = pairs.filter(|(id, group)| {
+        (view.as_ref())
+            .is_some_and(|view| view.transaction_owner(id).broker == view.coordinator(group))
+    });
+    together
+        .map(|(id, group)| (id.to_owned(), group.clone()))
         .collect()
 }
 

@@ -12,7 +12,6 @@ use orrery_model::base::messages::{Key, Message};
 use crate::answer::{Answer, Command, Files, ResetTo, Restoration, Step};
 use crate::difference::restore::{LeftOut, Obstacle, Restore, SCRIPT, UNCLEARED};
 use crate::difference::{Judgement, Request};
-use crate::file_names::decoded;
 use crate::keys;
 use crate::wording::listed;
 
@@ -55,7 +54,7 @@ pub fn steps(restore: &Restore, request: &Request, has_changed_pods: bool) -> Ve
             .collect(),
         other_reset: of_topics(keys::DIFF_OR_RECREATED, &truncated)
             .filter(|_| !restore.has_topic_ids),
-        has_changed_pods,
+        needs_join: restore.needs_join.filter(|_| has_changed_pods),
     };
     restoration.steps()
 }
@@ -91,19 +90,14 @@ pub fn choice(request: &Request) -> Option<Message> {
     (!request.asks_for_times && !request.is_redacted).then(|| choice.with("path", script))
 }
 
-/// The offsets that the steps do not restore, and those that they restore under another name.
+/// The offsets that the steps do not restore.
 pub fn omissions(restore: &Restore) -> impl Iterator<Item = Message> + use<> {
     let [unknown, deleted] =
         [Obstacle::NotInFirstCopy, Obstacle::TopicDeleted].map(|reason| left_out(restore, reason));
-    let unnamed = left_out(restore, Obstacle::GroupUnknown).into_iter();
-    let unnamed = BTreeSet::from_iter(unnamed.map(|row| &*row.group_id));
-    let either = |name: &str| Some(format!("{} / {}", quoted(name), quoted(&decoded(name)?)));
-    let encoded =
-        (restore.file_names.iter()).map(|(id, name)| format!("{} = {}", quoted(name), quoted(id)));
+    let unnamed =
+        (restore.other_ids.iter()).map(|(id, other)| format!("{} / {}", quoted(id), quoted(other)));
     [
-        Message::new(keys::DIFF_LEFT_UNNAMED)
-            .naming("items", listed(unnamed.into_iter().filter_map(either))),
-        Message::new(keys::DIFF_ENCODED_IDS).naming("items", listed(encoded)),
+        Message::new(keys::DIFF_LEFT_UNNAMED).naming("items", listed(unnamed)),
         naming(keys::DIFF_LEFT_UNKNOWN, partitions(&unknown)),
         naming(keys::DIFF_LEFT_DELETED, topics(&deleted)),
     ]

@@ -12,7 +12,7 @@ use std::sync::Arc;
 
 use orrery_input::copy::Extras;
 use orrery_input::tables::Tables;
-use orrery_input::volume::Volume;
+use orrery_input::volume::{GroupFile, Volume};
 
 use super::counters::Counters;
 use super::deletions::Deletions;
@@ -21,7 +21,6 @@ use super::interruptions::Interruptions;
 use super::moves::Moves;
 use super::offsets::{OffsetChange, OffsetDiff};
 use super::reading::{Reading, TableReader, Value, VolumeReader};
-use crate::file_names::{group_of, needs_escape};
 use crate::ignore::Subject;
 
 #[derive(Default)]
@@ -29,8 +28,8 @@ pub struct OffsetHistory {
     groups: BTreeMap<Arc<str>, GroupOffsets>,
     /// The names that the records share, because there can be millions of offsets.
     topics: BTreeSet<Arc<str>>,
-    /// The pinned groups whose files have another name in later versions of kaas.
-    escaped_pins: BTreeSet<Arc<str>>,
+    /// The groups that stand under the name of a file which no snapshot has given to one group, each with its other id.
+    undecided: BTreeMap<Arc<str>, String>,
     has_step_started: bool,
     pub(crate) counters: Counters,
     pub(crate) interruptions: Interruptions,
@@ -109,16 +108,10 @@ impl OffsetHistory {
 
     pub(crate) fn add_volume(&mut self, (volume, extras): (&Volume, &Extras)) {
         self.counters.add_volume(volume, extras);
-        let pins = volume
-            .accepted()
-            .into_iter()
-            .flat_map(|file| &file.consumer_groups);
-        let pinned = pins.map(|pin| &pin.group_id);
-        self.escaped_pins
-            .extend(pinned.filter(|id| needs_escape(id)).cloned());
         let reader = VolumeReader::new(volume, extras);
         let files = volume.groups.iter().chain(&volume.nested_groups);
-        self.add(files.map(|file| &file.group_id), |id, _| reader.read(id));
+        let ids = Vec::from_iter(files.filter_map(|file| self.group_of(file)));
+        self.add(ids.into_iter(), |id, _| reader.read(id));
         let groups = self
             .groups
             .iter()
@@ -173,9 +166,25 @@ impl OffsetHistory {
             .map(|(id, apart_ms)| (id, *apart_ms))
     }
 
-    /// The kaas group whose file has this name, by the pins of all snapshots.
-    pub(crate) fn group_of_file(&self, name: &str) -> Option<Arc<str>> {
-        group_of(name, |id| self.escaped_pins.contains(id)).map(Arc::from)
+    /// The id under which the offsets of a file are recorded. `None` if an earlier snapshot has chosen its other id.
+    fn group_of<'c>(&mut self, file: &'c GroupFile) -> Option<&'c String> {
+        let (id, name) = (&file.group_id, file.name());
+        match file.other_id() {
+            Some(_) if self.groups.contains_key(name) => {}
+            Some(other) if self.groups.contains_key(other.as_str()) => return None,
+            Some(other) => _ = self.undecided.insert(name.into(), other),
+            None if self.undecided.remove(name).is_some() => {
+                let record = self.groups.remove(name);
+                (self.groups).extend(record.map(|record| (id.as_str().into(), record)));
+            }
+            None => {}
+        }
+        Some(id)
+    }
+
+    /// The other group that the offsets under this id may belong to.
+    pub(crate) fn other_id(&self, id: &str) -> Option<&String> {
+        self.undecided.get(id)
     }
 
     /// Whether the next snapshot has to decide on a group that the last one omits.

@@ -1,6 +1,6 @@
 //! The running groups of kaas whose move fell between two distant snapshots.
 //!
-//! The first commit after a move can erase offsets, and a later one replaces them. Only snapshots that are close together show that.
+//! The first commit after a move can erase or rewind offsets, and a later one replaces them. Only snapshots that are close together show that.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -36,6 +36,11 @@ impl Moves {
             let times = old_extras.time.zip(extras.time);
             let apart_ms = times.map(|(old, new)| new.unix_ms().abs_diff(old.unix_ms()));
             let restarted = old_extras.changed_pods(extras);
+            // A broker that is alone has no cache that another can make stale.
+            let is_harmless = volume.version.surely(|kaas| kaas.loads_on_use)
+                && [old_view, &view]
+                    .iter()
+                    .all(|own| own.brokers().ids().len() <= 1);
             // A group can have moved away and back. A deleted pod also leaves the broker list, which changes the hash.
             let has_moved = |id: &str| {
                 let from = old_view.coordinator(id);
@@ -45,7 +50,7 @@ impl Moves {
             };
             for (id, has_committed) in groups {
                 let was_moving = has_committed && self.moving.remove(id);
-                let is_moving = has_moved(id);
+                let is_moving = !is_harmless && has_moved(id);
                 if is_moving {
                     self.moving.insert(id.clone());
                 }

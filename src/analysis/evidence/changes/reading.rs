@@ -72,10 +72,12 @@ impl<'c> VolumeReader<'c> {
                 Value::At(committed.offset.try_into().ok()?),
             ))
         });
+        let may_be_nested =
+            id.contains('/') && !self.volume.version.surely(|kaas| kaas.escapes_file_names);
         Reading {
             rows: rows.collect(),
             rest: match content {
-                None if self.is_uncut || self.has_all_files && !id.contains('/') => Value::Absent,
+                None if self.is_uncut || self.has_all_files && !may_be_nested => Value::Absent,
                 None | Some(Content::Unreadable(_)) => Value::Unknown,
                 // The cut of an archive can damage its last file.
                 Some(Content::Refused(_) | Content::Empty) if !self.has_all_files => Value::Unknown,

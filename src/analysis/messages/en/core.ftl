@@ -31,6 +31,8 @@ harm-label = { $variant ->
     [topic-below-min-isr] Writes refused
     [no-coordinator] No coordinator
     [fenced] Commits fail
+    [hidden-offsets] Offsets under an old name
+    [upgrade] Upgrade would hide offsets
     [bad-offsets] Offsets cannot be loaded
     [conflicting-pins] Conflicting pins
     [bad-slot] Transaction slot damaged
@@ -123,6 +125,8 @@ harm-repair = { $variant ->
     [topic-below-min-isr] Make the partitions writable
     [no-coordinator] Give the groups a coordinator
     [fenced] Let the groups commit again
+    [hidden-offsets] Rename the offsets file
+    [upgrade] Carry the offsets through the upgrade
     [bad-offsets] Repair the offsets file
     [conflicting-pins] Remove the conflicting pins
     [bad-slot] Repair the transaction slot
@@ -293,6 +297,7 @@ step-variable = ${ $name } is { $name ->
     [CHANGE] your command that makes the change
     [BROKER] the broker's id
     [FILE] the file's path in the state directory
+    [NEW_FILE] that path with %25 for each % of the group id, and %2F for each /
     [GROUP] a group id
     [NEW_GROUP] a group id that is not in use yet
     [TOPIC] a topic
@@ -329,6 +334,7 @@ field-label = { $name ->
     [POD] Pod
     [PRINCIPAL] User name
     [FILE] File
+    [NEW_FILE] New name of the file
     [GROUP] Group id
     [NEW_GROUP] New group id
     [TOPIC] Topic
@@ -414,7 +420,10 @@ finding-broker-without-recent-commits = No group on { $broker } stored a commit 
 finding-broker-without-recent-commits-advice =
     .condition = Skip this if the broker's groups are idle.
     .action = Check that the pod of { $broker } is Ready.
-finding-directory-named-like-group = The offsets file of group "{ $group }" is a directory, so its commits are not stored.
+finding-directory-named-like-group = The offsets file of group "{ $group }" is a directory, { $kaas ->
+    [new] so its commits fail, and the group stalls.
+   *[old] so its commits are not stored.
+}
 finding-directory-named-like-group-advice = { step-confirm-directory } { step-rename-directory } { step-check-result }
 finding-dot-file-group = The offsets file of group "{ $group }" is hidden, because its name starts with a dot.
 finding-dot-file-group-advice = Back up the whole directory with tar; a pattern such as *.json misses this file.
@@ -457,7 +466,7 @@ finding-group-has-equal-entries-advice =
     .note = The next assignment keeps one entry and does not move the group.
 finding-group-has-two-entries = Group "{ $group }" has { $entries } conflicting entries. Brokers use the first ({ $first }); a controller that loads the file keeps the last ({ $last }).
 finding-group-has-two-entries-advice = { step-wait-for-rebalance } { step-save-offsets } { step-stop-for-move } { step-recompute } { plan-do-start-consumers } { step-check-result }
-finding-group-id-at-length-limit = This group id has { $bytes } bytes, the most for which kaas can store commits: "{ $group }".
+finding-group-id-at-length-limit = This group id has { $bytes } bytes as a file name, the most for which kaas can store commits: "{ $group }".
 finding-group-id-at-length-limit-advice =
     .action = Do not make the group's id longer.
     .note = The group works.
@@ -465,9 +474,12 @@ finding-group-id-ends-in-blank = The id of group "{ $group }" starts or ends wit
 finding-group-id-ends-in-blank-advice = Check that all its consumers spell group.id the same way.
 finding-group-id-ends-in-json = The id of group "{ $group }" itself ends in ".json".
 finding-group-id-ends-in-json-advice = No action is needed.
-finding-group-id-is-a-path = The id of group "{ $group }" contains a slash, which kaas treats as a path. Its commits can be lost or overwrite another file.
+finding-group-id-is-a-path = The id of group "{ $group }" contains a slash, which kaas 0.3.7 treats as a path. Its commits can be lost or overwrite another file.
 finding-group-id-is-a-path-advice = { step-find-members } { step-id-without-slash } { step-switch-id }
-finding-group-id-too-long = Commits of this group are not stored, because its id has { $bytes } bytes and the limit is { $limit }: "{ $group }".
+finding-group-id-too-long = Commits of this group { $kaas ->
+    [new] fail with INVALID_GROUP_ID
+   *[old] are not stored
+}, because its id has { $bytes } bytes as a file name and the limit is { $limit }: "{ $group }".
 finding-group-id-too-long-advice = { step-find-members } { step-id-shorter } { step-switch-id }
 finding-group-in-subdirectory = Group "{ $group }" stores its offsets in a subdirectory that kaas does not create or scan.
 finding-group-in-subdirectory-advice = { step-keep-directory } { step-or-other-id }
@@ -494,13 +506,21 @@ finding-groups-on-fallback = Until { $home } returns, { $broker } is the fallbac
    *[other] { $count } groups
 }: { $items }.
 finding-groups-on-fallback-advice =
-    .warning = Do not reset the offsets of an idle group: OffsetFetch answers -1 until a member joins, and a commit or reset before that join erases the offsets of all other partitions.
+    .warning = Do not reset the offsets of an idle group: { $kaas ->
+    [old] OffsetFetch answers -1 until a member joins, and a commit or reset before that join erases the offsets of all other partitions.
+    [new] until a member joins, a broker with a stale cache then rewinds the other partitions.
+   *[either] until a member joins, that erases the offsets of all other partitions in kaas 0.3.7, and can rewind them in 0.3.63.
+}
     .action = Expect a rebalance when { $home } returns, and save the offsets files first: a move can lose offsets.
 finding-leftover-temporary-file = A temporary file of { $target } exists. Brokers do not read it.
 finding-leftover-temporary-file-advice = No action is needed. The next write replaces it.
 finding-load-by-broker = Groups per coordinator: { $items }.
 finding-load-by-broker-advice = No action is needed.
-finding-marker-empty = This transaction marker is empty, so { $broker } never applies or removes it.
+finding-marker-empty = This transaction marker is empty, so { $broker } { $kaas ->
+    [old] never applies or removes it.
+    [new] will rename it to .bad, and never apply it.
+   *[either] never applies it.
+}
 finding-marker-empty-advice = { step-confirm-empty } { step-check-stuck }
 finding-marker-for-down-broker = The { $which } marker of transaction "{ $transaction }" for { $items } is queued for { $broker }, which is { $health }. { $state ->
     [prepared] The transaction is still prepared, so its coordinator retries with the current leader.
@@ -512,13 +532,23 @@ finding-marker-for-unknown-broker = The { $which } marker of transaction "{ $tra
    *[complete] The marker is not sent again.
 }
 finding-marker-for-unknown-broker-advice = { step-save-marker } { step-check-stuck } { step-write-marker }
-finding-marker-refused = { $broker } cannot parse this transaction marker and retries every 2 s: { $reason }
+finding-marker-refused = { $broker } cannot parse this transaction marker{ $kaas ->
+    [old] {" "}and retries every 2 s:
+    [new] , and will rename it to .bad:
+   *[either] :
+} { $reason }
 finding-marker-refused-advice = { step-keep-marker } { step-check-stuck }
+finding-marker-set-aside = A broker could not parse this transaction marker, and has set it aside. It is never applied or sent again.
+finding-marker-set-aside-advice = { step-keep-marker } { step-check-stuck } { step-delete-marker }
 finding-marker-superseded = A queued marker of transaction "{ $transaction }" has producer epoch { $epoch }; the current epoch is { $present }.
 finding-marker-superseded-advice = If a second snapshot still has the file, look for marker watcher errors in the log of { $broker }.
 finding-metadata-without-offset = Group "{ $group }" has metadata but no offset for { $items }.
 finding-metadata-without-offset-advice =
-    .warning = Avoid --reset-offsets on an idle group: in kaas it can erase the offsets of other partitions.
+    .warning = Avoid --reset-offsets on an idle group: { $kaas ->
+    [old] in kaas it can erase the offsets of other partitions.
+    [new] a broker with a stale cache then rewinds other partitions.
+   *[either] in kaas it can rewind or erase the offsets of other partitions.
+}
     .action = If the group reads these partitions, have a member seek to the first unprocessed record and commit; a later position skips records.
 finding-nfs-tombstone = NFS keeps this deleted file because a process still has it open. It is not a group.
 finding-nfs-tombstone-advice = No action is needed. NFS removes it when it is closed.
@@ -528,7 +558,11 @@ finding-not-a-group-file = kaas ignores this file, because its name does not end
 finding-not-a-group-file-advice = No action is needed unless it is a group's renamed offsets file.
 finding-offset-below-zero = Group "{ $group }" has negative offsets: { $items }.
 finding-offset-below-zero-advice =
-    .warning = Avoid --reset-offsets on an idle group: in kaas it can erase the offsets of other partitions.
+    .warning = Avoid --reset-offsets on an idle group: { $kaas ->
+    [old] in kaas it can erase the offsets of other partitions.
+    [new] a broker with a stale cache then rewinds other partitions.
+   *[either] in kaas it can rewind or erase the offsets of other partitions.
+}
     .action = If the group reads these partitions, have a member seek to the first unprocessed record and commit; a later position skips records.
 finding-offset-beyond-53-bits = Group "{ $group }" has offsets of 2^53 or more: { $items }.
 finding-offset-beyond-53-bits-advice =
@@ -552,12 +586,18 @@ finding-offsets-by-position = The offsets file of group "{ $group }" is a JSON a
 finding-offsets-by-position-advice =
     .action = Find out what wrote the file.
     .note = The next commit restores the normal format.
-finding-offsets-file-refused = kaas cannot load the offsets of group "{ $group }": { $reason }
+finding-offsets-file-refused = kaas cannot load the offsets of group "{ $group }": { $reason }{ $kaas ->
+    [new] {" "}Unless its coordinator has cached them, the group stalls with errors 14 and 15, and skips nothing.
+   *[other] {""}
+}
 finding-offsets-file-refused-advice = { step-stop-consumers } { step-save-file } { step-repair-offsets } { step-stop-exposed } { step-restart-coordinator } { plan-do-start-consumers } { step-check-result }
 finding-offsets-file-without-offsets = The offsets file of group "{ $group }" contains no offsets.
 finding-offsets-file-without-offsets-advice = No action is needed unless the group should have offsets.
 finding-offsets-in-old-shape = The offsets file of group "{ $group }" has an old format that kaas loads as empty. At risk: { $items }.
 finding-offsets-in-old-shape-advice = { step-stop-consumers } { step-save-file } { step-wrap-offsets } { step-stop-exposed } { step-restart-coordinator } { plan-do-start-consumers } { step-check-result }
+finding-offsets-under-old-name = kaas does not find the offsets of group "{ $group }". Their file has the name that 0.3.7 gave it, and this release looks for { $target }.
+finding-offsets-under-old-name-advice = { step-stop-hidden } { step-rename-offsets } { plan-do-start-consumers } { step-check-result }
+finding-replaced-offsets-file = kaas ignores this file of 0.3.7, because group "{ $group }" now commits to { $target }.
 finding-offsets-unknown-field = The offsets file of group "{ $group }" has fields that kaas ignores: { $items }.
 finding-offsets-unknown-field-advice = No action is needed. The next commit drops them.
 finding-offsets-white-space = The offsets file of group "{ $group }" was edited: it contains whitespace, which brokers do not write.
@@ -566,7 +606,11 @@ finding-offsets-without-fence = The offsets file of group "{ $group }" has no fe
 finding-offsets-without-fence-advice = No action is needed if you removed the fence: the next commit of a new offset adds it. If a commit does not, finish upgrading kaas on all brokers.
 finding-paths-outside = These paths are outside the volume at "{ $root }" and were ignored: { $items }.
 finding-paths-outside-advice = If they belong to another volume, analyze it separately.
-finding-producer-epoch-at-limit = Transactional id "{ $transaction }" has reached the highest producer epoch, { $epoch }. The next InitProducerId assigns a new producer id.
+finding-producer-epoch-at-limit = Transactional id "{ $transaction }" has producer epoch { $epoch }. { $kaas ->
+    [old] That is the highest, so the next InitProducerId assigns a new producer id.
+    [new] The next InitProducerId assigns a new producer id, as from epoch 32766 on.
+   *[either] The next InitProducerId assigns a new producer id from epoch 32767 on in kaas 0.3.7, and from 32766 on in 0.3.63.
+}
 finding-producer-epoch-at-limit-advice = Check whether the producer restarts in a loop.
 finding-producer-id-beyond-block = After a restart, { $broker } may reuse the producer id of "{ $transaction }". That id is number { $number } of its range, but nextBlock in { $blockfile } is { $comes }.
 finding-producer-id-beyond-block-advice = { step-stop-exposed } { step-next-block } { step-restart-broker } { plan-do-start-consumers } { step-check-result }
@@ -620,10 +664,17 @@ finding-transaction-overdue = Transaction "{ $transaction }" on { $coordinator -
 } has been open for at least { $duration }. It should have been aborted within 10 s after its timeout of { $timeout } s.
 finding-transaction-overdue-advice =
     .action = If a second snapshot shows the same, check that the coordinator is running and can write to the volume.
-    .note = In kaas, restarting the producer does not abort the transaction.
-finding-transaction-owes-markers = Transaction "{ $transaction }" is in { $state }, with markers pending for { $items }.
+    .note = { $kaas ->
+    [old] In kaas, restarting the producer does not abort the transaction.
+    [new] Restarting the producer also aborts the transaction.
+   *[either] Restarting the producer aborts the transaction in kaas 0.3.63, but not in 0.3.7.
+}
+finding-transaction-owes-markers = Transaction "{ $transaction }" is in { $state }, { $count ->
+    [0] and its coordinator has yet to complete it.
+   *[other] with markers pending for { $items }.
+}
 finding-transaction-owes-markers-advice = { step-await-retry } { step-read-marker-log }
-finding-transaction-stuck-prepared = Transaction "{ $transaction }" is in { $state } without partitions, a state that kaas does not complete by itself. Its producer gets CONCURRENT_TRANSACTIONS.
+finding-transaction-stuck-prepared = Transaction "{ $transaction }" is in { $state } without partitions, a state that kaas 0.3.7 does not complete by itself. Its producer gets CONCURRENT_TRANSACTIONS.
 finding-transaction-stuck-prepared-advice =
     .action = If a second snapshot shows the same, stop the producer and start it with a new transactional.id.
     .note = A restart with the same id does not clear the state.
@@ -634,24 +685,26 @@ finding-transaction-without-timeout = Transaction "{ $transaction }" is open wit
 finding-transaction-without-timeout-advice =
     .warning = A commit would also commit the abandoned records.
     .action = If its producer is gone, start one with the same transactional.id, send a record, flush, and call abortTransaction().
+finding-upgrade-hides-offsets = An upgrade from kaas 0.3.7 hides the offsets of group "{ $group }", because 0.3.63 looks for them in { $target }.
+finding-upgrade-hides-offsets-advice = { step-stop-for-upgrade } { step-rename-after-upgrade } { plan-do-start-consumers }
 
 # The steps of that advice. volume/findings/remedy.rs lists them in the same order.
 
 step-recompute = Create and delete a topic, which makes the controller write a new assignment.
 step-stop-for-move =
     .action = Stop the consumers that must not skip records.
-    .note = A new assignment can move their groups, and a move can erase the offsets of a running group.
+    .note = A new assignment can move their groups, and a move can rewind or erase the offsets of a running group.
 step-restart-controller =
     .action = Restart the controller, { $broker }.
     .note = Its groups move. This line saves the offsets, and fails if any are lost.
 step-unless-failover = Skip this if the controller stopped less than 30 s before the snapshot.
 step-restart-silent-controller =
-    .warning = If writes to the volume have failed, repair it and let the groups commit again first. Until then, a restart can lose offsets that exist only in memory.
+    .warning = If writes to the volume have failed, repair it and let the groups commit again first. Until then, a restart of kaas 0.3.7 can lose offsets that exist only in memory.
     .action = Restart the controller, { $coordinator }.
     .note = Its groups move. This line saves the offsets, and fails if any are lost.
 step-stop-for-controller =
     .action = Stop the consumers of all groups.
-    .note = The restart of the controller moves groups, and a move can erase the offsets of a running group.
+    .note = The restart of the controller moves groups, and a move can rewind or erase the offsets of a running group.
 step-moves = Working groups that can move ({ $count }): { $items }.
 step-moves-unknown = The input does not show which other groups move.
 step-also-moves = This also moves { $items }.
@@ -692,10 +745,10 @@ step-replace-ready-pod =
     .note = This line saves the offsets, and fails if any are lost.
 step-stop-exposed =
     .action = Stop the consumers of the broker's groups, and of the groups that are placed by hash.
-    .note = The restart can move these groups, and a move can erase the offsets of a running group.
+    .note = The restart can move these groups, and a move can rewind or erase the offsets of a running group.
 step-stop-named =
     .action = Stop the consumers of { $whose }.
-    .note = The restart can move these groups, and a move can erase the offsets of a running group.
+    .note = The restart can move these groups, and a move can rewind or erase the offsets of a running group.
 step-confirm-fence =
     .action = Take a second snapshot, in case the assignment changed during this one.
     .note = Go on only if the error remains.
@@ -710,12 +763,24 @@ step-correct-slot =
     .action = Correct the JSON at the finding's position in a copy of the file, and put that back.
     .note = No restart is needed.
 step-stop-consumers =
-    .condition = Skip all of these steps if "{ $group }" is consuming normally, because its next commit rewrites the file.
+    .condition = { step-unless-consuming }
     .action = Stop the consumers of "{ $group }".
 step-repair-offsets = Correct a copy of the file, or take it from an earlier snapshot, and put that back.
 step-remove-byte-order-mark = Remove the byte order mark.
 advice-byte-order-mark = { step-stop-consumers } { step-save-file } { step-remove-byte-order-mark } { step-stop-exposed } { step-restart-coordinator } { plan-do-start-consumers } { step-check-result }
 step-wrap-offsets = Wrap the file's content in {"{"}"offsets":…{"}"}.
+step-stop-hidden =
+    .condition = Skip all of these steps if "{ $group }" was deleted on purpose.
+    .action = Stop the consumers of "{ $group }".
+step-rename-offsets =
+    .action = Give the file its new name.
+    .note = This fails if the group has committed under that name meanwhile. It may then have skipped records, so restore its offsets from an earlier snapshot.
+step-stop-for-upgrade =
+    .condition = Skip all of these steps unless you are about to upgrade from kaas 0.3.7.
+    .action = Stop the consumers of "{ $group }" before the upgrade.
+step-rename-after-upgrade =
+    .warning = Keep them stopped until this is done, or they start from auto.offset.reset.
+    .action = Once all brokers run kaas 0.3.63 or later, give the file its new name.
 step-restart-coordinator =
     .action = Restart the group's coordinator, which caches offsets.
     .note = This line saves the offsets, and fails if any are lost.
@@ -733,10 +798,20 @@ step-confirm-directory = Confirm that { $path } is a directory.
 step-rename-directory =
     .warning = Do not restart the coordinator until the group has committed again.
     .action = Rename the directory.
+step-restart-producer =
+    .action = If its producer is gone, start one with the same transactional.id.
+    .note = Its InitProducerId aborts the transaction.
+step-unless-consuming = Skip all of these steps if "{ $group }" is consuming normally, because its next commit rewrites the file.
+step-rename-directory-now =
+    .action = Rename the directory.
+    .note = No restart is needed. A coordinator that has not cached the group then starts it from auto.offset.reset.
 step-find-members = Find the consumers of "{ $group }".
 step-id-not-empty = Choose a group.id that is not empty.
 step-id-without-slash = Choose a group.id without a slash.
-step-id-shorter = Choose a shorter group.id, before the coordinator restarts.
+step-id-shorter = { $kaas ->
+    [new] Choose a shorter group.id.
+   *[old] Choose a shorter group.id, before the coordinator restarts.
+}
 step-switch-id =
     .action = Commit the offsets of the processed records under the new id before you switch to it.
     .note = A new id has no offsets.
@@ -750,6 +825,7 @@ step-save-marker = Save the marker { $path } as evidence.
 step-keep-marker =
     .warning = Do not delete the file yet. It may be the only record of the transaction's outcome.
     .action = Save { $path }.
+step-delete-marker = Once they are not stuck, delete { $path }, which kaas never removes.
 step-confirm-empty =
     .action = Confirm that { $path } is still empty.
     .note = It is named PRODUCER_ID-EPOCH, which identifies the transaction.
@@ -803,6 +879,8 @@ verdict-worst = { $problem ->
     [below-min-isr] Commits fail on offsets partitions below min.insync.replicas{ $affected }
     [no-coordinator] No coordinator for { $groups }
     [fenced] Every commit fails for { $groups }
+    [hidden-offsets] kaas does not find the offsets of { $groups }
+    [upgrade] An upgrade of kaas would hide the offsets of { $groups }
     [bad-offsets] kaas cannot load the offsets of { $groups }
     [conflicting-pins] Conflicting pins can interrupt { $groups }
     [bad-slot] A damaged transaction slot can block read_committed consumers
@@ -897,14 +975,14 @@ start-needs-offsets =
     [one] {" "}and 1 more offsets file
    *[other] {" "}and { $count } more offsets files
 } before { $broker } starts.
-    .note = Otherwise a group that returns to it can start from auto.offset.reset, and skip or repeat records.
+    .note = Otherwise a group that returns to it can stall, or start from auto.offset.reset and skip or repeat records.
 move-needs-offsets =
     .action = Repair { $path }{ $count ->
     [0] {""}
     [one] {" "}and 1 more offsets file
    *[other] {" "}and { $count } more offsets files
 } before the groups are reassigned.
-    .note = kaas cannot load such a file, so after the move its group starts from auto.offset.reset, and skips or repeats records.
+    .note = kaas cannot load such a file, so after the move its group stalls, or starts from auto.offset.reset and skips or repeats records.
 advice-after = { $first } { $rest }
 verdict-removed = No longer listed, after a scale-down or while a pod is replaced: { $items }.
 verdict-counts = { $alive } of { $brokers ->
@@ -918,6 +996,14 @@ verdict-counts = { $alive } of { $brokers ->
    *[other] , { $unserved } without a coordinator
 }.
 verdict-assignment = Assignment v{ $version }, written by { $broker } at { $time }.
+version-known = The brokers run kaas { $version }.
+version-later = The brokers run kaas { $version }, which is judged as 0.3.63.
+version-open = This depends on the version of kaas, so problems of both 0.3.7 and 0.3.63 count. { $state ->
+    [between] The brokers run { $version }, which may behave like either.
+    [mixed] The brokers run different versions.
+    [later] The files show only that it is later than 0.3.7. Give it with --kaas-version, or in the page's Snapshot tab.
+   *[unknown] Give the version with --kaas-version, or in the page's Snapshot tab.
+}
 verdict-no-assignment = Coordinators are unknown without a valid assignment.json.
 verdict-time = State as of { $time }. A failure in the minute before may not show yet.
 verdict-now-too-early = The given snapshot time was ignored, because the volume was written after it.
@@ -1043,16 +1129,21 @@ explain-answer-no-row = The group is pinned to { $broker }, which is not in the 
 }.
 explain-answer-hash = The coordinator is { $broker }, placed by hash.
 explain-answer-nobody = The group has no coordinator.
-explain-not-stored = Commits of this group are confirmed but not stored: kaas uses the id as a file name, and { $reason ->
+explain-not-stored = Commits of this group are confirmed but not stored: kaas 0.3.7 uses the id as a file name, and { $reason ->
     [nul] this id contains a NUL character
     [long] this id is longer than { $limit } bytes
    *[slash] the slash in this id names a directory that kaas does not create
 }. The offsets are lost when the coordinator restarts or changes. Use another group.id, and commit the offsets of the processed records under it before switching.
-explain-stored-elsewhere = kaas uses the id as a path, so commits of this group are confirmed but either not stored or written over another file. Use a group.id without a slash, and commit the offsets of the processed records under it before switching.
+explain-stored-elsewhere = kaas 0.3.7 uses the id as a path, so commits of this group are confirmed but either not stored or written over another file. Use a group.id without a slash, and commit the offsets of the processed records under it before switching.
+explain-refused = Commits of this group fail with INVALID_GROUP_ID, because its id is longer than { $limit } bytes as a file name. Each /, % and NUL counts three times. Use a shorter group.id.
 explain-unknown-group = The volume has no pin and no offsets for this group. Check the spelling: any id has a coordinator.
 explain-transactional-offsets = The volume has transactions. If this group commits with sendOffsetsToTransaction(), kaas loses the commit without an error when the transaction has another coordinator, and the group only looks idle. After each commitTransaction(), call commitSync(offsets) with the offsets given to sendOffsetsToTransaction(). Without arguments, commitSync() commits everything that poll() returned, and a crash or an abort then loses the records outside the transaction.
 explain-idle = The group last stored a commit under assignment v{ $version }; the current one is v{ $assignment }. It may be idle.
-explain-offsets-not-loaded = After a move or a coordinator restart, OffsetFetch answers -1 until a member joins. A commit or offset reset before that join erases the stored offsets of all other partitions. Auto-commit can cause this.
+explain-offsets-not-loaded = { $kaas ->
+    [old] After a move or a coordinator restart, OffsetFetch answers -1 until a member joins. A commit or offset reset before that join erases the stored offsets of all other partitions. Auto-commit can cause this.
+    [new] A broker keeps its cache of the offsets after the group has moved away. If the group returns, a commit or offset reset before any member has joined rewinds the other partitions to that cache.
+   *[either] After a move or a restart of kaas 0.3.7, a commit or offset reset before any member has joined erases the stored offsets of all other partitions. In 0.3.63 it can rewind them, at a broker that has had the group before. Auto-commit can cause this.
+}
 
 # What would change the coordinator.
 
@@ -1087,7 +1178,7 @@ plan-verdict-unknown = No known group changes coordinator, but the input is inco
 plan-controller-killed = The controller is killed. Another takes over only when its lock, a Kubernetes Lease, has expired, so its groups cannot commit or move for about 17 s.
 plan-kill-pauses = A kill also pauses the records of the partitions that the broker leads, for all groups, until they have new leaders.
 # shared
-plan-offsets-can-be-lost = Offsets can be lost: after a move or a coordinator restart, OffsetFetch answers -1 until a member joins, and a commit or offset reset before that join erases the offsets of the group's other partitions. Auto-commit can cause this. With auto.offset.reset=latest, consumers then skip records. Before the rollout, save the offsets by copying the volume's __consumer_offsets directory, and stop the consumers that must not skip records.
+plan-offsets-can-be-lost = Offsets can be lost. { explain-offsets-not-loaded } Before the rollout, save the offsets by copying the volume's __consumer_offsets directory, and stop the consumers that must not skip or repeat records.
 plan-ends-elsewhere = { $count ->
     [one] 1 group ends
    *[other] { $count } groups end
@@ -1212,7 +1303,10 @@ plan-answer-outage = { $count } of { $groups ->
     [one] 1 group
    *[other] { $groups } groups
 } cannot commit during the rollout
-plan-answer-offsets = { verdict-groups } with damaged files can lose offsets: { $items }
+plan-answer-offsets = { verdict-groups } with damaged files { $state ->
+    [refused] would stall
+   *[silent] can lose offsets
+}: { $items }
 plan-answer-producer-ids = { $items } can assign producer ids that are in use
 plan-answer-only-broker = the only broker cannot restart without downtime
 plan-reason-only-broker = Until it is back, no client can produce, consume or commit.
@@ -1221,10 +1315,22 @@ plan-reason-served = Every group has a coordinator after each step{ $count ->
     [one] , with 1 broker down or draining.
    *[other] , with { $count } brokers down or draining.
 }
-plan-reason-loss = A commit that reaches a new coordinator before any member has joined erases the group's other offsets.
+plan-reason-loss = { $kaas ->
+    [old] A commit that reaches a new coordinator before any member has joined erases the group's other offsets.
+    [new] A new coordinator rewinds offsets if its cache is stale, or if the old one writes once more.{ $state ->
+        [all] {" "}A snapshot rules out neither, so this is every group that moves.
+       *[some] {""}
+    }
+   *[either] In kaas 0.3.7, a commit that reaches a new coordinator before any member has joined erases the group's other offsets. In 0.3.63, a stale cache can rewind them.
+}
+plan-reason-transactions = An open transaction also loses its offsets when a coordinator changes.
+upgrade-warning = If this upgrades kaas from 0.3.7, it hides the offsets of { $items }. Follow the steps of upgrade-hides-offsets in the analysis of a snapshot.
 plan-reason-stopped = A running consumer without new records looks the same, so step 1 still applies.
 plan-reason-outage = The step “{ $action }” leaves them without a running coordinator.
-plan-reason-offsets = After a move, consumers start from auto.offset.reset.
+plan-reason-offsets = { $state ->
+    [refused] A new coordinator refuses their requests until the files are repaired.
+   *[silent] After a move, consumers start from auto.offset.reset.
+}
 plan-unstored = Commits may not be stored for { verdict-groups }, so a move can lose them even with consumers stopped: { $items }.
 plan-harm-outage = { $count } of { $groups ->
     [one] 1 group
@@ -1250,6 +1356,8 @@ overview-label = { $variant ->
     [markers] pending transaction
     [invalid-offsets] suspect offsets
     [no-broker] no coordinator
+    [hidden-offsets] bad offsets file
+    [upgrade] upgrade is risky
     [bad-offsets] bad offsets file
     [producer-ids] producer at risk
     [shared-producer-id] producer at risk
@@ -1306,7 +1414,10 @@ plan-do-accept-downtime =
     .action = Choose a time at which all clients can wait for the broker.
     .note = Only a second broker could avoid that.
 plan-do-repair-offsets =
-    .warning = Skip groups that consume normally, which rewrite their files. Stop the others until their coordinator has restarted.
+    .warning = Skip groups that consume normally, which rewrite their files.{ $restart ->
+        [0] {""}
+       *[1] {" "}Stop the others until their coordinator has restarted.
+    }
     .action = Repair or restore the offsets files of { $whose }.
 plan-do-repair-some = The command repairs only { $count } of the files.
 plan-do-repair-producer-ids =
@@ -1327,7 +1438,11 @@ plan-do-stop-all =
     .note = The next step can make any group load its offsets anew, so guard waits until none has committed for 75 s.
 step-load-offsets =
     .action = If a group uses assign(), join it once with this command.
-    .note = Until a join, kaas gives such consumers no offsets.
+    .note = { $kaas ->
+    [old] Until a join, kaas gives such consumers no offsets.
+    [new] A join makes its coordinator read the offsets file again, in case its cache is stale.
+   *[either] Until a join, kaas 0.3.7 gives such consumers no offsets, and 0.3.63 can give them stale ones.
+}
 plan-do-check-certificate =
     .action = If a listener uses TLS, check that each new broker's certificate matches its name.
     .note = kaas loads its certificate only once. If the name does not match, restart that broker once the certificate is renewed.

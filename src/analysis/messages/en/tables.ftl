@@ -474,7 +474,7 @@ diff-reason-lost = Without an offset, a consumer starts from auto.offset.reset, 
 diff-reason-moved = Between the snapshots, "{ $group }" moved from { $from } to { $to }{ $count ->
     [0] {""}
    *[other] , and { $count } more of these groups moved too
-}. In kaas, a move can erase offsets.
+}. In kaas, a move can rewind or erase offsets.
 diff-reason-reversed = The changes of coordinator are shown backwards.
 diff-of-group = "{ $group }": { $rest }
 diff-share = { $count } of { $total }
@@ -530,8 +530,7 @@ diff-do-start =
     .note = They repeat all records from those offsets on. Before you resume a rollout, make a new plan from a new snapshot, and follow its steps.
 diff-left-unknown = Records may stay unread where that snapshot has no offset: { $items }.
 diff-left-deleted = The offsets of deleted topics cannot be restored: { $items }.
-diff-encoded-ids = This version of kaas encodes ids in file names, so the restore goes to the pinned group: { $items }.
-diff-left-unnamed = These offsets get no restore, because their file can belong to either of two groups: { $items }. Versions of kaas after 0.3.7 encode / and % in file names. Compare with a snapshot that pins the group.
+diff-left-unnamed = These offsets get no restore, because their file can belong to either of two groups: { $items }. Versions of kaas after 0.3.7 encode / and % in file names. Give the version of kaas, or compare with a snapshot that pins the group.
 diff-restore-unsound = A snapshot is damaged, or the two are in the wrong order, so more offsets may be lost than they show.
 diff-restore-impossible = Nothing that was lost can be restored from these snapshots.
 diff-restore-written = { $count ->
@@ -548,7 +547,7 @@ diff-do-restore =
 diff-do-edit = If a topic was created again, first set its offsets in the CSV files to 0.
 diff-do-check =
     .action = Check the offsets files in a new snapshot.
-    .note = This is needed because of a fault in kaas: it can report success for a commit that it has failed to store.
+    .note = kaas can report success for a commit that it has not stored: 0.3.7 if the write fails, and 0.3.63 if the commit equals its stale cache.
 diff-gate-passed = --fail-on { $conditions } found nothing
 diff-gate-unknown = the input does not show all that --fail-on { $conditions } needs
 diff-gate-failed = { $trend ->
@@ -717,6 +716,7 @@ volumes-unrelated = Check that the snapshots are not from two clusters, because 
 worse-between = Between the snapshots: { $rest }
 worse-unknown = the snapshots do not show whether something got worse
 worse-maybe-skipped = records may have been skipped
+worse-maybe-lost = offsets may have been lost
 worse-known = Already in the first snapshot: { $items }.
 worse-offsets = { $count ->
     [one] 1 committed offset of "{ $group }" in { $topic } has
@@ -1045,6 +1045,9 @@ worse-do-check-gap =
     .note = If they show no outage, the tools were slow.
 worse-do-check-resets =
     .action = Check in the consumers' logs whether they have reset their positions.
+worse-do-check-repeats =
+    .action = Check the applications' output for repeated records.
+    .note = A rewound offset causes no reset, so the logs do not show it.
 worse-do-check-policy =
     .action = Check that the consumers have auto.offset.reset=earliest.
     .note = Then they miss no record. Otherwise follow kaas-orrery runbook added-partitions.
@@ -1094,7 +1097,7 @@ step-check-upgrade =
     .note = Go on only if it will not become Ready, as with a wrong image.
 step-stop-for-rollback =
     .action = Stop the consumers of all groups.
-    .note = The rollback moves groups, and a move can erase the offsets of a running group.
+    .note = The rollback moves groups, and a move can rewind or erase the offsets of a running group.
 step-roll-back =
     .action = Roll the release back.
     .note = This undoes all changes of its last helm upgrade.
@@ -1134,7 +1137,11 @@ worse-do-next-block =
     .action = Set nextBlock to a multiple of 1000 far above { $high }.
     .note = Then go on at once, because { $broker } overwrites the file with each new block.
 worse-silent-groups = { $items } stopped committing. A volume does not show whether records wait.
-worse-idle-moves = { $items } moved to another coordinator without a commit. Until a member joins, OffsetFetch answers -1, and a reset erases the offsets of the other partitions.
+worse-idle-moves = { $items } moved to another coordinator without a commit. { $kaas ->
+    [old] Until a member joins, OffsetFetch answers -1, and a reset erases the offsets of the other partitions.
+    [new] If that broker has a stale cache, a reset before a member joins rewinds the other partitions.
+   *[either] Until a member joins, a reset erases the offsets of the other partitions in kaas 0.3.7, and can rewind them in 0.3.63.
+}
 worse-added-partitions = { $items } began to commit in further partitions, and with auto.offset.reset=latest may have skipped their first records.
 worse-streams-stopped = Streams application "{ $group }" has stopped
 worse-streams-empty = "{ $group }" has no members any more, and the tool shows no offsets for an empty Streams group.
@@ -1220,17 +1227,21 @@ guard-one-broker = If the step stops the broker { $exec ->
     [0] at the only bootstrap address, no snapshot can be taken until it returns. Give --bootstrap-server several brokers
    *[other] that --exec or the only bootstrap address leads to, no snapshot can be taken until it returns. Use another host, and several addresses
 }.
-guard-stop-consumers = Stop the consumers of these groups, because a move can erase their offsets: { $items }. { $why ->
+guard-stop-consumers = Stop the consumers of these groups, because a move can { $kaas ->
+    [old] erase
+    [new] rewind
+   *[either] rewind or erase
+} their offsets: { $items }. { $why ->
     [chart] The chart is not known to be the installed version, so it may replace every pod.{" "}
     [unknown] It is unknown which groups this command moves, so all count.{" "}
    *[known] {""}
 }The command runs once they have not committed for 75 s.
 guard-no-stateful-set = The StatefulSet cannot be read, so pods that restart after your command has exited may be missed. Use a login that may list StatefulSets.
-guard-pause = Kubernetes will restart more pods, which can erase more offsets. To pause it, leave this command running, and run in another terminal: { $command }
+guard-pause = Kubernetes will restart more pods, which can lose more offsets. To pause it, leave this command running, and run in another terminal: { $command }
 guard-rollout-finished = The StatefulSet has finished, and { $updated } of its { $total } pods are up to date.
 guard-do-resume =
     .condition = Go on only once the problems above are resolved.
-    .warning = Stop the consumers of all groups first, because each restart can erase offsets of a running group.
+    .warning = Stop the consumers of all groups first, because each restart can rewind or erase offsets of a running group.
     .action = Resume the paused rollout.
     .note = Start the consumers when it has passed.
 guard-do-finish =

@@ -31,6 +31,8 @@ harm-label = { $variant ->
     [topic-below-min-isr] 写入被拒绝
     [no-coordinator] 没有协调器
     [fenced] 提交失败
+    [hidden-offsets] Offset 文件名已过时
+    [upgrade] 升级会使 Offset 不可见
     [bad-offsets] 无法加载 Offset
     [conflicting-pins] 固定条目冲突
     [bad-slot] 事务槽损坏
@@ -123,6 +125,8 @@ harm-repair = { $variant ->
     [topic-below-min-isr] 使这些分区可写
     [no-coordinator] 为这些组恢复协调器
     [fenced] 让这些组恢复提交
+    [hidden-offsets] 重命名 Offset 文件
+    [upgrade] 在升级中保住 Offset
     [bad-offsets] 修复 Offset 文件
     [conflicting-pins] 消除冲突的固定条目
     [bad-slot] 修复事务槽
@@ -269,6 +273,7 @@ step-variable = ${ $name } { $name ->
     [CHANGE] 是执行该变更的命令
     [BROKER] 是 broker 的 id
     [FILE] 是文件在状态目录中的路径
+    [NEW_FILE] 同一路径，但组 id 中的每个 % 写作 %25，每个 / 写作 %2F
     [GROUP] 是消费者组 id
     [NEW_GROUP] 是尚未使用的消费者组 id
     [TOPIC] 是主题
@@ -305,6 +310,7 @@ field-label = { $name ->
     [POD] Pod
     [PRINCIPAL] 用户名
     [FILE] 文件
+    [NEW_FILE] 文件的新名称
     [GROUP] 消费者组 id
     [NEW_GROUP] 新的消费者组 id
     [TOPIC] 主题
@@ -396,7 +402,10 @@ finding-broker-without-recent-commits = 在其他 broker 最近 { $duration }的
 finding-broker-without-recent-commits-advice =
     .condition = 如果该 broker 上的组处于空闲状态，请跳过。
     .action = 确认 { $broker } 的 Pod 已就绪。
-finding-directory-named-like-group = 消费者组 "{ $group }" 的 Offset 文件是一个目录，因此其提交不会被保存。
+finding-directory-named-like-group = 消费者组 "{ $group }" 的 Offset 文件是一个目录，{ $kaas ->
+    [new] 因此其提交会失败，该组会停滞。
+   *[old] 因此其提交不会被保存。
+}
 finding-directory-named-like-group-advice = { step-confirm-directory }{ step-rename-directory }{ step-check-result }
 finding-dot-file-group = 消费者组 "{ $group }" 的 Offset 文件名以点开头，属于隐藏文件。
 finding-dot-file-group-advice = 请用 tar 备份整个目录；*.json 之类的通配符会漏掉该文件。
@@ -439,7 +448,7 @@ finding-group-has-equal-entries-advice =
     .note = 下一份分配只保留一个条目，不会迁移该组。
 finding-group-has-two-entries = 消费者组 "{ $group }" 有 { $entries } 个相互冲突的条目。broker 使用第一个（{ $first }）；加载该文件的控制器保留最后一个（{ $last }）。
 finding-group-has-two-entries-advice = { step-wait-for-rebalance }{ step-save-offsets }{ step-stop-for-move }{ step-recompute }{ plan-do-start-consumers }{ step-check-result }
-finding-group-id-at-length-limit = 该组 id 长 { $bytes } 字节，已达到 kaas 能保存提交的上限："{ $group }"。
+finding-group-id-at-length-limit = 该组 id 作为文件名长 { $bytes } 字节，已达到 kaas 能保存提交的上限："{ $group }"。
 finding-group-id-at-length-limit-advice =
     .action = 不要再加长该组的 id。
     .note = 该组工作正常。
@@ -447,9 +456,12 @@ finding-group-id-ends-in-blank = 消费者组 "{ $group }" 的 id 以空白字�
 finding-group-id-ends-in-blank-advice = 检查其所有消费者的 group.id 写法是否一致。
 finding-group-id-ends-in-json = 消费者组 "{ $group }" 的 id 本身以 ".json" 结尾。
 finding-group-id-ends-in-json-advice = 无需处理。
-finding-group-id-is-a-path = 消费者组 "{ $group }" 的 id 含有斜杠，kaas 会将其当作路径。其提交可能丢失或覆盖其他文件。
+finding-group-id-is-a-path = 消费者组 "{ $group }" 的 id 含有斜杠，kaas 0.3.7 会将其当作路径。其提交可能丢失或覆盖其他文件。
 finding-group-id-is-a-path-advice = { step-find-members }{ step-id-without-slash }{ step-switch-id }
-finding-group-id-too-long = 该组的提交不会被保存，因为其 id 长 { $bytes } 字节，而上限为 { $limit }："{ $group }"。
+finding-group-id-too-long = 该组的提交{ $kaas ->
+    [new] 会因 INVALID_GROUP_ID 而失败
+   *[old] 不会被保存
+}，因为其 id 作为文件名长 { $bytes } 字节，而上限为 { $limit }："{ $group }"。
 finding-group-id-too-long-advice = { step-find-members }{ step-id-shorter }{ step-switch-id }
 finding-group-in-subdirectory = 消费者组 "{ $group }" 的 Offset 保存在子目录中，kaas 不会创建或扫描该目录。
 finding-group-in-subdirectory-advice = { step-keep-directory }{ step-or-other-id }
@@ -467,13 +479,21 @@ finding-groups-look-alike-advice =
     .note = 修改 group.id 之前请比较 Offset：消费者会从新 id 的 Offset 继续。
 finding-groups-on-fallback = 在 { $home } 恢复之前，{ $broker } 是 { $count } 个消费者组的后备 broker：{ $items }。
 finding-groups-on-fallback-advice =
-    .warning = 不要重置空闲组的 Offset：在有成员加入之前 OffsetFetch 返回 -1，在此之前提交或重置会抹掉其他所有分区的 Offset。
+    .warning = 不要重置空闲组的 Offset：{ $kaas ->
+    [old] 在有成员加入之前 OffsetFetch 返回 -1，在此之前提交或重置会抹掉其他所有分区的 Offset。
+    [new] 在有成员加入之前，缓存已过期的 broker 会因此使其他分区回退。
+   *[either] 在有成员加入之前，这在 kaas 0.3.7 中会抹掉其他所有分区的 Offset，在 0.3.63 中可能使它们回退。
+}
     .action = { $home } 恢复时会发生重平衡，请先保存 Offset 文件：迁移可能丢失 Offset。
 finding-leftover-temporary-file = 存在 { $target } 的临时文件。broker 不会读取它。
 finding-leftover-temporary-file-advice = 无需处理。下次写入会替换它。
 finding-load-by-broker = 各协调器的消费者组数：{ $items }。
 finding-load-by-broker-advice = 无需处理。
-finding-marker-empty = 该事务标记为空，{ $broker } 既不会应用也不会删除它。
+finding-marker-empty = 该事务标记为空，{ $broker } { $kaas ->
+    [old] 既不会应用也不会删除它。
+    [new] 会把它改名为 .bad，且永远不会应用它。
+   *[either] 永远不会应用它。
+}
 finding-marker-empty-advice = { step-confirm-empty }{ step-check-stuck }
 finding-marker-for-down-broker = 事务 "{ $transaction }" 发往 { $items } 的 { $which } 标记在等待 { $broker }（{ $health ->
     [alive] 存活
@@ -490,13 +510,23 @@ finding-marker-for-unknown-broker = 事务 "{ $transaction }" 发往 { $items } 
    *[complete] 该标记不会重发。
 }
 finding-marker-for-unknown-broker-advice = { step-save-marker }{ step-check-stuck }{ step-write-marker }
-finding-marker-refused = { $broker } 无法解析该事务标记，每 2 秒重试一次：{ $reason }
+finding-marker-refused = { $broker } 无法解析该事务标记{ $kaas ->
+    [old] ，每 2 秒重试一次：
+    [new] ，会把它改名为 .bad：
+   *[either] ：
+}{ $reason }
 finding-marker-refused-advice = { step-keep-marker }{ step-check-stuck }
+finding-marker-set-aside = 某个 broker 无法解析该事务标记，已将它搁置。它永远不会被应用或重发。
+finding-marker-set-aside-advice = { step-keep-marker }{ step-check-stuck }{ step-delete-marker }
 finding-marker-superseded = 事务 "{ $transaction }" 的排队标记的生产者 epoch 为 { $epoch }，而当前 epoch 为 { $present }。
 finding-marker-superseded-advice = 如果第二份快照中该文件仍在，请在 { $broker } 的日志中查找 marker watcher 错误。
 finding-metadata-without-offset = 消费者组 "{ $group }" 的 { $items } 有元数据但没有 Offset。
 finding-metadata-without-offset-advice =
-    .warning = 避免对空闲组使用 --reset-offsets：在 kaas 中它可能抹掉其他分区的 Offset。
+    .warning = 避免对空闲组使用 --reset-offsets：{ $kaas ->
+    [old] 在 kaas 中它可能抹掉其他分区的 Offset。
+    [new] 缓存已过期的 broker 会因此使其他分区回退。
+   *[either] 在 kaas 中它可能回退或抹掉其他分区的 Offset。
+}
     .action = 如果该组消费这些分区，请让一个成员 seek 到第一条未处理的记录并提交；位置偏后会跳过记录。
 finding-nfs-tombstone = 该文件已删除，但仍被某进程打开，因此被 NFS 保留。它不是消费者组。
 finding-nfs-tombstone-advice = 无需处理。文件关闭后 NFS 会将其删除。
@@ -506,7 +536,11 @@ finding-not-a-group-file = 该文件名不以 ".json" 结尾，kaas 会忽略它
 finding-not-a-group-file-advice = 除非它是某个组被重命名的 Offset 文件，否则无需处理。
 finding-offset-below-zero = 消费者组 "{ $group }" 有负的 Offset：{ $items }。
 finding-offset-below-zero-advice =
-    .warning = 避免对空闲组使用 --reset-offsets：在 kaas 中它可能抹掉其他分区的 Offset。
+    .warning = 避免对空闲组使用 --reset-offsets：{ $kaas ->
+    [old] 在 kaas 中它可能抹掉其他分区的 Offset。
+    [new] 缓存已过期的 broker 会因此使其他分区回退。
+   *[either] 在 kaas 中它可能回退或抹掉其他分区的 Offset。
+}
     .action = 如果该组消费这些分区，请让一个成员 seek 到第一条未处理的记录并提交；位置偏后会跳过记录。
 finding-offset-beyond-53-bits = 消费者组 "{ $group }" 有不小于 2^53 的 Offset：{ $items }。
 finding-offset-beyond-53-bits-advice =
@@ -530,12 +564,18 @@ finding-offsets-by-position = 消费者组 "{ $group }" 的 Offset 文件是 JSO
 finding-offsets-by-position-advice =
     .action = 查明是什么写入了该文件。
     .note = 下次提交会恢复正常格式。
-finding-offsets-file-refused = kaas 无法加载消费者组 "{ $group }" 的 Offset：{ $reason }
+finding-offsets-file-refused = kaas 无法加载消费者组 "{ $group }" 的 Offset：{ $reason }{ $kaas ->
+    [new] 除非其协调器已有缓存，否则该组会因错误 14 和 15 而停滞，但不会跳过记录。
+   *[other] {""}
+}
 finding-offsets-file-refused-advice = { step-stop-consumers }{ step-save-file }{ step-repair-offsets }{ step-stop-exposed }{ step-restart-coordinator }{ plan-do-start-consumers }{ step-check-result }
 finding-offsets-file-without-offsets = 消费者组 "{ $group }" 的 Offset 文件中没有 Offset。
 finding-offsets-file-without-offsets-advice = 除非该组本应有 Offset，否则无需处理。
 finding-offsets-in-old-shape = 消费者组 "{ $group }" 的 Offset 文件是旧格式，kaas 会将其加载为空。可能丢失：{ $items }。
 finding-offsets-in-old-shape-advice = { step-stop-consumers }{ step-save-file }{ step-wrap-offsets }{ step-stop-exposed }{ step-restart-coordinator }{ plan-do-start-consumers }{ step-check-result }
+finding-offsets-under-old-name = kaas 找不到消费者组 "{ $group }" 的 Offset。其文件仍是 0.3.7 所用的名称，而此版本查找的是 { $target }。
+finding-offsets-under-old-name-advice = { step-stop-hidden }{ step-rename-offsets }{ plan-do-start-consumers }{ step-check-result }
+finding-replaced-offsets-file = kaas 会忽略这个 0.3.7 的文件，因为消费者组 "{ $group }" 现在提交到 { $target }。
 finding-offsets-unknown-field = 消费者组 "{ $group }" 的 Offset 文件含有 kaas 会忽略的字段：{ $items }。
 finding-offsets-unknown-field-advice = 无需处理。下次提交会丢弃它们。
 finding-offsets-white-space = 消费者组 "{ $group }" 的 Offset 文件被编辑过：其中含有 broker 不会写入的空白字符。
@@ -544,7 +584,11 @@ finding-offsets-without-fence = 消费者组 "{ $group }" 的 Offset 文件没�
 finding-offsets-without-fence-advice = 如果 fence 是你删除的，则无需处理：下次提交新 Offset 时会重新加上。如果提交后仍没有，请完成所有 broker 的 kaas 升级。
 finding-paths-outside = 以下路径位于卷 "{ $root }" 之外，已忽略：{ $items }。
 finding-paths-outside-advice = 如果它们属于另一个卷，请单独分析。
-finding-producer-epoch-at-limit = 事务 id "{ $transaction }" 已达到最大的生产者 epoch { $epoch }。下一次 InitProducerId 会分配新的生产者 id。
+finding-producer-epoch-at-limit = 事务 id "{ $transaction }" 的生产者 epoch 为 { $epoch }。{ $kaas ->
+    [old] 这已是最大值，下一次 InitProducerId 会分配新的生产者 id。
+    [new] 从 epoch 32766 起，下一次 InitProducerId 会分配新的生产者 id。
+   *[either] 下一次 InitProducerId 会分配新的生产者 id：kaas 0.3.7 从 epoch 32767 起，0.3.63 从 32766 起。
+}
 finding-producer-epoch-at-limit-advice = 检查该生产者是否在反复重启。
 finding-producer-id-beyond-block = { $broker } 重启后可能重复分配生产者 id："{ $transaction }" 使用了其区间内的第 { $number } 号，而 { $blockfile } 中的 nextBlock 为 { $comes }。
 finding-producer-id-beyond-block-advice = { step-stop-exposed }{ step-next-block }{ step-restart-broker }{ plan-do-start-consumers }{ step-check-result }
@@ -595,10 +639,17 @@ finding-transaction-overdue = { $coordinator ->
 } 上的事务 "{ $transaction }" 已持续至少 { $duration }。它本应在 { $timeout } 秒超时后的 10 秒内被中止。
 finding-transaction-overdue-advice =
     .action = 如果第二份快照结果相同，请检查协调器是否在运行、能否写入卷。
-    .note = 在 kaas 中，重启生产者不会中止该事务。
-finding-transaction-owes-markers = 事务 "{ $transaction }" 处于 { $state }，{ $items } 的标记尚待写入。
+    .note = { $kaas ->
+    [old] 在 kaas 中，重启生产者不会中止该事务。
+    [new] 重启生产者也会中止该事务。
+   *[either] 重启生产者在 kaas 0.3.63 中会中止该事务，在 0.3.7 中不会。
+}
+finding-transaction-owes-markers = 事务 "{ $transaction }" 处于 { $state }，{ $count ->
+    [0] 其协调器尚未完成它。
+   *[other] { $items } 的标记尚待写入。
+}
 finding-transaction-owes-markers-advice = { step-await-retry }{ step-read-marker-log }
-finding-transaction-stuck-prepared = 事务 "{ $transaction }" 处于 { $state } 且没有分区，kaas 不会自行完成这种事务。其生产者会收到 CONCURRENT_TRANSACTIONS。
+finding-transaction-stuck-prepared = 事务 "{ $transaction }" 处于 { $state } 且没有分区，kaas 0.3.7 不会自行完成这种事务。其生产者会收到 CONCURRENT_TRANSACTIONS。
 finding-transaction-stuck-prepared-advice =
     .action = 如果第二份快照结果相同，请停止该生产者，并用新的 transactional.id 启动。
     .note = 用原 id 重启不会清除该状态。
@@ -609,24 +660,26 @@ finding-transaction-without-timeout = 事务 "{ $transaction }" 尚未结束且�
 finding-transaction-without-timeout-advice =
     .warning = 若改为提交，被遗弃的消息也会一并提交。
     .action = 如果其生产者已不存在，请用相同的 transactional.id 启动一个生产者，发送一条消息并 flush，然后调用 abortTransaction()。
+finding-upgrade-hides-offsets = 从 kaas 0.3.7 升级会使消费者组 "{ $group }" 的 Offset 不可见，因为 0.3.63 在 { $target } 中查找它们。
+finding-upgrade-hides-offsets-advice = { step-stop-for-upgrade }{ step-rename-after-upgrade }{ plan-do-start-consumers }
 
 # The steps of that advice. volume/findings/remedy.rs lists them in the same order.
 
 step-recompute = 创建并删除一个主题，让控制器写出新的分配。
 step-stop-for-move =
     .action = 停止不允许跳过记录的消费者。
-    .note = 新的分配可能迁移它们的消费者组，而迁移可能抹掉运行中的组的 Offset。
+    .note = 新的分配可能迁移它们的消费者组，而迁移可能回退或抹掉运行中的组的 Offset。
 step-restart-controller =
     .action = 重启控制器 { $broker }。
     .note = 它协调的消费者组会迁移。这一行会保存 Offset，若有丢失则失败。
 step-unless-failover = 如果控制器在快照之前不到 30 秒才停止，请跳过。
 step-restart-silent-controller =
-    .warning = 如果写入卷曾经失败，请先修复卷并让消费者组重新提交。在此之前，重启可能丢失只存在于内存中的 offset。
+    .warning = 如果写入卷曾经失败，请先修复卷并让消费者组重新提交。在此之前，重启 kaas 0.3.7 可能丢失只存在于内存中的 offset。
     .action = 重启控制器 { $coordinator }。
     .note = 它的消费者组会迁移。这一行会保存 offset，若有丢失则失败。
 step-stop-for-controller =
     .action = 停止所有组的消费者。
-    .note = 控制器重启会迁移消费者组，而迁移可能抹掉运行中的组的 Offset。
+    .note = 控制器重启会迁移消费者组，而迁移可能回退或抹掉运行中的组的 Offset。
 step-moves = { $count } 个正常工作的组可能迁移：{ $items }。
 step-moves-unknown = 输入未显示还有哪些组会迁移。
 step-also-moves = { $items } 也会随之迁移。
@@ -667,10 +720,10 @@ step-replace-ready-pod =
     .note = 这一行会保存 Offset，并在有 Offset 丢失时失败。
 step-stop-exposed =
     .action = 停止该 broker 所协调的组以及按哈希放置的组的消费者。
-    .note = 重启可能迁移这些组，而迁移可能抹掉运行中的组的 Offset。
+    .note = 重启可能迁移这些组，而迁移可能回退或抹掉运行中的组的 Offset。
 step-stop-named =
     .action = 停止 { $whose } 的消费者。
-    .note = 重启可能迁移这些组，而迁移可能抹掉运行中的组的 Offset。
+    .note = 重启可能迁移这些组，而迁移可能回退或抹掉运行中的组的 Offset。
 step-confirm-fence =
     .action = 分配可能在获取快照期间发生了变化，请再获取一份。
     .note = 只有错误仍在时才继续。
@@ -685,12 +738,24 @@ step-correct-slot =
     .action = 在文件副本中更正检查结果所指位置的 JSON，再把副本放回。
     .note = 无需重启。
 step-stop-consumers =
-    .condition = 如果 "{ $group }" 正常消费，请跳过所有这些步骤，因为它的下一次提交会重写该文件。
+    .condition = { step-unless-consuming }
     .action = 停止 "{ $group }" 的消费者。
 step-repair-offsets = 修正文件的副本，或从较早的快照中取出该文件，再把它放回去。
 step-remove-byte-order-mark = 删除字节顺序标记。
 advice-byte-order-mark = { step-stop-consumers }{ step-save-file }{ step-remove-byte-order-mark }{ step-stop-exposed }{ step-restart-coordinator }{ plan-do-start-consumers }{ step-check-result }
 step-wrap-offsets = 把文件内容包进 {"{"}"offsets":…{"}"}。
+step-stop-hidden =
+    .condition = 如果 "{ $group }" 是有意删除的，请跳过所有这些步骤。
+    .action = 停止 "{ $group }" 的消费者。
+step-rename-offsets =
+    .action = 把该文件改为新名称。
+    .note = 如果该组在此期间已用该名称提交，此命令会失败。这时它可能已跳过记录，请从较早的快照恢复其 Offset。
+step-stop-for-upgrade =
+    .condition = 除非即将从 kaas 0.3.7 升级，否则请跳过所有这些步骤。
+    .action = 升级之前，停止 "{ $group }" 的消费者。
+step-rename-after-upgrade =
+    .warning = 完成此步之前请保持消费者停止，否则它们会从 auto.offset.reset 开始。
+    .action = 所有 broker 都运行 kaas 0.3.63 或更高版本之后，把该文件改为新名称。
 step-restart-coordinator =
     .action = 重启该组的协调器，它会缓存 Offset。
     .note = 这一行会保存 Offset，若有丢失则失败。
@@ -708,10 +773,20 @@ step-confirm-directory = 确认 { $path } 是目录。
 step-rename-directory =
     .warning = 在该组再次提交之前，不要重启协调器。
     .action = 重命名该目录。
+step-restart-producer =
+    .action = 如果其生产者已不存在，请用相同的 transactional.id 启动一个生产者。
+    .note = 它的 InitProducerId 会中止该事务。
+step-unless-consuming = 如果 "{ $group }" 正常消费，请跳过所有这些步骤，因为它的下一次提交会重写该文件。
+step-rename-directory-now =
+    .action = 重命名该目录。
+    .note = 无需重启。没有缓存该组的协调器随后会让它从 auto.offset.reset 开始。
 step-find-members = 找到 "{ $group }" 的消费者。
 step-id-not-empty = 选择一个非空的 group.id。
 step-id-without-slash = 选择一个不含斜杠的 group.id。
-step-id-shorter = 在协调器重启之前，选择一个更短的 group.id。
+step-id-shorter = { $kaas ->
+    [new] 选择一个更短的 group.id。
+   *[old] 在协调器重启之前，选择一个更短的 group.id。
+}
 step-switch-id =
     .action = 切换之前，先用新 ID 提交已处理记录的 Offset。
     .note = 新 ID 没有 Offset。
@@ -725,6 +800,7 @@ step-save-marker = 保存标记 { $path } 作为证据。
 step-keep-marker =
     .warning = 暂时不要删除该文件，它可能是事务结果的唯一记录。
     .action = 保存 { $path }。
+step-delete-marker = 确认它们没有卡住之后，删除 { $path }；kaas 永远不会删除它。
 step-confirm-empty =
     .action = 确认 { $path } 仍为空。
     .note = 文件名为 PRODUCER_ID-EPOCH，可据此确定事务。
@@ -772,6 +848,8 @@ verdict-worst = { $problem ->
     [ignored-assignment] broker 忽略 assignment.json，消费者组无法故障转移
     [old-assignment] assignment.json 比 broker 正在使用的分配更旧
     [fenced] { $groups }的提交全部失败
+    [hidden-offsets] kaas 找不到 { $groups }的 Offset
+    [upgrade] 升级 kaas 会使 { $groups }的 Offset 不可见
     [bad-offsets] kaas 无法加载 { $groups }的 Offset
     [conflicting-pins] 相互冲突的固定条目可能中断 { $groups }
     [bad-slot] 损坏的事务槽位可能阻塞 read_committed 消费者
@@ -855,13 +933,13 @@ start-needs-offsets =
     [0] {""}
    *[other] {" "}及另外 { $count } 个 Offset 文件
 }。
-    .note = 否则迁回该 broker 的组可能从 auto.offset.reset 开始，跳过或重复消费记录。
+    .note = 否则迁回该 broker 的组可能停滞，或从 auto.offset.reset 开始，跳过或重复消费记录。
 move-needs-offsets =
     .action = 在重新分配之前，请先修复 { $path }{ $count ->
     [0] {""}
    *[other] {" "}及另外 { $count } 个 Offset 文件
 }。
-    .note = kaas 无法加载这样的文件，因此其消费者组迁移后会从 auto.offset.reset 开始，跳过或重复消费记录。
+    .note = kaas 无法加载这样的文件，因此其消费者组迁移后会停滞，或从 auto.offset.reset 开始，跳过或重复消费记录。
 advice-after = { $first }{ $rest }
 verdict-removed = 已不在列表中（已缩容，或 Pod 正在替换）：{ $items }。
 verdict-counts = { $brokers } 个 broker 中 { $alive } 个存活；{ $groups } 个消费者组{ $unserved ->
@@ -869,6 +947,14 @@ verdict-counts = { $brokers } 个 broker 中 { $alive } 个存活；{ $groups } 
    *[other] ，其中 { $unserved } 个没有协调器
 }。
 verdict-assignment = 分配 v{ $version }，由 { $broker } 于 { $time } 写入。
+version-known = broker 运行的是 kaas { $version }。
+version-later = broker 运行的是 kaas { $version }，按 0.3.63 判断。
+version-open = 这取决于 kaas 的版本，因此 0.3.7 和 0.3.63 的问题都计算在内。{ $state ->
+    [between] broker 运行的是 { $version }，其行为可能与其中任何一个相同。
+    [mixed] 各 broker 运行的版本不同。
+    [later] 文件只表明版本晚于 0.3.7。请用 --kaas-version 或在页面的“快照”标签页中提供版本。
+   *[unknown] 请用 --kaas-version 或在页面的“快照”标签页中提供版本。
+}
 verdict-no-assignment = 没有有效的 assignment.json，无法确定协调器。
 verdict-time = 状态截至 { $time }。此前一分钟内的故障可能尚未显现。
 verdict-now-too-early = 指定的快照时间早于卷的写入时间，已忽略。
@@ -937,16 +1023,21 @@ explain-answer-no-row = 该组固定在不在列表中的 { $broker }，目前�
 }。
 explain-answer-hash = 协调器是 { $broker }，按哈希放置。
 explain-answer-nobody = 该组没有协调器。
-explain-not-stored = 该组的提交会得到确认，但不会被保存：kaas 把组 ID 用作文件名，而{ $reason ->
+explain-not-stored = 该组的提交会得到确认，但不会被保存：kaas 0.3.7 把组 ID 用作文件名，而{ $reason ->
     [nul] 此 ID 含有 NUL 字符
     [long] 此 ID 超过 { $limit } 字节
    *[slash] 此 ID 中的斜杠指向一个 kaas 不会创建的目录
 }。协调器重启或变更后 Offset 即丢失。请改用其他 group.id，并在切换前用新 ID 提交已处理记录的 Offset。
-explain-stored-elsewhere = kaas 把组 ID 用作路径，因此该组的提交会得到确认，但要么不被保存，要么覆盖其他文件。请改用不含斜杠的 group.id，并在切换前用新 ID 提交已处理记录的 Offset。
+explain-stored-elsewhere = kaas 0.3.7 把组 ID 用作路径，因此该组的提交会得到确认，但要么不被保存，要么覆盖其他文件。请改用不含斜杠的 group.id，并在切换前用新 ID 提交已处理记录的 Offset。
+explain-refused = 该组的提交会因 INVALID_GROUP_ID 而失败，因为其 id 作为文件名超过 { $limit } 字节。每个 /、% 和 NUL 按三个字节计算。请使用更短的 group.id。
 explain-unknown-group = 卷中没有该组的固定条目或 Offset。请检查拼写：任何 id 都能算出协调器。
 explain-transactional-offsets = 卷中有事务。如果该组通过 sendOffsetsToTransaction() 提交，而事务的协调器是另一个 broker，kaas 会丢失该提交且不报错，该组只是看似空闲。请在每次 commitTransaction() 之后调用 commitSync(offsets)，传入交给 sendOffsetsToTransaction() 的那些 Offset。不带参数的 commitSync() 会提交 poll() 返回的全部记录，随后的崩溃或事务中止会丢失该事务之外的记录。
 explain-idle = 该组最后一次保存提交时的分配为 v{ $version }，当前为 v{ $assignment }。它可能处于空闲状态。
-explain-offsets-not-loaded = 迁移或协调器重启后，在有成员加入之前 OffsetFetch 返回 -1。在此之前提交或重置 Offset 会抹掉其他所有分区已保存的 Offset。自动提交就可能造成这种情况。
+explain-offsets-not-loaded = { $kaas ->
+    [old] 迁移或协调器重启后，在有成员加入之前 OffsetFetch 返回 -1。在此之前提交或重置 Offset 会抹掉其他所有分区已保存的 Offset。自动提交就可能造成这种情况。
+    [new] 组迁走之后，broker 仍保留其 Offset 缓存。如果该组迁回，在任何成员加入之前提交或重置 Offset，会使其他分区回退到该缓存。
+   *[either] kaas 0.3.7 迁移或重启后，在任何成员加入之前提交或重置 Offset，会抹掉其他所有分区已保存的 Offset。在 0.3.63 中，若该 broker 曾协调过该组，则可能使它们回退。自动提交就可能造成这种情况。
+}
 
 # What would change the coordinator.
 
@@ -975,7 +1066,7 @@ plan-verdict-none = 没有消费者组更换协调器
 plan-verdict-unknown = 已知的消费者组都不更换协调器，但输入不完整
 plan-controller-killed = 控制器被强制终止。须等待它的锁（Kubernetes Lease）过期才有新的控制器，它的消费者组约 17 秒内无法提交 Offset 或迁移。
 plan-kill-pauses = 强制终止还会使该 broker 担任 leader 的分区暂停传递记录，所有组都受影响，直到这些分区有了新的 leader。
-plan-offsets-can-be-lost = Offset 可能丢失：迁移或协调器重启后，在有成员加入之前 OffsetFetch 返回 -1，在此之前提交或重置 Offset 会抹掉该组其他分区的 Offset。自动提交就可能造成这种情况。此后，使用 auto.offset.reset=latest 的消费者会跳过记录。发布之前，请复制卷上的 __consumer_offsets 目录以保存 Offset，并停止不允许跳过记录的消费者。
+plan-offsets-can-be-lost = Offset 可能丢失。{ explain-offsets-not-loaded }发布之前，请复制卷上的 __consumer_offsets 目录以保存 Offset，并停止不允许跳过或重复消费记录的消费者。
 plan-ends-elsewhere = { $count } 个消费者组最终位于另一个 broker。
 plan-missing-volume = 输入只有 assignment.json，没有 Offset 文件，因此未固定的消费者组和所有分区均未知。请使用完整的卷。
 plan-missing-files = 卷的快照不完整，可能缺少消费者组。请运行 kaas-orrery analyze 查看原因，并重新获取快照。
@@ -1023,7 +1114,10 @@ plan-answer-unknown = 无法判断{ $restart ->
 plan-answer-moves = { $groups } 个消费者组中有 { $touched } 个更换协调器
 plan-answer-recovery = { plan-answer-moves }，约 { $seconds } 秒内恢复
 plan-answer-outage = 变更期间，{ $groups } 个消费者组中有 { $count } 个无法提交
-plan-answer-offsets = { verdict-groups }的文件损坏，可能丢失 Offset：{ $items }
+plan-answer-offsets = { verdict-groups }的文件损坏，{ $state ->
+    [refused] 会停滞
+   *[silent] 可能丢失 Offset
+}：{ $items }
 plan-answer-producer-ids = { $items } 可能分配正在使用的生产者 ID
 plan-answer-only-broker = 唯一的 broker 无法在不停机的情况下重启
 plan-reason-only-broker = 在它恢复之前，任何客户端都无法生产、消费或提交。
@@ -1031,10 +1125,22 @@ plan-reason-served = 每一步之后，每个消费者组都有协调器{ $count
     [0] 。
    *[other] ，但有 { $count } 个 broker 宕机或正在排空。
 }
-plan-reason-loss = 在任何成员加入之前到达新协调器的提交，会抹掉该组的其他 Offset。
+plan-reason-loss = { $kaas ->
+    [old] 在任何成员加入之前到达新协调器的提交，会抹掉该组的其他 Offset。
+    [new] 如果新协调器的缓存已过期，或旧协调器又写入一次，Offset 就会回退。{ $state ->
+        [all] 快照无法排除这两种情况，因此每个迁移的组都有此风险。
+       *[some] {""}
+    }
+   *[either] 在 kaas 0.3.7 中，在任何成员加入之前到达新协调器的提交，会抹掉该组的其他 Offset。在 0.3.63 中，过期缓存可能使它们回退。
+}
+plan-reason-transactions = 协调器变更时，未结束的事务也会丢失其 Offset。
+upgrade-warning = 如果这是从 kaas 0.3.7 升级，{ $items } 的 Offset 将不可见。请按快照分析中 upgrade-hides-offsets 的步骤操作。
 plan-reason-stopped = 仍在运行但没有新记录的消费者看起来也是如此，因此第 1 步依然适用。
 plan-reason-outage = “{ $action }”之后，它们没有运行中的协调器。
-plan-reason-offsets = 迁移之后，消费者将按 auto.offset.reset 开始消费。
+plan-reason-offsets = { $state ->
+    [refused] 在文件修复之前，新协调器会拒绝它们的请求。
+   *[silent] 迁移之后，消费者将按 auto.offset.reset 开始消费。
+}
 plan-unstored = { verdict-groups }的提交可能未被保存，即使停止消费者，迁移也可能丢失它们：{ $items }。
 plan-harm-outage = 在“{ $action }”这一步之后，{ $groups } 个消费者组中有 { $count } 个无法提交。
 plan-harm-damaged = 新的协调器无法加载 { verdict-groups }的文件：{ $items }。
@@ -1057,6 +1163,8 @@ overview-label = { $variant ->
     [markers] 事务未结束
     [invalid-offsets] Offset 异常
     [no-broker] 无协调器
+    [hidden-offsets] Offset 无法加载
+    [upgrade] 升级有风险
     [bad-offsets] Offset 无法加载
     [producer-ids] 生产者有风险
     [shared-producer-id] 生产者有风险
@@ -1110,7 +1218,10 @@ plan-do-accept-downtime =
     .action = 请选择所有客户端都能等待该 broker 的时间。
     .note = 只有增加 broker 才能避免这次中断。
 plan-do-repair-offsets =
-    .warning = 正常消费的组会重写自己的文件，可以跳过。其余的组请停止，直到其协调器重启。
+    .warning = 正常消费的组会重写自己的文件，可以跳过。{ $restart ->
+        [0] {""}
+       *[1] 其余的组请停止，直到其协调器重启。
+    }
     .action = 修复或恢复 { $whose } 的 Offset 文件。
 plan-do-repair-some = 此命令只修复其中 { $count } 个文件。
 plan-do-repair-producer-ids =
@@ -1131,7 +1242,11 @@ plan-do-stop-all =
     .note = 下一步可能使任何组重新加载其 Offset，因此 guard 会等到所有组都有 75 秒没有提交。
 step-load-offsets =
     .action = 如果某个组使用 assign()，用此命令加入它一次。
-    .note = 在有成员加入之前，kaas 不会向这类消费者返回 Offset。
+    .note = { $kaas ->
+    [old] 在有成员加入之前，kaas 不会向这类消费者返回 Offset。
+    [new] 加入会使其协调器重新读取 Offset 文件，以防缓存已过期。
+   *[either] 在有成员加入之前，kaas 0.3.7 不会向这类消费者返回 Offset，而 0.3.63 可能返回过期的 Offset。
+}
 plan-do-check-certificate =
     .action = 如果有监听器使用 TLS，请检查每个新 broker 的证书是否与其名称匹配。
     .note = kaas 只加载一次证书。如果名称不匹配，请在证书更新后重启该 broker。

@@ -338,7 +338,7 @@ diff-reason-lost = 没有 Offset 时，消费者会从 auto.offset.reset 开始�
 diff-reason-moved = 在两份快照之间，"{ $group }" 从 { $from } 迁移到了 { $to }{ $count ->
     [0] {""}
    *[other] ，其中另有 { $count } 个组也发生了迁移
-}。在 kaas 中，迁移可能抹掉 Offset。
+}。在 kaas 中，迁移可能回退或抹掉 Offset。
 diff-reason-reversed = 协调器的变化按相反的方向显示。
 diff-of-group = "{ $group }"：{ $rest }
 diff-share = { $count } / { $total }
@@ -394,8 +394,7 @@ diff-do-start =
     .note = 它们会从这些 Offset 起重复处理所有记录。继续发布之前，请用新的快照重新制定计划，并按其步骤执行。
 diff-left-unknown = 该快照中没有 Offset 的分区可能仍有记录未被读取：{ $items }。
 diff-left-deleted = 已删除主题的 Offset 无法恢复：{ $items }。
-diff-encoded-ids = 此版本的 kaas 会在文件名中对 ID 编码，因此恢复的目标是被固定的组：{ $items }。
-diff-left-unnamed = 以下 Offset 没有恢复文件，因为其文件可能属于两个组中的任何一个：{ $items }。0.3.7 之后的 kaas 会在文件名中对 / 和 % 编码。请与固定了该组的快照比较。
+diff-left-unnamed = 以下 Offset 没有恢复文件，因为其文件可能属于两个组中的任何一个：{ $items }。0.3.7 之后的 kaas 会在文件名中对 / 和 % 编码。请提供 kaas 的版本，或与固定了该组的快照比较。
 diff-restore-unsound = 有快照已损坏，或两份快照的顺序颠倒，因此丢失的 Offset 可能比显示的更多。
 diff-restore-impossible = 这些快照无法恢复任何已丢失的内容。
 diff-restore-written = { $count ->
@@ -411,7 +410,7 @@ diff-do-restore =
 diff-do-edit = 如果主题被重建过，请先把 CSV 文件中该主题的 Offset 改为 0。
 diff-do-check =
     .action = 在新快照中检查 Offset 文件。
-    .note = 之所以要检查，是因为 kaas 有一个缺陷：提交未能存储时，它也可能报告成功。
+    .note = kaas 可能对未存储的提交报告成功：0.3.7 是在写入失败时，0.3.63 是在提交与其过期缓存相同时。
 diff-gate-passed = --fail-on { $conditions } 未发现问题
 diff-gate-unknown = 输入缺少 --fail-on { $conditions } 所需的信息
 diff-gate-failed = { $items } 的{ $trend ->
@@ -567,6 +566,7 @@ volumes-unrelated = 请确认这两份快照不是来自两个集群，因为它
 worse-between = 两份快照之间：{ $rest }
 worse-unknown = 两份快照无法说明是否有情况变差
 worse-maybe-skipped = 可能有记录被跳过
+worse-maybe-lost = Offset 可能已丢失
 worse-known = 第一份快照中已有：{ $items }。
 worse-offsets = 组 "{ $group }" 在 { $topic } 中有 { $count } 个已提交的 Offset { $code ->
     [offset-lost] 丢失
@@ -842,6 +842,9 @@ worse-do-check-gap =
     .note = 如果日志中没有中断，则只是工具运行缓慢。
 worse-do-check-resets =
     .action = 在消费者的日志中检查它们是否重置过消费位置。
+worse-do-check-repeats =
+    .action = 检查应用的输出中是否有重复的记录。
+    .note = Offset 被回退不会触发重置，因此日志中看不出来。
 worse-do-check-policy =
     .action = 检查消费者是否设置了 auto.offset.reset=earliest。
     .note = 如果是，它们不会漏掉记录。否则请按 kaas-orrery runbook added-partitions 处理。
@@ -888,7 +891,7 @@ step-check-upgrade =
     .note = 仅当它不会变为就绪（例如镜像有误）时才继续。
 step-stop-for-rollback =
     .action = 停止所有消费者组的消费者。
-    .note = 回滚会使组更换协调器，而这可能抹掉运行中的组的 Offset。
+    .note = 回滚会使组更换协调器，而这可能回退或抹掉运行中的组的 Offset。
 step-roll-back =
     .action = 回滚该 release。
     .note = 这会撤销它上一次 helm upgrade 的所有更改。
@@ -921,7 +924,11 @@ worse-do-next-block =
     .action = 将 nextBlock 设为远大于 { $high } 的 1000 的倍数。
     .note = 然后立即继续下一步，因为 { $broker } 每分配一个新区块都会覆盖该文件。
 worse-silent-groups = { $items } 已停止提交。卷无法说明是否有记录在等待。
-worse-idle-moves = { $items } 已迁移到另一个协调器，且没有新的提交。在有成员加入之前，OffsetFetch 返回 -1，重置 Offset 会抹掉其他分区的 Offset。
+worse-idle-moves = { $items } 已迁移到另一个协调器，且没有新的提交。{ $kaas ->
+    [old] 在有成员加入之前，OffsetFetch 返回 -1，重置 Offset 会抹掉其他分区的 Offset。
+    [new] 如果该 broker 的缓存已过期，在有成员加入之前重置 Offset 会使其他分区回退。
+   *[either] 在有成员加入之前重置 Offset，在 kaas 0.3.7 中会抹掉其他分区的 Offset，在 0.3.63 中可能使它们回退。
+}
 worse-added-partitions = { $items } 开始在新的分区中提交；若 auto.offset.reset=latest，可能已跳过其中最早的记录。
 worse-streams-stopped = Streams 应用 "{ $group }" 已停止
 worse-streams-empty = "{ $group }" 已没有成员，而工具不显示空 Streams 组的 Offset。
@@ -1005,17 +1012,21 @@ guard-one-broker = 如果该步骤停止了{ $exec ->
     [0] 唯一引导地址上的 broker，在它恢复之前将无法获取快照。请给 --bootstrap-server 提供多个 broker
    *[other] {" "}--exec 或唯一引导地址所指向的 broker，在它恢复之前将无法获取快照。请使用其他主机和多个地址
 }。
-guard-stop-consumers = 请停止以下组的消费者，因为迁移可能抹掉其 Offset：{ $items }。{ $why ->
+guard-stop-consumers = 请停止以下组的消费者，因为迁移可能{ $kaas ->
+    [old] 抹掉
+    [new] 回退
+   *[either] 回退或抹掉
+}其 Offset：{ $items }。{ $why ->
     [chart] 无法确认该 chart 就是已安装的版本，因此它可能替换所有 Pod。
     [unknown] 无法得知该命令会迁移哪些组，因此所有组都计算在内。
    *[known] {""}
 }它们有 75 秒没有提交后，命令才会运行。
 guard-no-stateful-set = 无法读取 StatefulSet，因此可能漏掉在你的命令退出后才重启的 Pod。请使用有权列出 StatefulSet 的账号。
-guard-pause = Kubernetes 还会重启更多 Pod，可能抹掉更多 Offset。要暂停它，请让本命令继续运行，并在另一个终端执行：{ $command }
+guard-pause = Kubernetes 还会重启更多 Pod，可能丢失更多 Offset。要暂停它，请让本命令继续运行，并在另一个终端执行：{ $command }
 guard-rollout-finished = StatefulSet 已完成更新，{ $total } 个 Pod 中有 { $updated } 个是最新版本。
 guard-do-resume =
     .condition = 上述问题解决之后再继续。
-    .warning = 请先停止所有组的消费者，因为每次重启都可能抹掉运行中的组的 Offset。
+    .warning = 请先停止所有组的消费者，因为每次重启都可能回退或抹掉运行中的组的 Offset。
     .action = 恢复已暂停的滚动更新。
     .note = 通过之后再启动消费者。
 guard-do-finish =

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use orrery_input::volume::RunningVersion;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
@@ -10,6 +11,7 @@ use orrery_model::base::names::first_few;
 use crate::answer::{OffsetsRepair, Remedy};
 use crate::keys;
 use crate::problem::{Problem, Standing};
+use crate::registry::OFFSETS_FILE_REFUSED;
 use crate::verdict::NAMES_MAX;
 
 const NAMES_SHOWN: usize = 2;
@@ -19,20 +21,24 @@ pub(super) struct Damage {
     pub offsets: Vec<OffsetsRepair>,
     /// The brokers that would assign producer ids again.
     brokers: Vec<String>,
+    /// Whether a coordinator takes one of those files for empty. Otherwise it refuses the group's requests.
+    is_silent: bool,
 }
 
 impl Damage {
-    pub fn of(problems: &[&Problem]) -> Self {
+    pub fn of(problems: &[&Problem], version: RunningVersion) -> Self {
         let (offsets, blocks): (Vec<&Problem>, Vec<_>) = problems
             .iter()
             .partition(|one| one.kind.has_unloadable_offsets());
         let fixes = offsets.iter().filter_map(|one| {
             Some((
                 one.group()?.to_owned(),
-                one.facts().fix.filter(|_| !one.is_redacted),
+                (one.facts().fix.filter(|_| !one.is_redacted)).map(|fix| (one.file.clone(), fix)),
             ))
         });
         Self {
+            is_silent: !version.surely(|kaas| kaas.loads_on_use)
+                || offsets.iter().any(|one| one.kind != OFFSETS_FILE_REFUSED),
             offsets: Vec::from_iter(BTreeMap::from_iter(fixes)),
             brokers: Vec::from_iter(BTreeSet::from_iter(
                 blocks
@@ -55,12 +61,13 @@ impl Damage {
                 Message::new(key)
                     .with("count", u32_of(self.offsets.len()))
                     .with("items", first_few(&ids, shown))
+                    .with("state", if self.is_silent { "silent" } else { "refused" })
             };
             (
                 counted(keys::PLAN_HARM_DAMAGED, NAMES_MAX),
                 (
                     counted(keys::PLAN_ANSWER_OFFSETS, NAMES_SHOWN),
-                    keys::PLAN_REASON_OFFSETS.into(),
+                    counted(keys::PLAN_REASON_OFFSETS, 0),
                 ),
             )
         } else {
@@ -85,7 +92,10 @@ impl Damage {
         // A repair changes the files, so the offsets are saved before it.
         let all = [
             Some(Remedy::SaveOffsets),
-            (!self.offsets.is_empty()).then_some(Remedy::RepairOffsets(&self.offsets)),
+            (!self.offsets.is_empty()).then_some(Remedy::RepairOffsets {
+                repairs: &self.offsets,
+                needs_restart: self.is_silent,
+            }),
             (!self.brokers.is_empty()).then_some(Remedy::RepairProducerIds(&self.brokers)),
         ];
         all.into_iter().flatten().collect()

@@ -11,6 +11,8 @@ use super::advice::scaled_to;
 use super::damage::Damage;
 use super::{Assessment, Judged, Method};
 use crate::answer::{Answer, Election, Remedy, then};
+use crate::detectors::kaas::names::upgrade_warning;
+use crate::evidence::version;
 use crate::ignore::Field;
 use crate::plan::action::StepKind;
 use crate::plan::classes::Groups;
@@ -51,7 +53,7 @@ impl<'a> PlanInputs<'a> {
             .problems
             .iter()
             .partition(self.reads_damaged_file(plan, facts));
-        let damage = Damage::of(&damaged);
+        let (version, damage) = (self.start.version, Damage::of(&damaged, self.start.version));
         let outage =
             Outage::of(plan).map(|outage| outage.problem(plan, keys::PLAN_REASON_OUTAGE, &[]));
         let remedies = if outage.is_some() {
@@ -73,6 +75,7 @@ impl<'a> PlanInputs<'a> {
             has_all_times: plan.unserved() == 0 && self.start.suspects().is_empty(),
             remedies,
             procedure: self.procedure(plan, facts),
+            version,
         };
         let mut judged = assessment.judge();
         let answer = &mut judged.answer;
@@ -85,7 +88,8 @@ impl<'a> PlanInputs<'a> {
             && !assessment.can_proceed()
             && damage.offsets.is_empty()
         {
-            answer.notes.push(keys::PLAN_OFFSETS_CAN_BE_LOST.into());
+            let risk = Message::new(keys::PLAN_OFFSETS_CAN_BE_LOST);
+            answer.notes.push(risk.with("kaas", version.variant()));
         }
         if plan.bill.recovery_seconds > 0 {
             let list = if assessment.can_proceed() {
@@ -98,17 +102,30 @@ impl<'a> PlanInputs<'a> {
         if plan.moves > 0 && (facts.proposal.as_ref()).is_some_and(Proposal::changes_offsets) {
             answer.limits.push(keys::ONLY_EARLY_COMMIT_TRIED.into());
         }
+        let hidden =
+            (self.start.problems.iter()).filter(|one| one.kind == registry::UPGRADE_HIDES_OFFSETS);
+        let hidden = hidden
+            .filter_map(Problem::group)
+            .filter(|_| facts.has_restart);
+        answer.limits.extend(upgrade_warning(hidden));
+        let matters = assessment
+            .foreseen
+            .iter()
+            .any(|one| one.kind.depends_on_version());
+        answer.limits.extend(version::limit(version, matters));
         judged
     }
 
     /// The groups that can lose offsets in a move. It passes if all of them are stopped.
     fn risks(&self, plan: &Plan, facts: &Facts) -> Vec<Problem> {
-        // No file shows the commits that kaas fails to store.
+        // No file shows the commits that kaas fails to store. A release that refuses them has none to lose.
+        let refuses = self.start.version.surely(|kaas| kaas.writes_first);
         let unstored = self
             .start
             .problems
             .iter()
-            .filter(|one| one.kind.is_like(registry::GROUP_ID_IS_A_PATH));
+            .filter(|one| one.kind.is_like(registry::GROUP_ID_IS_A_PATH))
+            .filter(|one| !refuses || one.kind != registry::GROUP_ID_TOO_LONG);
         let ids = Vec::from_iter(BTreeSet::from_iter(
             unstored.clone().filter_map(Problem::group),
         ));
@@ -137,17 +154,14 @@ impl<'a> PlanInputs<'a> {
         } else {
             keys::PLAN_HARM_EXPOSED
         };
-        let (Some(fact), Some(named)) = (
+        let (Some(risk), Some(fact), Some(named)) = (
+            facts.risk.clone(),
             listing(key, &exposed),
             listing(keys::PLAN_ANSWER_EXPOSED, &exposed),
         ) else {
             return all;
         };
-        let reason = plan
-            .bill
-            .killed_controller()
-            .into_iter()
-            .fold(keys::PLAN_REASON_LOSS.into(), then);
+        let reason = plan.bill.killed_controller().into_iter().fold(risk, then);
         let (standing, described) = if running.is_empty() {
             (
                 Standing::Changed,
@@ -232,7 +246,7 @@ impl<'a> PlanInputs<'a> {
         if plan.moves == 0 && !facts.has_restart && scaled_to(plan, facts).is_none() {
             return Vec::new();
         }
-        let is_own = self.has_own_command(plan, facts);
+        let (is_own, version) = (self.has_own_command(plan, facts), self.start.version);
         let method = match is_own {
             false => Method::DeletePods,
             true => Method::Own {
@@ -253,7 +267,8 @@ impl<'a> PlanInputs<'a> {
             .into_iter()
             .chain(adds_broker.then_some(Remedy::CheckCertificate));
         if facts.exposed.is_empty() && self.awaited(plan, facts).next().is_none() {
-            let join = (plan.moves > 0).then_some(Remedy::LoadOffsets);
+            let is_loaded = plan.has_one_broker() && version.surely(|kaas| kaas.loads_on_use);
+            let join = (plan.moves > 0 && !is_loaded).then_some(Remedy::LoadOffsets(version));
             return steps.chain(join).collect();
         }
         let stop = match is_own {
@@ -264,7 +279,7 @@ impl<'a> PlanInputs<'a> {
             .into_iter()
             .chain(steps)
             .chain([
-                Remedy::LoadOffsets,
+                Remedy::LoadOffsets(version),
                 Remedy::StartConsumers,
                 Remedy::CheckResult,
             ])

@@ -7,6 +7,7 @@ pub(super) mod kaas;
 mod limits;
 mod obstacle;
 
+use orrery_input::volume::RunningVersion;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Message;
 
@@ -42,6 +43,8 @@ pub(super) struct Assessment<'a> {
     /// What the cluster has before the first step.
     pub existing: Vec<&'a Problem>,
 
+    /// The release of kaas.
+    pub version: RunningVersion,
     /// Whether the snapshot would show a frozen broker.
     pub has_file_times: bool,
     /// Whether the counts cover every group.
@@ -312,11 +315,12 @@ impl Assessment<'_> {
             .cloned();
         let steps = match self.facts.system {
             System::Kafka => self.procedure.clone(),
+            System::Kaas if self.version.surely(|kaas| kaas.loads_on_use) => self.procedure.clone(),
             // The new process has loaded no group, like the new coordinator after a move.
             System::Kaas => [Remedy::StopAllConsumers]
                 .into_iter()
                 .chain(restart)
-                .chain([Remedy::LoadOffsets, Remedy::StartConsumers])
+                .chain([Remedy::LoadOffsets(self.version), Remedy::StartConsumers])
                 .collect(),
         };
         [vec![Remedy::AcceptDowntime], steps].concat()

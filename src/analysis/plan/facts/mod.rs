@@ -31,6 +31,8 @@ pub struct Facts {
     pub exposed: Vec<String>,
     /// Those of them that may be committing.
     pub committing: Vec<String>,
+    /// How they can lose them.
+    pub risk: Option<Message>,
     /// One for each step of the plan.
     pub step_kinds: Vec<StepKind>,
     /// The conclusion if no group moves and nothing is harmed.

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use orrery_input::volume::RunningVersion;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Message;
@@ -59,6 +60,7 @@ impl KafkaPlanner<'_> {
         }));
         let lacks = |kind| existing.iter().any(|one| one.kind == kind);
         let assessment = Assessment {
+            version: RunningVersion::Unknown,
             plan,
             facts,
             foreseen,

@@ -102,6 +102,7 @@ impl KafkaPlanner<'_> {
             stopped_controllers: self.stopped_controllers(),
             exposed: Vec::new(),
             committing: Vec::new(),
+            risk: None,
             step_kinds: self.steps.iter().map(Step::kind).collect(),
             without_moves: topics
                 .or(leaders)

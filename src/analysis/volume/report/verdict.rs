@@ -1,7 +1,7 @@
 //! Finds the facts of the verdict on a volume.
 
 use orrery_input::copy::Extras;
-use orrery_input::volume::{Gap, Volume};
+use orrery_input::volume::{Gap, RunningVersion, Volume};
 use orrery_model::base::cast::u32_of;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
@@ -12,6 +12,7 @@ use crate::detectors::kaas::counts::distinct_brokers;
 use crate::detectors::kaas::list::FindingList;
 use crate::detectors::kaas::rollback::WaitingUpgrade;
 use crate::evidence::clock::Clock;
+use crate::evidence::version;
 use crate::judge::GateStatus;
 use crate::problem::{Detail, Problem};
 use crate::verdict::{Assessment, Headline, Line, Outage, Status, Unchecked, coverage};
@@ -76,6 +77,12 @@ pub(super) fn assess(
         Some(view) => summary.extend(overview(view, totals, missing.len())),
         None => summary.push(Line::NoAssignment),
     }
+    if let RunningVersion::Known(known) = volume.version {
+        summary.push(Line::Version(known));
+    }
+    let matters =
+        (findings.built.iter()).any(|one| one.kind.matters() && one.kind.depends_on_version());
+    summary.extend(version::limit(volume.version, matters).map(Line::AssumedVersion));
     if !removed.is_empty() {
         summary.push(Line::RemovedBrokers(removed));
     }

@@ -45,14 +45,24 @@ impl Cluster {
         committer: Committer,
         caches: Caches,
     ) -> BTreeSet<Arc<str>> {
-        let mut at_risk = self.try_early_commits(takeovers.iter(), committer, false);
+        let mut at_risk = self.try_early_commits(takeovers.iter(), committer, Past::None);
         if caches == Caches::Unknown {
             let undecided = takeovers.iter().filter(|(group, broker)| {
                 !at_risk.contains(group) && self.brokers.get(broker).is_some_and(|b| b.is_original)
             });
-            at_risk.extend(self.try_early_commits(undecided, committer, true));
+            at_risk.extend(self.try_early_commits(undecided, committer, Past::Coordinator));
         }
         at_risk
+    }
+
+    /// The groups that lose an offset if the previous coordinator writes once more after the new one has read the file.
+    #[must_use]
+    pub fn offsets_at_risk_with_two_writers(
+        &self,
+        takeovers: &[(Arc<str>, Arc<str>)],
+        committer: Committer,
+    ) -> BTreeSet<Arc<str>> {
+        self.try_early_commits(takeovers.iter(), committer, Past::SecondWriter)
     }
 
     /// Whether a broker has cached the offsets of a group that it does not coordinate.
@@ -62,12 +72,11 @@ impl Cluster {
         brokers.any(|broker| (broker.offsets.groups().iter()).any(|group| !broker.accepts(group)))
     }
 
-    /// With `had_before`, each broker has coordinated its group at an earlier time.
     fn try_early_commits<'t>(
         &self,
         takeovers: impl Iterator<Item = &'t (Arc<str>, Arc<str>)>,
         committer: Committer,
-        had_before: bool,
+        past: Past,
     ) -> BTreeSet<Arc<str>> {
         let mut copy = self.clone();
         copy.record_states(false);
@@ -95,9 +104,7 @@ impl Cluster {
                             group,
                             path: path.into(),
                         };
-                        if had_before {
-                            trial.coordinate_and_lose(broker, context);
-                        }
+                        trial.prepare(broker, context, past);
                         trial.loses_offset(broker, context, committer)
                     });
                     lost == Some(true)
@@ -107,6 +114,16 @@ impl Cluster {
     }
 }
 
+/// What a broker has done with a group before another one writes its file.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Past {
+    None,
+    /// It has loaded the offsets, and then an assignment that gives the group to the other broker.
+    Coordinator,
+    /// It has loaded the offsets as the new coordinator.
+    SecondWriter,
+}
+
 /// The requests of one group.
 struct Trial<'g> {
     group: &'g Arc<str>,
@@ -114,11 +131,14 @@ struct Trial<'g> {
 }
 
 impl Trial<'_> {
-    /// The broker loads the group's offsets, and then an assignment that gives the group to another broker.
-    fn coordinate_and_lose(&self, broker: &mut Broker, context: &mut HandlerContext<'_>) {
-        self.store(context, 1);
-        broker.offsets.on_first_join(context, self.group);
-        (broker.offsets).on_assignment(context.env.design, |group| group != &**self.group);
+    fn prepare(&self, broker: &mut Broker, context: &mut HandlerContext<'_>, past: Past) {
+        if past != Past::None {
+            self.store(context, 1);
+            broker.offsets.on_first_join(context, self.group);
+        }
+        if past == Past::Coordinator {
+            (broker.offsets).on_assignment(context.env.design, |group| group != &**self.group);
+        }
     }
 
     fn loses_offset(

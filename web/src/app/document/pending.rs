@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use orrery_model::base::time::Millis;
+use orrery_model::protocol::version::Version;
 use orrery_session::{Files, Job, Progress, Record, Session, SessionError};
 
 use crate::app::tables::OpenedTables;
@@ -34,7 +35,7 @@ enum Stage {
     /// Nothing has been done yet, because the volume may only be diagnosed.
     Volume(Same<OpenedVolume>),
     Tables(Same<OpenedTables>),
-    Files(Files),
+    Files(Files, Version),
     Running(Job),
     Done(Session),
     Failed(SessionError),
@@ -54,7 +55,10 @@ impl Pending {
     }
 
     pub fn of_files(files: Files, record: Record) -> Self {
-        Self::new(Stage::Files(files), Purpose::Open(Some(Rc::new(record))))
+        Self::new(
+            Stage::Files(files, Version::default()),
+            Purpose::Open(Some(Rc::new(record))),
+        )
     }
 
     fn new(stage: Stage, purpose: Purpose) -> Self {
@@ -68,7 +72,7 @@ impl Pending {
     pub fn prepare(&self) -> Result<(), SessionError> {
         while matches!(
             *self.stage.borrow(),
-            Stage::Volume(_) | Stage::Tables(_) | Stage::Files(_)
+            Stage::Volume(_) | Stage::Tables(_) | Stage::Files(..)
         ) {
             self.advance()?;
         }
@@ -77,7 +81,9 @@ impl Pending {
 
     /// Computes one slice. Returns the session once it is complete.
     pub fn advance(&self) -> Result<Option<Session>, SessionError> {
-        let stage = self.stage.replace(Stage::Files(Files::new()));
+        let stage = self
+            .stage
+            .replace(Stage::Files(Files::new(), Version::default()));
         self.stage
             .replace(self.after(stage).unwrap_or_else(Stage::Failed));
         match &*self.stage.borrow() {
@@ -89,11 +95,15 @@ impl Pending {
 
     fn after(&self, stage: Stage) -> Result<Stage, SessionError> {
         Ok(match stage {
-            Stage::Volume(volume) => Stage::Files(volume.texts()),
+            Stage::Volume(volume) => {
+                Stage::Files(volume.texts(), volume.volume.version.simulated())
+            }
             Stage::Tables(opened) => {
                 Stage::Running(Session::of_copied_tables(&opened.tables, &opened.extras)?)
             }
-            Stage::Files(files) => Stage::Running(start(files, self.opened_record().cloned())?),
+            Stage::Files(files, version) => {
+                Stage::Running(start(files, version, self.opened_record().cloned())?)
+            }
             Stage::Running(job) => match job.advance(SLICE)? {
                 Progress::Pending(job) => Stage::Running(job),
                 Progress::Done(session) => Stage::Done(session),
@@ -140,10 +150,10 @@ impl Pending {
     }
 }
 
-/// Restores a session or, without a record, opens the files as a volume.
-pub fn start(files: Files, record: Option<Record>) -> Result<Job, SessionError> {
+/// Restores a session or, without a record, opens the files as a volume of this release.
+pub fn start(files: Files, version: Version, record: Option<Record>) -> Result<Job, SessionError> {
     match record {
         Some(record) => Session::restore(record, files),
-        None => Session::of_volume(files),
+        None => Session::of_volume(files, version),
     }
 }

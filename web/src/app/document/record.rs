@@ -87,7 +87,11 @@ impl Document {
             }
             let mut files = files.unwrap_or_default();
             let secrets = remove_secrets(&mut files);
-            return Self::open(title, pending::start(files, session), secrets);
+            return Self::open(
+                title,
+                pending::start(files, Default::default(), session),
+                secrets,
+            );
         }
         let damaged = || t(keys::DOCUMENT_DAMAGED);
         let record: StoredRecord = serde_json::from_str(json).map_err(|_| damaged())?;

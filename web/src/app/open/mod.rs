@@ -11,6 +11,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use orrery_analysis::volume::File;
+use orrery_model::protocol::version::Version;
 use yew::Callback;
 
 use self::input::Input;
@@ -88,6 +89,15 @@ impl Opener {
 
     pub fn compare(&self, one: OpenedCopy, other: OpenedCopy) {
         self.load(async |_| pair::ordered(one, other).map(Loaded::new));
+    }
+
+    /// Opens a volume again as one of this release of kaas. That can change the ids of its groups.
+    pub fn open_in_version(&self, volume: Same<OpenedVolume>, version: Option<Version>) {
+        self.load(async move |task| {
+            let (name, files) = (volume.name.clone(), volume.files.to_vec());
+            let volume = OpenedVolume::read_as(name, files, version, task).await?;
+            Ok(Loaded::new(OpenedCopy::Volume(volume).open(None)?))
+        });
     }
 
     /// Opens a pasted link, or the pasted content of a file.

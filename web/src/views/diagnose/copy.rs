@@ -75,7 +75,7 @@ pub fn OneCopy(CopyProps { copy, view }: &CopyProps) -> Html {
     let panel = match (tab, source.clone()) {
         (Some(1), source) => html! { <Groups {source} {selected} {on_navigate} /> },
         (Some(2), Source::Volume(volume, diagnosis)) => {
-            html! { <Snapshot {volume} {diagnosis} options={options.clone()} {on_navigate} /> }
+            html! { <Snapshot {volume} {diagnosis} options={options.clone()} opener={view.opener.clone()} {on_navigate} /> }
         }
         (Some(2), Source::Tables(opened)) => {
             html! { <InputTab {opened} on_open={&view.on_open} /> }

@@ -33,7 +33,6 @@ pub fn GroupPanel(
     }: &GroupPanelProps,
 ) -> Html {
     let id = examined.source.group_id(*group).to_owned();
-    let path = format!("__consumer_offsets/{id}.json");
     let findings = examined.open().filter(|one| one.groups.contains(&id));
     let on_close = on_navigate.reform(|()| Navigation::Select(None));
     let close = Command::new(t(keys::DIAGNOSE_CLOSE_GROUP), on_close.clone()).keys(&["Esc"]);
@@ -52,8 +51,8 @@ pub fn GroupPanel(
             if let Source::Volume(volume, diagnosis) = &examined.source {
                 <h3>{ t(keys::DIAGNOSE_COMMITTED) }</h3>
                 if let rows @ [_, ..] = diagnosis.groups[*group].report.offsets.as_slice() { { offsets(rows) } }
-                if let Some(text) = volume.text(&path) {
-                    { Excerpt::new(text, None, None).figure(&path) }
+                if let Some((file, text)) = volume.volume.file_of(&id).and_then(|file| Some((file, volume.text(&file.path)?))) {
+                    { Excerpt::new(text, None, None).figure(&file.path) }
                 } else {
                     <p class="hint">{ t(keys::DIAGNOSE_NO_FILE) }</p>
                 }

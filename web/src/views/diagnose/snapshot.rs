@@ -1,16 +1,19 @@
-//! What was read, and the two facts that a volume does not store: its time and its slot count.
+//! What was read, and the facts that a volume does not store: its release, its time and its slot count.
 
 use std::num::NonZeroU32;
 
 use orrery_analysis::volume::report::Options as AnalysisOptions;
 use orrery_model::base::time::WallTime;
+use orrery_model::protocol::version::Version;
 use yew::prelude::*;
 
 use crate::app::diagnosis::Diagnosis;
 use crate::app::messages::{Key, keys, say, t};
+use crate::app::open::Opener;
 use crate::app::route::{Navigation, Options, View};
 use crate::app::volume::OpenedVolume;
 use crate::platform::dom;
+use crate::widgets::choice::Choice;
 use crate::widgets::same::Same;
 use crate::widgets::ui;
 
@@ -27,6 +30,7 @@ pub struct SnapshotProps {
     pub volume: Same<OpenedVolume>,
     pub diagnosis: Same<Diagnosis>,
     pub options: Options,
+    pub opener: Opener,
     pub on_navigate: Callback<Navigation>,
 }
 
@@ -36,6 +40,7 @@ pub fn Snapshot(
         volume,
         diagnosis,
         options,
+        opener,
         on_navigate,
     }: &SnapshotProps,
 ) -> Html {
@@ -64,6 +69,7 @@ pub fn Snapshot(
         <div class="diagnose-snapshot">
             <form class="card stack" {onsubmit}>
                 <h2>{ t(keys::DIAGNOSE_SETTINGS) }</h2>
+                { version_field(volume, opener) }
                 { TIME.field(&typed, inferred.snapshot_time.clone(), *was_submitted) }
                 { SLOTS.field(&typed, inferred.transaction_slots.map(|slots| slots.to_string()), *was_submitted) }
                 <div><button class="btn primary">{ t(keys::DIAGNOSE_ANALYSE) }</button></div>
@@ -75,6 +81,31 @@ pub fn Snapshot(
                 <p class="hint">{ t(keys::DIAGNOSE_SECRETS) }{ " " }{ t(keys::DIAGNOSE_EMPTY_DIRECTORIES) }</p>
             </div>
         </div>
+    }
+}
+
+/// Offers the releases, unless the images of the pods decide.
+fn version_field(volume: &Same<OpenedVolume>, opener: &Opener) -> Html {
+    let (label, given) = (t(keys::CLUSTER_KAAS_VERSION), volume.extras.given_version);
+    if let Some(known) = volume
+        .volume
+        .version
+        .known()
+        .filter(|own| given != Some(*own))
+    {
+        return html! { <p>{ say(keys::DIAGNOSE_VERSION_OF_IMAGE).arg("version", known.as_str()).text() }</p> };
+    }
+    let names = Version::ALL.map(|own| (own.as_str().to_owned(), own.as_str().to_owned()));
+    let options = [(String::new(), t(keys::DIAGNOSE_VERSION_EITHER))]
+        .into_iter()
+        .chain(names);
+    let (volume, opener) = (volume.clone(), opener.clone());
+    let onchange = move |text: String| opener.open_in_version(volume.clone(), text.parse().ok());
+    html! {
+        <label class="field">
+            { label.clone() }
+            <Choice {label} options={vec![(String::new(), options.collect())]} chosen={given.map_or("", Version::as_str)} {onchange} />
+        </label>
     }
 }
 

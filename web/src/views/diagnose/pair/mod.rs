@@ -115,9 +115,13 @@ pub fn PairView(props: &PairProps) -> Html {
             <Values {shown} />
         </>
     };
+    let version = match after {
+        OpenedCopy::Volume(opened) => opened.volume.version.simulated(),
+        OpenedCopy::Tables(_) => Version::default(),
+    };
     let additions = Additions {
         figure,
-        link: erasure_link(&overview.answer, Version::V0_3_7),
+        link: erasure_link(&overview.answer, version),
         controls: Some(&controls),
     };
     let details = summary(

@@ -155,6 +155,10 @@ fn Planner(props: &PlannerProps) -> Html {
             .reform(|_| Navigation::Show(View::Diagnose));
         (*command == Command::Analyze).then(|| html! { <button type="button" class="btn" {onclick}>{ t(keys::PLAN_SHOW_FINDINGS) }</button> })
     };
+    let version = match &request.start {
+        Start::Kaas(start) => start.version.simulated(),
+        Start::Kafka(_) => Version::default(),
+    };
     let (answer, body) = match &result {
         None => (parts::working(), Html::default()),
         Some(Err(error)) => (
@@ -169,7 +173,7 @@ fn Planner(props: &PlannerProps) -> Html {
                     "h1",
                     Additions {
                         figure: figure(props, forecast),
-                        link: erasure_link(answer, Version::V0_3_7),
+                        link: erasure_link(answer, version),
                         controls: Some(&show_findings),
                     },
                 ),

@@ -1,0 +1,132 @@
+//! Which group each offsets file belongs to. That depends on the release, because later ones escape three characters.
+
+use std::borrow::Cow;
+use std::cell::LazyCell;
+use std::collections::BTreeSet;
+use std::mem::take;
+
+use orrery_model::base::cast::{u32_of, usize_of};
+use orrery_model::protocol::version::Version;
+
+use super::{GroupFile, RunningVersion, Volume};
+use crate::copy::Extras;
+
+/// The release that escapes.
+const ESCAPING: Version = Version::V0_3_63;
+
+impl Volume {
+    /// Takes the release from the pods or from the user, and gives each offsets file to its group.
+    pub fn identify(&mut self, extras: &Extras) {
+        self.version = RunningVersion::of(self, extras);
+        let mut files = take(&mut self.groups);
+        files.append(&mut self.nested_groups);
+        files.append(&mut self.hidden_groups);
+        let (known, assignment) = (self.version.known(), self.accepted().cloned());
+        let pins = LazyCell::new(|| {
+            let entries = assignment.iter().flat_map(|file| &file.consumer_groups);
+            BTreeSet::from_iter(entries.map(|entry| &*entry.group_id))
+        });
+        let unusual = Vec::from_iter(files.extract_if(.., |file| !file.has_one_reading()));
+        let names = BTreeSet::from_iter(unusual.iter().map(|file| file.name().to_owned()));
+        for mut file in unusual {
+            let name = file.name().to_owned();
+            let (id, is_ambiguous) = match (file.unescaped(), known) {
+                (Some(id), Some(ESCAPING)) => (Some(id), false),
+                (Some(id), None) => match [&name, &id].map(|id| pins.contains(id.as_str())) {
+                    [false, true] if !names.contains(&id) => (Some(id), false),
+                    [true, false] => (None, false),
+                    _ => (None, true),
+                },
+                _ => (None, false),
+            };
+            let list = match id {
+                None if known == Some(ESCAPING) => &mut self.hidden_groups,
+                None if file.is_nested() => &mut self.nested_groups,
+                _ => &mut files,
+            };
+            (file.group_id, file.is_ambiguous) = (id.unwrap_or(name), is_ambiguous);
+            list.push(file);
+        }
+        self.groups = files;
+        for files in [
+            &mut self.groups,
+            &mut self.nested_groups,
+            &mut self.hidden_groups,
+        ] {
+            files.sort_by(|left, right| left.group_id.cmp(&right.group_id));
+        }
+    }
+
+    /// The same snapshot, with the release that the user names for the brokers whose images do not.
+    #[must_use]
+    pub fn in_version(&self, extras: &Extras, version: Version) -> (Self, Extras) {
+        let (mut volume, mut extras) = (self.clone(), extras.clone());
+        extras.given_version = Some(version);
+        volume.identify(&extras);
+        (volume, extras)
+    }
+
+    /// The offsets file that a coordinator opens for this group, or may open.
+    #[must_use]
+    pub fn file_of(&self, group_id: &str) -> Option<&GroupFile> {
+        let find = |id| self.file_at(self.file_index(id)?);
+        let escaped = ESCAPING.file_stem(group_id);
+        find(group_id).or_else(|| find(&escaped).filter(|file| file.is_ambiguous))
+    }
+
+    /// The place of the file with this group id, for [`Self::file_at`].
+    pub fn file_index(&self, group_id: &str) -> Option<u32> {
+        let find = |files: &[GroupFile]| {
+            let at = files.binary_search_by(|file| file.group_id.as_str().cmp(group_id));
+            at.ok()
+        };
+        let nested = || Some(self.groups.len() + find(&self.nested_groups)?);
+        find(&self.groups).or_else(nested).map(u32_of)
+    }
+
+    /// A file of `groups`, or of `nested_groups` beyond those.
+    pub fn file_at(&self, index: u32) -> Option<&GroupFile> {
+        let mut files = self.groups.iter().chain(&self.nested_groups);
+        files.nth(usize_of(index))
+    }
+}
+
+impl GroupFile {
+    /// Its path below `__consumer_offsets`, without `.json`.
+    #[must_use]
+    pub fn name(&self) -> &str {
+        let name = self.path.strip_prefix("__consumer_offsets/");
+        (name.and_then(|name| name.strip_suffix(".json"))).unwrap_or_default()
+    }
+
+    /// Whether it is in a subdirectory.
+    #[must_use]
+    pub fn is_nested(&self) -> bool {
+        self.name().contains('/')
+    }
+
+    /// The other group that it may belong to.
+    #[must_use]
+    pub fn other_id(&self) -> Option<String> {
+        self.is_ambiguous.then(|| self.unescaped()).flatten()
+    }
+
+    /// Where the newest release looks for the offsets of its group, unless that is this file.
+    #[must_use]
+    pub fn later_path(&self) -> Option<String> {
+        let is_escaped = self.has_one_reading() || self.name() != self.group_id;
+        ESCAPING
+            .offsets_path(&self.group_id)
+            .filter(|_| !is_escaped)
+    }
+
+    fn has_one_reading(&self) -> bool {
+        !self.name().contains(['%', '/'])
+    }
+
+    /// The id for which the escaping release writes this name.
+    fn unescaped(&self) -> Option<String> {
+        let id = ESCAPING.offsets_group(&self.path)?;
+        (ESCAPING.file_stem(&id) == self.name()).then(|| Cow::into_owned(id))
+    }
+}
