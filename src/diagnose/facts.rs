@@ -110,7 +110,7 @@ fn settings_of<'a>(finding: &Finding<'a>, group: &Group<'a>) -> Option<&'a Setti
     all.min_by_key(|settings| settings.get(Setting::Client) != client)
 }
 
-fn flavor(group: &Group<'_>, cluster: &Cluster<'_>) -> Option<Flavor> {
+pub(super) fn flavor(group: &Group<'_>, cluster: &Cluster<'_>) -> Option<Flavor> {
     let shown = group.entries.iter().find_map(|entry| match entry.program {
         Program::Kaas => Some(Flavor::Kaas),
         Program::Kafka => Some(Flavor::Kafka),

@@ -19,7 +19,10 @@ const FRAMES_MAX: usize = 1;
 const ELECTION_MS: i64 = 5_000;
 
 pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
-    let lines = group.attribute(&[Signal::Stated], STALL_MS, removes_member);
+    let lines = group.attribute(&[Signal::Stated], STALL_MS, |finding, earlier, line| {
+        let mut lasting = STATEMENTS.iter().filter(|one| one.outlasts_cause);
+        lasting.all(|one| line.kind() != Some(one.kind)) && removes_member(finding, earlier, line)
+    });
     for statement in STATEMENTS {
         let of_kind = |kind| {
             Vec::from_iter(
@@ -94,7 +97,8 @@ fn has_passed(lines: &[Entry<'_>], ending: Ending, cluster: &Cluster<'_>) -> boo
 /// Whether the broker that wrote this line has since stopped or lost the Lease.
 fn has_abdicated(last: &Entry<'_>, cluster: &Cluster<'_>) -> bool {
     let of = |signal| cluster.index.of(signal).iter();
-    let lost = of(Signal::Stated).filter(|line| line.kind() == Some(Kind::LostLease));
+    let lost = of(Signal::Stated)
+        .filter(|line| matches!(line.kind(), Some(Kind::LostLease | Kind::DeletedLease)));
     let mut ends = lost
         .chain(of(Signal::BrokerStopping))
         .chain(of(Signal::BrokerStarted));

@@ -19,6 +19,7 @@ mod coverage;
 mod errors;
 mod evidence;
 mod field;
+mod kaas;
 mod layouts;
 mod limits;
 mod reasons;

@@ -343,6 +343,8 @@ pub enum Kind {
     UnwrittenAssignment,
     /// The controller of kaas has lost its Lease, or given it up.
     LostLease,
+    /// That Lease has been deleted.
+    DeletedLease,
     /// A request for that Lease has failed.
     LeaseRequest,
     /// A new controller of kaas has written its assignment.
@@ -351,6 +353,10 @@ pub enum Kind {
     Elected,
     /// The controller of kaas runs without the server that receives heartbeats.
     NoHeartbeatServer,
+    /// kaas has committed a transaction without its offsets, because the group had moved.
+    DroppedOffsets,
+    /// kaas has given up a transaction marker that it cannot decode.
+    DamagedMarker,
     /// librdkafka's session ran out although the coordinator had announced a rebalance.
     UnpolledRebalance,
     /// A partition has no committed offset, and the consumer has no policy for that.

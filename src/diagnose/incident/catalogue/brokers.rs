@@ -97,6 +97,8 @@ pub(super) const COORDINATOR_UNAVAILABLE: Entry = Entry {
         "does not meet the required replication factor",
         "when storing group assignment",
         "Failed to load metadata from",
+        "could not load group file",
+        "offset commit write failed",
     ],
     remedies: &[
         Action

@@ -71,6 +71,8 @@ impl Case {
         Self::LONG_WITHOUT_COORDINATOR,
         Self::ASSIGNED_TO_DEAD_BROKER,
         Self::REJECTED_ASSIGNMENT,
+        Self::UNREAD_OFFSETS_FILE,
+        Self::UNWRITTEN_OFFSETS_FILE,
         Self::TOPIC_RECREATED,
         Self::COMMIT_FROM_OUTSIDE,
         Self::ADDED_PARTITION_SKIPPED,
@@ -145,6 +147,42 @@ impl Case {
                 .of(keys::REJECTED_ASSIGNMENT_ADVICE, &[KAAS])
                 .using(Tool::AnalyzeVolume)],
         ],
+        ..Self::ASSIGNED_TO_DEAD_BROKER
+    };
+
+    pub const UNREAD_OFFSETS_FILE: Self = Self {
+        summary: keys::UNREAD_OFFSETS_FILE,
+        effect: keys::EFFECT_UNREAD_OFFSETS_FILE,
+        // A consumer can join a group whose file is damaged.
+        has_outcome: false,
+        heading: Some([
+            keys::UNREAD_OFFSETS_FILE_TITLE,
+            keys::UNREAD_OFFSETS_FILE_REPAIR,
+        ]),
+        entry: Some("offsets-file-refused"),
+        confirmation: Some(keys::UNREAD_OFFSETS_FILE_CONFIRMATION),
+        remedies: &[&[Action
+            .of(keys::UNREAD_OFFSETS_FILE_ADVICE, &[KAAS])
+            .caution()
+            .using(Tool::AnalyzeVolume)
+            .then(&[keys::UNREAD_OFFSETS_FILE_ADVICE_VOLUME])]],
+        ..Self::ASSIGNED_TO_DEAD_BROKER
+    };
+
+    pub const UNWRITTEN_OFFSETS_FILE: Self = Self {
+        summary: keys::UNWRITTEN_OFFSETS_FILE,
+        effect: keys::EFFECT_UNWRITTEN_OFFSETS_FILE,
+        has_outcome: false,
+        heading: Some([
+            keys::UNWRITTEN_OFFSETS_FILE_TITLE,
+            keys::STATED_UNWRITTEN_ASSIGNMENT_REPAIR,
+        ]),
+        remedies: &[&[
+            Action.of(keys::UNWRITTEN_OFFSETS_FILE_ADVICE, &[KAAS]),
+            Action
+                .of(keys::UNWRITTEN_OFFSETS_FILE_ADVICE_ANALYZE, &[KAAS])
+                .using(Tool::AnalyzeVolume),
+        ]],
         ..Self::ASSIGNED_TO_DEAD_BROKER
     };
 

@@ -22,6 +22,8 @@ pub(crate) struct Statement {
     pub unless: Option<Kind>,
     /// Nor does it if its consumer goes on with one of these.
     pub handled_by: &'static [Signal],
+    /// Whether it needs its own remedy even if an earlier fault has led to it.
+    pub outlasts_cause: bool,
 }
 
 /// What shows that a fault has passed.
@@ -44,6 +46,7 @@ const fn states(kind: Kind, case: &'static Case) -> Statement {
         along: None,
         unless: None,
         handled_by: &[],
+        outlasts_cause: false,
     }
 }
 
@@ -72,6 +75,15 @@ pub(crate) const STATEMENTS: &[Statement] = &[
         passed: Some((&LOST_LEASE_ONCE, Ending::NotRepeated)),
         along: Some(Kind::LeaseRequest),
         ..states(Kind::LostLease, &LOST_LEASE)
+    },
+    states(Kind::DeletedLease, &DELETED_LEASE),
+    Statement {
+        outlasts_cause: true,
+        ..states(Kind::DroppedOffsets, &DROPPED_OFFSETS)
+    },
+    Statement {
+        outlasts_cause: true,
+        ..states(Kind::DamagedMarker, &DAMAGED_MARKER)
     },
     Statement {
         passed: Some((&HEARTBEAT_SERVER_REPLACED, Ending::NextController)),
@@ -229,6 +241,70 @@ const LOST_LEASE: Case = Case {
         keys::STATED_LOST_LEASE,
         keys::EFFECT_LOST_LEASE,
         &[&[Action.of(keys::COORDINATOR_UNAVAILABLE_ADVICE_API, &[KAAS])]],
+    )
+};
+
+const DELETED_LEASE: Case = Case {
+    heading: Some([
+        keys::STATED_DELETED_LEASE_TITLE,
+        keys::STATED_DELETED_LEASE_REPAIR,
+    ]),
+    entry: Some("assignment-went-back"),
+    ..case(
+        Cause::CoordinatorUnavailable,
+        keys::STATED_DELETED_LEASE,
+        keys::EFFECT_DELETED_LEASE,
+        &[
+            &[],
+            &[Action
+                .of(keys::STATED_DELETED_LEASE_ADVICE, &[KAAS])
+                .caution()
+                .using(Tool::AnalyzeVolume)
+                .then(&[keys::STATED_DELETED_LEASE_ADVICE_SOURCE])],
+        ],
+    )
+};
+
+const DROPPED_OFFSETS: Case = Case {
+    urgency: Urgency::ActSoon,
+    stage: Stage::Offsets,
+    heading: Some([
+        keys::STATED_DROPPED_OFFSETS_TITLE,
+        keys::STATED_DROPPED_OFFSETS_REPAIR,
+    ]),
+    entry: Some("transactional-offsets-never-appear"),
+    ..case(
+        Cause::CoordinatorMoved,
+        keys::STATED_DROPPED_OFFSETS,
+        keys::EFFECT_DROPPED_OFFSETS,
+        &[
+            &[],
+            &[Action
+                .of(keys::STATED_DROPPED_OFFSETS_ADVICE, &[KAAS])
+                .then(&[keys::STATED_DROPPED_OFFSETS_ADVICE_STOP])],
+            brokers::COORDINATOR_MOVED.remedies,
+        ],
+    )
+};
+
+const DAMAGED_MARKER: Case = Case {
+    stage: Stage::Rest,
+    heading: Some([
+        keys::STATED_DAMAGED_MARKER_TITLE,
+        keys::STATED_DAMAGED_MARKER_REPAIR,
+    ]),
+    entry: Some("marker-refused"),
+    ..case(
+        Cause::UnstableOffsets,
+        keys::STATED_DAMAGED_MARKER,
+        keys::EFFECT_DAMAGED_MARKER,
+        &[
+            &[],
+            &[Action
+                .of(keys::STATED_DAMAGED_MARKER_ADVICE, &[KAAS])
+                .caution()
+                .following(shared::WRITE_MARKER)],
+        ],
     )
 };
 

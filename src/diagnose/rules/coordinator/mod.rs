@@ -6,6 +6,7 @@ mod episode;
 mod handover;
 mod loading;
 mod moved;
+mod offsets_file;
 mod startup;
 mod unavailable;
 mod unreachable;
@@ -51,7 +52,9 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
         let Some(episode) = Episode::new(entries, group) else {
             continue;
         };
-        if episode.is_startup(group) {
+        if let Some(finding) = episode.offsets_file(group, cluster) {
+            group.report(with_consequences(finding, &episode, group));
+        } else if episode.is_startup(group) {
             group.remark(Harmless::Startup, entries);
         } else if episode.may_be_first_join(group) && episode.is_moment_at_end(cluster) {
             group.remark(Harmless::InProgress, entries);
