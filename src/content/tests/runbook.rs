@@ -217,6 +217,26 @@ fn an_unknown_member_id_leads_to_timeouts_before_old_kaas() {
 }
 
 #[test]
+fn an_entry_names_the_release_of_kaas_where_the_two_differ() {
+    for id in [
+        "coordinator-moved",
+        "coordinator-loading",
+        "not-authorized",
+        "kaas-byte-opacity-violated",
+        "kaas-heartbeat-rtt-high",
+        "kaas-assignment-file-write-failing",
+    ] {
+        for locale in [Locale::English, Locale::Chinese] {
+            let entry = runbook(id, locale).remove(0);
+            assert!(entry.explanation.contains("0.3.63"), "{id}");
+        }
+    }
+    let refused = runbook("GROUP_AUTHORIZATION_FAILED", Locale::English).remove(0);
+    assert_eq!(refused.systems, "Kafka and kaas");
+    assert!(ids("offsets: could not load group file").contains(&"coordinator-unavailable"));
+}
+
+#[test]
 fn every_cause_and_lesson_has_an_entry() {
     for cause in Cause::ALL {
         assert_eq!(ids(cause.id()), [cause.id()]);
@@ -269,7 +289,7 @@ kaas-orrery copy --release "${RELEASE:?}" -o .
         ## Index\n\n| You see | Possible causes, commonest first |\n|---|---|\n{}\n\
         ## Copying a kaas volume\n\n\
         If `kaas-orrery` cannot access the volume, copy it and pass the printed path instead of `/data/__cluster`. This also saves the offsets files.\n\n{copy}\n\n\
-        Unless a version is given, \"kaas\" means kaas 0.3.7 (44f5471).\n",
+        Unless a version is given, \"kaas\" means both 0.3.7 and 0.3.63. In the name of a group's offsets file, 0.3.63 writes `%2F` for `/` and `%25` for `%`.\n",
         body(
             Locale::English,
             [
@@ -293,7 +313,7 @@ kaas-orrery copy --release "${RELEASE:?}" -o .
         ## 索引\n\n| 看到的信息 | 可能的原因（最常见的在前） |\n|---|---|\n{}\n\
         ## 复制 kaas 的卷\n\n\
         如果 `kaas-orrery` 无法访问卷，请先复制卷，再用输出的路径代替 `/data/__cluster`。这同时也保存了 Offset 文件。\n\n{copy}\n\n\
-        未注明版本时，kaas 指 kaas 0.3.7（44f5471）。\n",
+        未注明版本时，kaas 同时指 0.3.7 和 0.3.63。在组的 Offset 文件名中，0.3.63 把 `/` 写作 `%2F`，把 `%` 写作 `%25`。\n",
         body(
             Locale::Chinese,
             [

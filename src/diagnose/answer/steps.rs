@@ -147,7 +147,7 @@ impl Action {
             }
         }
         let tool = self.advice.tool().map(|tool| match tool {
-            // Kafka's tool prints nothing for a group that commits on kaas.
+            // Kafka's tool prints nothing for a group that commits on kaas 0.3.7.
             Tool::DescribeGroup if facts.flavor == Some(Flavor::Kaas) => {
                 Command::PrintOffsets(facts.group.clone())
             }

@@ -89,7 +89,7 @@ pub enum Detail {
     UnsupportedProtocol,
     /// The broker does not have the assignor in `group.remote.assignor`.
     UnsupportedAssignor,
-    /// The client cannot parse kaas' responses to non-flexible request versions.
+    /// The client cannot parse the responses of kaas 0.3.7 to non-flexible request versions.
     MalformedResponse,
     /// A consumer changed its subscription.
     SubscriptionChanged,

@@ -1,7 +1,7 @@
-# The Prometheus alerts of kaas' Helm chart (prometheusrule.yaml at 44f5471). Thresholds are the chart's defaults.
+# The Prometheus alerts of kaas' Helm chart (prometheusrule.yaml at 44f5471 and 3796fecc). Thresholds are the chart's defaults.
 
 alert-kaas-byte-opacity-violated-title = A broker decoded a record or re-encoded a batch
-alert-kaas-byte-opacity-violated-explanation = kaas passes record batches through unchanged. This alert fires if a broker has reported decoding a record or re-encoding a batch in the last 5 minutes. No production code in kaas 44f5471 reports either, so the broker probably runs another build. The alert does not concern group membership or committed offsets.
+alert-kaas-byte-opacity-violated-explanation = kaas passes record batches through unchanged. This alert fires if a broker has reported decoding a record or re-encoding a batch in the last 5 minutes. No production code in kaas 0.3.7 reports either, so the broker probably runs another build. The chart of 0.3.63 no longer has this alert. The alert does not concern group membership or committed offsets.
 alert-kaas-byte-opacity-violated-remedy = Find `byte-opacity tripwire fired` in the broker's log, and report its `site` field and the image to the kaas maintainers. A restart does not fix the code. Save the offsets before a rollback: it moves groups, and a move can lose committed offsets.
 alert-kaas-byte-opacity-violated-check = Run `kubectl logs "${"{POD:?}"}" -c broker | grep 'byte-opacity tripwire'`.
 
@@ -17,7 +17,7 @@ alert-kaas-stale-controller-writing-check = Run `kubectl logs "${"{POD:?}"}" -c 
 
 alert-kaas-no-current-controller-title = No broker is the controller
 alert-kaas-no-current-controller-explanation = For 30 s, no broker has reported that it holds the Lease `kaas-controller`. Groups on running brokers still rebalance and commit, but the groups of a failed broker get no new coordinator. Without the controller's heartbeats, brokers also reject Produce after 3 s. The alert does not fire if no broker reports metrics. A controller that logs `initial assignment write failed` releases the Lease; see `kaas-assignment-file-write-failing` for that.
-alert-kaas-no-current-controller-check = Run `kubectl get lease kaas-controller -o yaml` and read `holderIdentity` and `renewTime`. Then run `kubectl logs "${"{POD:?}"}" -c broker | grep -E 'controller lease|abdicating'` for each broker.
+alert-kaas-no-current-controller-check = Run `kubectl get lease kaas-controller -o yaml` and read `holderIdentity` and `renewTime`. Then run `kubectl logs "${"{POD:?}"}" -c broker | grep -w lease` for each broker.
 
 alert-kaas-broker-count-mismatch-title = An alive broker leads no partition
 alert-kaas-broker-count-mismatch-explanation = For 5 minutes, `assignment.json` has listed more alive brokers than brokers that lead a partition. This is expected if the cluster has fewer partitions than brokers. Groups are not counted: a broker without partitions still coordinates groups.
@@ -25,7 +25,7 @@ alert-kaas-broker-count-mismatch-remedy = With fewer partitions than brokers, no
 alert-kaas-broker-count-mismatch-check = Run `kubectl exec "${"{POD:?}"}" -c broker -- cat /data/__cluster/assignment.json` and compare the alive `brokers` with those in `partitions`. The metric `kaas_assignment_version` shows which version each broker has loaded.
 
 alert-kaas-assignment-file-write-failing-title = The controller cannot write assignment.json
-alert-kaas-assignment-file-write-failing-explanation = A write of `assignment.json` failed in the last 5 minutes; the alert fires after 2 minutes. Brokers keep the previous assignment, so the groups of a failed broker get no new coordinator. Offsets files are on the same volume. If they cannot be written either, kaas still reports commits as successful, and loses them when the group moves or its coordinator restarts.
+alert-kaas-assignment-file-write-failing-explanation = A write of `assignment.json` failed in the last 5 minutes; the alert fires after 2 minutes. Brokers keep the previous assignment, so the groups of a failed broker get no new coordinator. Offsets files are on the same volume. If they cannot be written either, kaas 0.3.63 refuses commits. kaas 0.3.7 reports them as successful, and loses them when the group moves or its coordinator restarts.
 alert-kaas-assignment-file-write-failing-check = Run `kubectl logs "${"{CONTROLLER_POD:?}"}" -c broker | grep -E 'assignment (update|write) failed'` for the error, and `kubectl exec "${"{CONTROLLER_POD:?}"}" -c broker -- df /data/__cluster` for the free space.
 
 alert-kaas-assignment-file-size-approaching-cap-title = assignment.json is larger than 512 KiB
@@ -34,6 +34,6 @@ alert-kaas-assignment-file-size-approaching-cap-remedy = If the growth is expect
 alert-kaas-assignment-file-size-approaching-cap-check = Run `kubectl exec "${"{POD:?}"}" -c broker -- cat /data/__cluster/assignment.json | jq '.partitions, .consumerGroups | length'` to count the partitions and the pinned groups.
 
 alert-kaas-heartbeat-rtt-high-title = Heartbeats between the brokers and the controller are slow
-alert-kaas-heartbeat-rtt-high-explanation = The 99th percentile of the heartbeat round-trip time has been above 0.5 s for 5 minutes. These are not consumer heartbeats. A broker rejects Produce after 3 s without a heartbeat, and its groups move if the controller no longer counts it as alive. kaas 44f5471 never records this metric, so the alert cannot fire there, however slow the heartbeats are.
+alert-kaas-heartbeat-rtt-high-explanation = The 99th percentile of the heartbeat round-trip time has been above 0.5 s for 5 minutes. These are not consumer heartbeats. A broker rejects Produce after 3 s without a heartbeat, and its groups move if the controller no longer counts it as alive. kaas 0.3.7 never records this metric, so the alert cannot fire there, however slow the heartbeats are. The chart of 0.3.63 no longer has this alert.
 alert-kaas-heartbeat-rtt-high-remedy = Check the controller's CPU throttling and the network between the pods. Consumer timeouts have no effect on this. Save the offsets before you restart a broker: its groups move, and a move can lose committed offsets.
 alert-kaas-heartbeat-rtt-high-check = Run `kubectl logs "${"{CONTROLLER_POD:?}"}" -c broker | grep 'broker set changed'`. Changes without a restart mean that the controller is losing and regaining brokers.

@@ -18,13 +18,13 @@ runbook-explanation = { $symptom } { $cause }
 replay-group-title = Reset a group's offsets to replay or skip records
 replay-group-explanation = A consumer resumes from its group's committed offsets. To read records again, commit lower offsets while the group has no members. The application then processes all records from there a second time. Higher offsets skip records instead. Changing `auto.offset.reset` does neither, because it applies only to a partition without a valid offset.
 replay-group-stop = First stop all consumers of the group. Each command below waits until the group has no members. A static member counts until its session has timed out.
-replay-group-save = Then save the current offsets with `kaas-orrery copy`, because a reset overwrites them.
+replay-group-save = Then save the current offsets with `kaas-orrery copy`, because a reset overwrites them. On kaas 0.3.63, analyze that snapshot, and repair a damaged offsets file first: it fails the commands below. With ACLs, they need the Read permission on the group and its topics.
 replay-group-from-time = Kafka: to replay a topic from a time, set `DATETIME` to a UTC time such as 2026-01-31T09:00:00.000. A partition without a later record moves to its end, which skips its unread records. `{ $command }`
 replay-group-from-start = Kafka: or replay all records that the topic still has. `{ $command }`
 replay-group-from-offset = Kafka: or move one partition to the next offset that the group should read. `{ $command }`
-replay-group-on-kaas = kaas: a reset can erase the offsets of the partitions that it leaves out. So list every partition of every topic of the group in `OFFSETS_FILE`, in lines such as `orders,0,42`. `{ $command }`
+replay-group-on-kaas = kaas: a reset can erase the offsets of the partitions that it leaves out. Version 0.3.63 rewinds or erases them only if the coordinator has a stale cache, which no tool shows. So list every partition of every topic of the group in `OFFSETS_FILE`, in lines such as `orders,0,42`. `{ $command }`
 replay-group-start = Start the consumers only if the command has succeeded.
-replay-group-check = Before you start the consumers, check that CURRENT-OFFSET has the new offsets: `{ $command }`. On kaas, read the group's offsets file in a new snapshot instead, because kaas can confirm a commit without storing it.
+replay-group-check = Before you start the consumers, check that CURRENT-OFFSET has the new offsets: `{ $command }`. On kaas, read the group's offsets file in a new snapshot instead, because kaas can confirm a commit without storing it: 0.3.7 if the write fails, and 0.3.63 if the commit equals a stale cache.
 remove-member-title = Remove a static member that will not return
 remove-member-explanation = A consumer with a `group.instance.id` does not leave its group when it stops. Its partitions have no consumer until its session expires, which can take long.
 remove-member-stop = First make sure that the consumer has stopped for good. A running one would join again.
@@ -34,9 +34,9 @@ remove-member-check = The column GROUP-INSTANCE-ID has the id, until the member 
 remove-offsets-title = Remove the offsets of a topic that a group no longer reads
 remove-offsets-explanation = A group keeps its offsets of a topic after it has unsubscribed. They show as a lag that grows, although nothing is waiting to be processed.
 remove-offsets-save = First save the offsets with `kaas-orrery copy`. If the group reads the topic again, it starts where `auto.offset.reset` says.
-remove-offsets-on-kaas = Check that no consumer still reads the topic. Kafka refuses in that case, but kaas deletes the offsets. On kaas, the group must have members: otherwise its coordinator may not have loaded the offsets.
-remove-offsets-delete = Delete the offsets of that topic. `{ $command }`
-remove-offsets-check = The topic's rows have no CONSUMER-ID before, and are gone afterwards: `{ $command }`. On kaas, read the group's offsets file in a snapshot instead.
+remove-offsets-on-kaas = Check that no consumer still reads the topic. Kafka refuses in that case, but kaas deletes the offsets. On kaas, the group must have members. Otherwise 0.3.7 may not have loaded the offsets and deletes nothing, and either release can rewind the other topics from a stale cache.
+remove-offsets-delete = Delete the offsets of that topic. With ACLs, that needs the Delete permission on the group and Read on the topic. `{ $command }`
+remove-offsets-check = The topic's rows have no CONSUMER-ID before, and are gone afterwards: `{ $command }`. kaas 0.3.7 prints no rows, so read the group's offsets file in a snapshot there.
 
 ## Drills
 

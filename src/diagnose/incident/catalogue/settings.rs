@@ -145,7 +145,7 @@ pub(super) const PROTOCOL_MISMATCH: Entry = Entry {
 pub(super) const NOT_AUTHORIZED: Entry = Entry {
     kind: Kind::of_log(
         "not-authorized",
-        Some(System::Kafka),
+        None,
         Urgency::ActNow,
         Stage::Clients,
         [
@@ -179,6 +179,7 @@ pub(super) const NOT_AUTHORIZED: Entry = Entry {
                 &[Variant(Detail::TopicAccess)],
             )
             .then(&[keys::NOT_AUTHORIZED_ADVICE_GRANT_TOPIC]),
+        Remark.of(keys::NOT_AUTHORIZED_ADVICE_KAAS, &[KAAS]),
         Remark.of(keys::NOT_AUTHORIZED_ADVICE_TASK, &[TASK]),
         Remark.of(
             keys::NOT_AUTHORIZED_ADVICE_STREAMS,
