@@ -13,7 +13,7 @@ pub enum Section {
     Basics,
     /// Incidents that any Kafka user can have.
     Incidents,
-    /// Where today's kaas differs from Kafka.
+    /// Where kaas 0.3.63 differs from Kafka.
     Kaas,
     /// The behaviour of old releases.
     History,
@@ -72,7 +72,7 @@ impl Section {
             ],
             Self::Kaas => &[
                 "crash-against-drain",
-                "move-erases-offsets",
+                "move-rewinds-offsets",
                 "restart-without-a-loss",
                 "restore-lost-offsets",
                 "group-cannot-commit",
@@ -83,6 +83,7 @@ impl Section {
                 "deleted-group-comes-back",
             ],
             Self::History => &[
+                "move-erases-offsets",
                 "first-entry-moves-the-group",
                 "quiet-group-loses-its-entry",
                 "modulus-over-alive-brokers",
@@ -98,7 +99,7 @@ impl Section {
 /// The lessons for someone who goes on call for kaas.
 const ON_CALL: [&str; 6] = [
     "crash-against-drain",
-    "move-erases-offsets",
+    "move-rewinds-offsets",
     "restart-without-a-loss",
     "restore-lost-offsets",
     "group-cannot-commit",

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use orrery_content::{Answer, Chapter, course, lessons};
+use orrery_content::{Answer, Chapter, Section, course, lesson, lessons};
 use orrery_model::base::messages::Locale;
 use orrery_scenario::{self as scenario, Outcome};
 use orrery_testing::{Tally, files, stem};
@@ -75,6 +75,50 @@ fn lessons_about_kaas_0_2_hold_under_all_its_rules() {
             assert_eq!(Ok(passes(&file)), answer.is_correct(), "{}", lesson.name);
             tally.count(RULE);
         }
+    }
+}
+
+#[test]
+fn the_lessons_on_kaas_run_the_newer_release_and_their_answers_hold_in_both() {
+    for lesson in Section::Kaas.lessons() {
+        let correct = lesson.correct_answer().unwrap().unwrap();
+        let mut file = scenario_file(&lesson.answers[correct]);
+        assert_eq!(file["version"], "0.3.63", "{}", lesson.name);
+        file["version"] = "0.3.7".into();
+        // The other steps may expect what only the newer release does.
+        let steps = file["steps"].as_array_mut().unwrap();
+        let answer = steps.pop().unwrap();
+        steps.retain(|step| step.get("expectClient").is_none());
+        steps.push(answer);
+        assert!(passes(&file), "{}", lesson.name);
+    }
+}
+
+#[test]
+fn the_newer_release_keeps_the_offset_that_the_old_lesson_erases() {
+    let old = lesson("move-erases-offsets").unwrap();
+    assert!(Section::History.lessons().any(|own| own.name == old.name));
+    let results = old.answers.iter().map(|answer| {
+        let mut file = scenario_file(answer);
+        file["version"] = "0.3.63".into();
+        passes(&file)
+    });
+    assert_eq!(Vec::from_iter(results), [false, false, true]);
+}
+
+/// The page stores the position of each given answer under the name of its lesson.
+#[test]
+fn the_answers_that_released_lessons_of_the_path_have_stored_stay_correct() {
+    for (name, stored) in [
+        ("crash-against-drain", 2),
+        ("move-erases-offsets", 1),
+        ("restart-without-a-loss", 0),
+        ("restore-lost-offsets", 2),
+        ("group-cannot-commit", 1),
+        ("transactional-offsets-never-appear", 0),
+    ] {
+        let correct = lesson(name).unwrap().correct_answer();
+        assert_eq!(correct, Ok(Some(stored)), "{name}");
     }
 }
 
@@ -153,7 +197,7 @@ fn the_path_takes_twenty_minutes_and_each_lesson_has_the_answer_of_the_product()
         Vec::from_iter(kinds),
         [
             "broker-not-back",
-            "offset-lost",
+            "offset-reset",
             "none offsets-at-risk",
             "offset-lost",
             "entry-names-dead-broker offsets-file-refused broker-not-ready",

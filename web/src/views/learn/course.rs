@@ -11,7 +11,7 @@ use crate::widgets::fold::Fold;
 use crate::widgets::ui;
 
 /// The lesson whose figure stands for the path.
-const PICTURED: &str = "move-erases-offsets";
+const PICTURED: &str = "move-rewinds-offsets";
 
 pub fn course(answers: &Answers, on_navigate: &Callback<Navigation>) -> Html {
     let [path, others @ ..] = Chapter::all();
