@@ -63,18 +63,22 @@ test("the chart of a ten-day outage shows who consumed before it", async (t) => 
   await page.locator(".drill-chart .owner").getByText("billing-1").first().waitFor();
 });
 
-test("deleting a frozen broker's pod skips records, unless the consumers are stopped first", async (t) => {
+test("deleting a frozen broker's pod gets a warning, unless the consumers are stopped first", async (t) => {
   const page = await openPage(t, { path: "/#view=learn&learn.tab=drills&learn.flavor=kaas&learn.drill=3" });
   const press = (name) => page.getByRole("button", { name }).press("Enter");
-  await assertInViewport(page.getByRole("row", { name: "kaas-1 alive not Ready" }));
+  await assertInViewport(page.getByRole("row", { name: "kaas-1 alive not Ready 0.3.63-preview" }));
   await press("pinned to a dead broker");
   await assertInViewport(page.getByText("Incorrect"));
   await press("The coordinator is frozen");
   await page.locator(".drill-cause:focus").waitFor();
-  for (const name of ["Delete the pod", "Run these actions"]) await press(name);
-  await assertInViewport(page.getByText(/^Not solved\. \d+ records were skipped/));
+  for (const name of ["Cause a new assignment", "Run these actions"]) await press(name);
+  await assertInViewport(page.getByText(/^Not solved\. The group still cannot commit/));
+  for (const name of ["Cause a new assignment", "Delete the pod", "Run these actions"]) await press(name);
+  const warning = page.getByText("The group was moved while its consumers ran");
+  await assertInViewport(warning);
   for (const name of ["Delete the pod", "Stop the consumers", "Delete the pod", "Start all", "Run these actions"])
     await press(name);
+  await warning.waitFor({ state: "detached" });
   await assertInViewport(page.getByText(/^Solved/));
   await page.getByText("Delete the pod of kaas-1.").waitFor();
   await assertAccessible(page);

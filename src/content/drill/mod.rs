@@ -13,6 +13,7 @@ use orrery_diagnose::incident::{
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::hash::xxh64;
 use orrery_model::base::messages::{Key, Locale, Message};
+use orrery_model::protocol::version::Version;
 use orrery_scenario::Flavor;
 
 pub use kaas::{DrillAction, DrillOutcome, KaasCause, KaasDrill};
@@ -60,7 +61,8 @@ impl Drill {
     /// What the engineer on call is told.
     #[must_use]
     pub fn briefing(&self) -> Message {
-        let system = self.incident.flavor().name();
+        // A replay's scenario names no version.
+        let system = system_name(self.incident.flavor(), Version::default());
         Message::new(keys::DRILL_BRIEFING)
             .with("group", self.incident.group())
             .with("topic", self.incident.topic())
@@ -87,7 +89,7 @@ impl Drill {
         let others = Cause::ALL.iter().copied().filter(|cause| {
             // A seed keeps its choices, so causes that came later are not among them.
             *cause <= Cause::DuplicateMemberId
-                && (cause.applies_to(self.incident.flavor()) || *cause == Cause::NotAuthorized)
+                && cause.applies_to(self.incident.flavor())
                 && ![self.cause(), similar, Cause::CoordinatorMoved].contains(cause)
         });
         self.choices(Some(self.cause()), others, "causes")
@@ -207,6 +209,14 @@ type System = (Flavor, Protocol);
 const CLASSIC: System = (Flavor::Kafka, Protocol::Classic);
 const CONSUMER: System = (Flavor::Kafka, Protocol::Consumer);
 const KAAS: System = (Flavor::Kaas, Protocol::Classic);
+
+/// The system as a briefing names it.
+fn system_name(flavor: Flavor, version: Version) -> String {
+    match flavor {
+        Flavor::Kaas => format!("{} {}", flavor.name(), version.as_str()),
+        Flavor::Kafka => flavor.name().to_owned(),
+    }
+}
 
 /// Each kind of incident, where it can occur, and its alert. Several kinds share each alert.
 #[rustfmt::skip]

@@ -61,7 +61,7 @@ fn the_steps_of_the_product_solve_each_drill_and_doing_nothing_solves_none() {
 
 #[test]
 fn the_tempting_action_skips_records_or_does_not_help() {
-    let cases: [(_, &[_], _, _); 9] = [
+    let cases: [(_, &[_], _, _); 8] = [
         (
             KaasCause::OffsetLost,
             &[StopConsumers, StartConsumers],
@@ -88,32 +88,26 @@ fn the_tempting_action_skips_records_or_does_not_help() {
         ),
         (
             KaasCause::BrokerNotReady,
-            &[DeletePod],
-            true,
-            "were skipped",
-        ),
-        (
-            KaasCause::BrokerNotReady,
             &[NewAssignment],
             false,
             "still cannot commit",
         ),
         (
             KaasCause::OffsetsFileRefused,
-            &[StartConsumers],
-            true,
-            "were skipped",
+            &[DeletePod],
+            false,
+            "still cannot commit",
         ),
         (
             KaasCause::OffsetsFileRefused,
-            &[StartConsumers, PutFileBack],
-            true,
-            "were skipped",
+            &[StopConsumers, RestoreOffsets, StartConsumers],
+            false,
+            "still cannot commit",
         ),
         (
             KaasCause::KaasNoCurrentController,
             &[DeletePod],
-            true,
+            false,
             "still keeps changing",
         ),
     ];
@@ -130,6 +124,41 @@ fn the_tempting_action_skips_records_or_does_not_help() {
             skips_more,
             "{cause:?} {actions:?}"
         );
+    }
+}
+
+#[test]
+fn neither_a_damaged_file_nor_a_move_to_a_fresh_broker_skips_records() {
+    for (cause, action) in [
+        (KaasCause::OffsetsFileRefused, PutFileBack),
+        (KaasCause::BrokerNotReady, DeletePod),
+    ] {
+        let outcome = drill(cause).attempt(&[action]).unwrap();
+        assert!(outcome.is_solved && outcome.skipped == 0, "{cause:?}");
+    }
+}
+
+/// A link has the seed and the actions.
+#[test]
+fn each_seed_keeps_its_cause_and_its_solution_and_names_its_release() {
+    let around = |action| vec![StopConsumers, action, StartConsumers];
+    let linked = [
+        (KaasCause::OffsetLost, around(RestoreOffsets)),
+        (KaasCause::EntryNamesDeadBroker, around(NewAssignment)),
+        (KaasCause::BrokerNotReady, around(DeletePod)),
+        (
+            KaasCause::OffsetsFileRefused,
+            vec![PutFileBack, StartConsumers],
+        ),
+        (KaasCause::KaasNoCurrentController, vec![RepairApi]),
+    ];
+    for (drill, (cause, actions)) in drills().zip(linked) {
+        let outcome = drill.attempt(&actions).unwrap();
+        assert_eq!((drill.cause(), outcome.is_solved), (cause, true));
+        assert_eq!(outcome.scenario["version"], "0.3.63");
+        assert!(drill.briefing().text().contains("on kaas 0.3.63."));
+        let brokers = &drill.observations(Locale::English)[0];
+        assert!(brokers.rows.iter().all(|row| row[3] == "0.3.63-preview"));
     }
 }
 
@@ -237,7 +266,13 @@ fn an_action_that_recovers_nothing_or_takes_a_risk_says_so() {
         (
             KaasCause::EntryNamesDeadBroker,
             &[NewAssignment],
-            "can erase offsets",
+            "can then rewind or erase offsets",
+        ),
+        (KaasCause::BrokerNotReady, &[DeletePod], "stale cache"),
+        (
+            KaasCause::OffsetsFileRefused,
+            &[StopConsumers, RestoreOffsets],
+            "cannot read",
         ),
     ] {
         let remarks = drill(cause).attempt(actions).unwrap().remarks;

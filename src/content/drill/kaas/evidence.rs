@@ -1,4 +1,4 @@
-//! What an engineer has of an incident: two snapshots, and log lines in the words of kaas 44f5471 and of the Java consumer.
+//! What an engineer has of an incident: two snapshots, and log lines in the words of kaas 0.3.63 and of the Java consumer.
 
 use std::collections::BTreeSet;
 
@@ -9,11 +9,14 @@ use orrery_model::protocol::event::{Event, EventKind};
 use orrery_scenario::Playback;
 use orrery_session::snapshot::VolumeSnapshot;
 
-use super::incident::{EARLIER, GROUP, OFFSETS_FILE};
+use super::incident::{EARLIER, GROUP, OFFSETS_FILE, VERSION};
 use crate::drill::Observation;
 use crate::keys;
 
 type Rows = Vec<Vec<String>>;
+
+/// A line that is repeated within this time appears once.
+const REPEAT_MS: Millis = 30_000;
 
 pub(super) fn tables(playback: &Playback, locale: Locale) -> Vec<Observation> {
     let table = |id, title, columns: &'static [&'static str], rows: Option<Rows>| Observation {
@@ -37,7 +40,7 @@ pub(super) fn tables(playback: &Playback, locale: Locale) -> Vec<Observation> {
         table(
             "brokers",
             keys::DRILL_BROKERS,
-            &["BROKER", "IN assignment.json", "POD"],
+            &["BROKER", "IN assignment.json", "POD", "IMAGE TAG"],
             brokers(playback),
         ),
         table(
@@ -104,6 +107,7 @@ fn brokers(playback: &Playback) -> Option<Rows> {
             broker.id.to_string(),
             broker.health.as_str().to_owned(),
             pod.to_owned(),
+            format!("{}-preview", VERSION.as_str()),
         ]
     });
     Some(rows.collect())
@@ -130,10 +134,11 @@ struct Line {
 }
 
 fn broker_lines(playback: &Playback) -> Vec<Line> {
-    const ELECTION: &str = "kaas_controller::kube_election: controller lease";
+    const ELECTION: &str = "kaas_controller::kube_election: lease";
     const TAKEOVER: &str = "INFO kaas_broker::group_takeover: consumer-group coordinator moved";
 
     let (mut lines, mut holder) = (Vec::new(), Some("kaas-0"));
+    let mut refused = BTreeSet::new();
     for event in playback.events().iter().filter(|event| event.at > EARLIER) {
         let (Some(broker), group) = (
             event.broker.as_deref(),
@@ -155,7 +160,9 @@ fn broker_lines(playback: &Playback) -> Vec<Line> {
                 if let Some(former) = holder.replace(broker) {
                     log(
                         former,
-                        format!("WARN {ELECTION} renew timed out past renew_deadline; abdicating"),
+                        format!(
+                            "WARN {ELECTION} renew kept failing to the deadline; abdicating identity={former} renew_deadline_seconds=10"
+                        ),
                     );
                 }
                 log(
@@ -183,16 +190,30 @@ fn broker_lines(playback: &Playback) -> Vec<Line> {
                     "{TAKEOVER} away; relinquishing in-memory state group_id={group} from={broker} to=\"{to}\" assignment_version={version}"
                 ),
             ),
+            EventKind::OffsetsIgnored if refused.insert(event.at / REPEAT_MS) => {
+                let reason = damage(playback, event.at).unwrap_or_default();
+                log(
+                    broker,
+                    format!(
+                        "WARN kaas_coordinator::manager: offsets: could not load group file group=\"{group}\" err={reason}"
+                    ),
+                );
+            }
             _ => {}
         }
     }
     lines
 }
 
-/// A line that a consumer repeats within half a minute appears once.
-fn consumer_lines(playback: &Playback) -> Vec<Line> {
-    const REPEAT_MS: Millis = 30_000;
+/// Why the group's offsets file is not JSON at that time, in the words of kaas' parser.
+pub(super) fn damage(playback: &Playback, at: Millis) -> Option<String> {
+    let simulation = playback.state_at(playback.frames_by(at));
+    let file = simulation.system().kaas().ok()?.file_text(OFFSETS_FILE)?;
+    let error = serde_json::from_str::<serde_json::Value>(&file).err()?;
+    Some(error.to_string())
+}
 
+fn consumer_lines(playback: &Playback) -> Vec<Line> {
     let mut seen = BTreeSet::new();
     let events = playback
         .events()
@@ -227,6 +248,8 @@ fn consumer_line(playback: &Playback, event: &Event) -> Option<String> {
         EventKind::ClientAssigned { partitions } => {
             let simulation = playback.state_at(playback.frames_by(event.at));
             let file = simulation.system().kaas().ok()?.file_text(OFFSETS_FILE)?;
+            // A damaged file gives an error, and not a missing offset.
+            serde_json::from_str::<serde_json::Value>(&file).ok()?;
             let first = partitions
                 .iter()
                 .find(|one| !file.contains(&format!("\"{}/{}\"", one.topic, one.partition)))?;

@@ -2,12 +2,15 @@
 
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::time::Millis;
+use orrery_model::protocol::version::Version;
 use orrery_scenario::{self as scenario, ParseOptions, Playback};
 use serde_json::{Value, json};
 
 use super::KaasCause;
 use crate::keys;
 
+/// The release of kaas that every incident has.
+pub(super) const VERSION: Version = Version::V0_3_63;
 /// The hash puts it on `kaas-1`.
 pub(super) const GROUP: &str = "billing";
 pub(super) const OFFSETS_FILE: &str = "__consumer_offsets/billing.json";
@@ -26,6 +29,9 @@ pub(super) const EARLIER: Millis = 40_000;
 /// A pod of real kaas needed this long to start.
 pub(super) const POD_START_MS: Millis = 13_000;
 
+/// With these member ids, an erased partition stays with the consumer that commits seldom, so the second snapshot still lacks it.
+const SEED: u32 = 2;
+
 pub(super) type Consumer = (&'static str, &'static str, Millis);
 
 pub(super) struct Incident {
@@ -42,9 +48,11 @@ pub(super) const ALL: [Incident; 5] = [
         alert: keys::KAAS_DRILL_ALERT_MISSING,
         now: 70_000,
         fault: || {
+            // The broker's cache has only this partition, because the other is first committed elsewhere.
             vec![
-                on_broker(0, "shutdown", "kaas-1"),
-                on_broker(60_000, "restart", "kaas-1"),
+                commit(0, "kaas-1", &[(1, 0)]),
+                on_broker(0, "disconnect", "kaas-1"),
+                on_broker(60_000, "reconnect", "kaas-1"),
             ]
         },
     },
@@ -66,24 +74,18 @@ pub(super) const ALL: [Incident; 5] = [
     },
     Incident {
         cause: KaasCause::OffsetsFileRefused,
-        alert: keys::KAAS_DRILL_ALERT_STOPPED,
+        alert: keys::KAAS_DRILL_ALERT_STALLED,
         now: 180_000,
         fault: || {
             let damage = json!({"at": 60_000, "cluster": "putFile", "path": OFFSETS_FILE, "text": r#"{"offsets":{"orders/0":5"#});
-            let restart = [
+            // The restart empties the cache, from which a commit would replace the file.
+            let restart = vec![
+                damage,
                 on_broker(80_000, "shutdown", "kaas-1"),
                 on_broker(80_000 + POD_START_MS, "restart", "kaas-1"),
             ];
-            stop(
-                50_000,
-                CONSUMERS
-                    .into_iter()
-                    .filter(|(_, group, _)| *group == GROUP),
-            )
-            .into_iter()
-            .chain([damage])
-            .chain(restart)
-            .collect()
+            let own = || CONSUMERS.into_iter().filter(|own| own.1 == GROUP);
+            [stop(50_000, own()), restart, start(120_000, own())].concat()
         },
     },
     Incident {
@@ -112,8 +114,8 @@ pub(super) fn file(steps: &[Value], end: Millis) -> Value {
     let last = json!({"at": end, "expectClient": "search-1", "is": {}});
     let steps = [steps, &[last]].concat();
     json!({
-        "scenario": 1, "name": "kaas-drill", "title": "A drill on kaas", "flavor": "kaas", "failover": "auto",
-        "topics": {TOPIC: PARTITIONS}, "steps": steps,
+        "scenario": 1, "name": "kaas-drill", "title": "A drill on kaas", "flavor": "kaas", "version": VERSION, "failover": "auto",
+        "seed": SEED, "topics": {TOPIC: PARTITIONS}, "steps": steps,
     })
 }
 
@@ -126,6 +128,15 @@ pub(super) fn play(steps: &[Value], end: Millis) -> Result<Playback, Message> {
 
 pub(super) fn on_broker(at: Millis, action: &str, broker: &str) -> Value {
     json!({"at": at, "cluster": action, "broker": broker})
+}
+
+/// Commits these partitions and offsets of the group without a member, as a reset does.
+pub(super) fn commit(at: Millis, broker: &str, offsets: &[(usize, u64)]) -> Value {
+    let partition =
+        |(index, offset): &_| json!({"partitionIndex": index, "committedOffset": offset});
+    let partitions = Vec::from_iter(offsets.iter().map(partition));
+    let body = json!({"groupId": GROUP, "topics": [{"name": TOPIC, "partitions": partitions}]});
+    json!({"at": at, "request": "OffsetCommit", "broker": broker, "body": body})
 }
 
 pub(super) fn move_lease(at: Millis, to: &str) -> Value {

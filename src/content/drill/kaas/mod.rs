@@ -11,14 +11,14 @@ use orrery_analysis::answer::Answer;
 use orrery_diagnose::{Inputs, Options};
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::messages::{Locale, Message};
-use orrery_scenario::Playback;
+use orrery_scenario::{Flavor, Playback};
 use orrery_session::snapshot::Check;
 use strum::VariantArray;
 
-use self::incident::{EARLIER, GROUP, Incident, TOPIC};
+use self::incident::{EARLIER, GROUP, Incident, TOPIC, VERSION};
 pub use self::outcome::DrillOutcome;
 pub use self::repair::DrillAction;
-use super::Observation;
+use super::{Observation, system_name};
 use crate::keys;
 
 /// Every drill offers all of these, so the choices say nothing about the answer. An id is that of an entry of the runbook.
@@ -82,7 +82,7 @@ impl KaasDrill {
         Message::new(keys::DRILL_BRIEFING)
             .with("group", GROUP)
             .with("topic", TOPIC)
-            .with("system", "kaas")
+            .with("system", system_name(Flavor::Kaas, VERSION))
             .with("alert", vec![Message::new(self.incident.alert)])
     }
 

@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 use strum::VariantArray;
 
 use super::KaasCause;
+use super::evidence::damage;
 use super::incident::{
     self, CONSUMERS, EARLIER, GROUP, Incident, OFFSETS_FILE, PARTITIONS, POD_START_MS, TOPIC,
     on_broker,
@@ -173,7 +174,10 @@ fn steps_of(
         (DrillAction::StartConsumers, _) => Ok(incident::start(at, stopped)),
         (DrillAction::RestoreOffsets, true) => Err(keys::KAAS_DRILL_NOT_EMPTY),
         (DrillAction::RestoreOffsets, false) if !is_ready => Err(keys::KAAS_DRILL_NO_COORDINATOR),
-        (DrillAction::RestoreOffsets, false) => Ok(vec![commit(at, coordinator, &saved)?]),
+        (DrillAction::RestoreOffsets, false) if damage(playback, at).is_some() => {
+            Err(keys::KAAS_DRILL_UNREADABLE)
+        }
+        (DrillAction::RestoreOffsets, false) => Ok(vec![restore(at, coordinator, &saved)?]),
         (DrillAction::PutFileBack, _) => Ok(vec![
             json!({"at": at, "cluster": "putFile", "path": OFFSETS_FILE, "text": &*saved}),
         ]),
@@ -189,14 +193,12 @@ fn steps_of(
 }
 
 /// Commits all offsets of a file.
-fn commit(at: Millis, broker: &str, file: &str) -> Option<Value> {
+fn restore(at: Millis, broker: &str, file: &str) -> Option<Value> {
     let file: Value = serde_json::from_str(file).ok()?;
     let offset = |index| {
-        Some(
-            json!({"partitionIndex": index, "committedOffset": file.get("offsets")?.get(format!("{TOPIC}/{index}"))?}),
-        )
+        let stored = file.get("offsets")?.get(format!("{TOPIC}/{index}"))?;
+        Some((index, stored.as_u64()?))
     };
-    let partitions: Vec<Value> = (0..PARTITIONS).map(offset).collect::<Option<_>>()?;
-    let body = json!({"groupId": GROUP, "topics": [{"name": TOPIC, "partitions": partitions}]});
-    Some(json!({"at": at, "request": "OffsetCommit", "broker": broker, "body": body}))
+    let offsets: Vec<_> = (0..PARTITIONS).map(offset).collect::<Option<_>>()?;
+    Some(incident::commit(at, broker, &offsets))
 }

@@ -77,8 +77,8 @@ drill-log-state = The group is { $state } in generation { $generation }
 drill-log-unloaded = Unloaded the group
 drill-log-loaded = Loaded the group
 drill-log-offsets = Generated { $count } tombstone records while cleaning up group metadata
-kaas-drill-alert-missing = A broker has just returned from a restart. The owners of the group report that some orders were never processed.
-kaas-drill-alert-stopped = Its consumers were stopped for maintenance, and its owners want them running again. Their dashboard no longer shows any offsets.
+kaas-drill-alert-missing = A broker has just reconnected to the controller. The owners of the group report that some orders were never processed.
+kaas-drill-alert-stalled = Its consumers were started again after maintenance. They have joined the group, but process nothing.
 kaas-drill-alert-versions = An alert says that `assignment.json` keeps getting new versions, although nothing is being deployed.
 kaas-drill-groups = Groups
 kaas-drill-snapshots = Earlier and now
@@ -96,8 +96,8 @@ kaas-drill-sign = { $cause ->
     [broker-not-ready] A frozen broker is listed as alive while its pod is not Ready, and all of its groups stop committing together.
     [entry-names-dead-broker] Such a group is pinned, and assignment.json lists its coordinator as dead.
     [kaas-no-current-controller] A controller that loses its Lease logs “abdicating”, and each successor raises the epoch.
-    [offset-lost] After a move that erases offsets, the file is valid but lacks a partition, and a consumer logs “Found no committed offset”.
-    [offsets-file-refused] A damaged offsets file is not valid JSON, and kaas logs nothing about it.
+    [offset-lost] The group has returned to a broker that did not restart, whose stale cache lacks a partition. The file is valid but lacks it too, and a consumer logs “Found no committed offset”. In kaas 0.3.7, any move can do this.
+    [offsets-file-refused] A damaged offsets file is not valid JSON, and the coordinator logs “could not load group file”. kaas 0.3.7 logs nothing, and starts the group without offsets.
     [poll-timeout] A consumer that polls too late logs “consumer poll timeout has expired”.
    *[transaction-group-elsewhere] Only an application with transactions can lose their offsets. Its offsets file stands still, and it logs no trouble with its coordinator.
 }
@@ -114,10 +114,11 @@ kaas-drill-already-stopped = Stopping the consumers did nothing, because they we
 kaas-drill-already-running = Starting the consumers did nothing, because they were running.
 kaas-drill-not-empty = No offsets were committed, because the script waits until the group has no members.
 kaas-drill-no-coordinator = No offsets were committed, because the coordinator did not answer.
+kaas-drill-unreadable = No offsets were committed, because the coordinator cannot read the group's offsets file.
 kaas-drill-pod-pending = Deleting the pod did nothing, because the node of that broker is down.
 kaas-drill-cached = Putting the file back recovers nothing while the coordinator has the group in its cache, because its next commit overwrites the file.
 kaas-drill-same-coordinator = A new assignment does not help here, because it keeps a group on a broker that is listed as alive.
-kaas-drill-risky-move = The group was moved while its consumers ran. That can erase offsets, depending on timing, so stop them first.
+kaas-drill-risky-move = The group was moved while its consumers ran. A stale cache at the new coordinator can then rewind or erase offsets, and no snapshot shows caches, so stop the consumers first. In kaas 0.3.7, any move can erase offsets.
 kaas-drill-not-modelled = The model has no Kubernetes API, so it cannot run that repair. It assumes that the controller keeps its Lease from then on.
 kaas-drill-solved = Solved: the group commits, and no record stays skipped.
 kaas-drill-unsolved = Not solved.
