@@ -2127,7 +2127,8 @@ export type Severity = "error" | "warning" | "info";
 
 /** What happens to the stored offsets. */
 export type SituationCell = {
-outcome: "kept" | "erased" | "rewound",
+/** With `dropped`, they are kept, and those of the transaction are never stored. */
+outcome: "kept" | "dropped" | "erased" | "rewound",
 /** It adds the condition of a loss. */
 text: string,
 };

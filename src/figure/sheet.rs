@@ -4,6 +4,7 @@ use orrery_analysis::answer::Answer;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names::first_few;
+use orrery_model::protocol::version::Version;
 
 use super::Figure;
 use super::draw::{Area, Colour, Element, Palette, Point, Shape, Text, patterns};
@@ -106,6 +107,12 @@ impl Sheet {
     /// Adds a sentence.
     pub fn note(&mut self, text: &str) {
         self.paragraph(Text::new(text).size(NOTE_SIZE).dim());
+    }
+
+    /// Names the release of kaas that the figures simulate.
+    pub fn release(&mut self, version: Version, locale: Locale) {
+        let note = Message::new(crate::keys::FIGURE_RELEASE).with("version", version.as_str());
+        self.note(&note.text_in(locale));
     }
 
     /// Adds a sentence that must not be missed.

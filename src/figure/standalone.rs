@@ -234,6 +234,9 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
     sheet.note(&frame.say(
         Message::new(keys::FIGURE_SIMULATED_AT).with("seconds", duration::tenths_passed(now)),
     ));
+    if simulation.system().kaas().is_ok() {
+        sheet.release(design.version, options.locale);
+    }
     let rejected = playback.rejected_steps().iter().map(|(step, reason)| {
         Message::new(keys::FIGURE_REJECTED_STEP)
             .with("step", step + 1)

@@ -101,7 +101,8 @@ pub struct SituationRow {
 #[derive(Clone, Debug, Serialize, TS)]
 #[serde(rename_all = "camelCase")]
 pub struct SituationCell {
-    #[ts(type = "\"kept\" | \"erased\" | \"rewound\"")]
+    /// With `dropped`, they are kept, and those of the transaction are never stored.
+    #[ts(type = "\"kept\" | \"dropped\" | \"erased\" | \"rewound\"")]
     pub outcome: &'static str,
     /// It adds the condition of a loss.
     pub text: String,

@@ -1,6 +1,7 @@
 //! The actions that show what a rule variant, a protocol or a kind of membership changes.
 
 use orrery_model::protocol::design::DesignRule;
+use orrery_model::protocol::version::Version;
 use orrery_scenario::Variation;
 use orrery_scenario::value::with;
 use serde_json::json;
@@ -27,7 +28,7 @@ impl Session {
             topic: "invoices".into(),
             partitions: 1,
         };
-        let mut head = healthy_brokers("kaas", 3)?.source;
+        let mut head = healthy_brokers("kaas", 3, Version::LATEST)?.source;
         let edits = match DesignRule::of(rule) {
             Some(DesignRule::FirstEntry) => vec![new_topic],
             Some(DesignRule::RetireEntry) => {

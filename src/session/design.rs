@@ -210,6 +210,13 @@ impl DesignChange {
 }
 
 impl Session {
+    /// The release of kaas, unless only Apache Kafka is simulated.
+    #[must_use]
+    pub fn release(&self) -> Option<Version> {
+        self.run(orrery_scenario::Flavor::Kaas)
+            .map(|_| self.design().version)
+    }
+
     /// kaas' rules, including the proposed ones.
     #[must_use]
     pub fn design(&self) -> Rules {

@@ -36,12 +36,20 @@ const EXAMPLE_END_MS: Millis = 10_000;
 const ID_BYTES_PER_STEP: usize = 100_000;
 
 impl Session {
-    /// Three healthy brokers and ten stable groups with two committing consumers each.
+    /// Three healthy brokers of the latest kaas, and ten stable groups with two committing consumers each.
     ///
     /// # Errors
     /// None in practice, because the input is constant.
     pub fn example() -> Result<Self, SessionError> {
-        Self::example_on(healthy_brokers("kaas", 3)?)
+        Self::example_in(Version::LATEST)
+    }
+
+    /// The same in this release.
+    ///
+    /// # Errors
+    /// As [`Self::example`].
+    pub fn example_in(version: Version) -> Result<Self, SessionError> {
+        Self::example_on(healthy_brokers("kaas", 3, version)?)
     }
 
     /// The example's consumers on these brokers.
@@ -67,20 +75,20 @@ impl Session {
     /// # Errors
     /// There are none, or too many.
     pub fn with_brokers(count: u32) -> Result<Self, SessionError> {
-        Self::blank(count, Systems::Kaas)?.finish()
+        Self::blank(count, Systems::Kaas, Version::LATEST)?.finish()
     }
 
-    /// The same in these systems. For Apache Kafka alone, the brokers are not named after kaas.
+    /// The same in these systems and this release of kaas. For Apache Kafka alone, the brokers are not named after kaas.
     ///
     /// # Errors
     /// There are none, or too many.
-    pub fn blank(count: u32, systems: Systems) -> Result<Job, SessionError> {
+    pub fn blank(count: u32, systems: Systems, version: Version) -> Result<Job, SessionError> {
         within("brokers", count.into(), BROKERS_MAX.into())?;
         let name = match systems {
             Systems::Kafka => "broker",
             Systems::Kaas | Systems::Both => "kaas",
         };
-        let history = EditHistory::new(healthy_brokers(name, count)?, 0);
+        let history = EditHistory::new(healthy_brokers(name, count, version)?, 0);
         Job::new(history, systems, None, Destination::END)
     }
 
@@ -130,9 +138,13 @@ impl Job {
     }
 }
 
-pub(super) fn healthy_brokers(name: &str, count: u32) -> Result<Origin, SessionError> {
+pub(super) fn healthy_brokers(
+    name: &str,
+    count: u32,
+    version: Version,
+) -> Result<Origin, SessionError> {
     let mut head = Json::from(
-        json!({"flavor": "kaas", "clock": "auto", "elections": "auto", "topics": {"events": 6}}),
+        json!({"flavor": "kaas", "version": version, "clock": "auto", "elections": "auto", "topics": {"events": 6}}),
     );
     // The default brokers are not listed, which keeps links short.
     if (name, count) != ("kaas", 3) {

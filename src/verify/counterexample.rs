@@ -140,6 +140,7 @@ impl<'s> Trade<'s> {
         } else {
             keys::TRADE
         })
+        .with("version", design.version.as_str())
         .with("depth", depth)
         .with("repaired", u64_of(self.repaired().len()))
         .with("broken", u64_of(self.broken().len()))

@@ -232,7 +232,7 @@ impl Matrix {
         cells.map(|cell| cell?.is_broken()).collect()
     }
 
-    /// How many guarantees kaas keeps, and how far that was searched.
+    /// How many guarantees each release keeps, and how far that was searched.
     #[must_use]
     pub fn summary(&self) -> Option<Message> {
         let (kaas, broken) = self.columns.first().zip(self.broken(0))?;
@@ -240,9 +240,17 @@ impl Matrix {
             Subject::Offsets => keys::MATRIX_OFFSETS_SUMMARY,
             Subject::Ownership => keys::MATRIX_OWNERSHIP_SUMMARY,
         };
-        let hold = broken.iter().filter(|is_broken| !**is_broken).count();
+        let holding = |broken: &[bool]| broken.iter().filter(|is_broken| !**is_broken).count();
+        let release = kaas.design.version.other();
+        let other = (self.columns.iter())
+            .position(|own| own.design == Rules::of(release))
+            .and_then(|index| self.broken(index))
+            .map_or("none".to_owned(), |broken| holding(&broken).to_string());
         let text = Message::new(key)
-            .with("hold", u64_of(hold))
+            .with("version", kaas.design.version.as_str())
+            .with("release", release.as_str())
+            .with("other", other)
+            .with("hold", u64_of(holding(&broken)))
             .with("count", u64_of(broken.len()));
         Some(
             text.with("states", kaas.states?)
@@ -268,5 +276,9 @@ pub fn conclusion(matrices: &[Matrix]) -> Option<Message> {
             .with("more", count((false, true))),
         false => Message::new(keys::MATRIX_KAAS).with("count", u64_of(pairs.len())),
     };
-    Some(text.with("broken", repaired + both))
+    let version = matrices.first()?.columns.first()?.design.version;
+    Some(
+        text.with("version", version.as_str())
+            .with("broken", repaired + both),
+    )
 }

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { assertHeadline, costs, notes, story } from "./support/cluster.mjs";
+import { assertHeadline, chooseOldRelease, costs, notes, story } from "./support/cluster.mjs";
 import { button, choose, openPage, showView } from "./support/page.mjs";
 import { groupChip, settled } from "./support/panels.mjs";
 
@@ -11,6 +11,7 @@ const ERASURE = "How a move erases offsets";
 
 test("a kill rests where its effects end, and an outage of all brokers has its whole length", async (t) => {
   const page = await openPage(t, { context });
+  await chooseOldRelease(page);
   await button(page, "Skip to the brokers").press("Enter");
   assert.equal(await page.locator("[data-broker=kaas-0] :focus").count(), 1);
   await button(page, "Kill kaas-1").click();
@@ -41,8 +42,9 @@ test("the followed group stays until only other groups move", async (t) => {
 
 test("a commit before the join, and a plan, link to the erased offsets", async (t) => {
   const page = await openPage(t);
+  await chooseOldRelease(page);
   await button(page, "Kill kaas-0").click();
-  await assertHeadline(page, /^kaas-0 crashed/, /3 groups can lose offsets.*Show how/);
+  await assertHeadline(page, /^kaas-0 crashed/, /3 groups can have offsets erased.*Show how/);
   assert.match(await notes(page), /Nothing repeats, because a commit/);
   await button(page, "Undo").click();
   await showView(page, "Plan");

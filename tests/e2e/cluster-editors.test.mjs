@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { chooseOldRelease } from "./support/cluster.mjs";
 import { chooseBadRule, openDesign, showBadRules } from "./support/design.mjs";
 import { PHONE } from "./support/drawer.mjs";
 import { assertAccessible, assertInViewport, button, choose, openPage, singleFile } from "./support/page.mjs";
@@ -190,6 +191,8 @@ test("a text of 100,000 pins is checked after a pause in typing", async (t) => {
 
 test("groups are pasted, generated and removed, and a rejected id stays in the field", async (t) => {
   const page = await openPage(t);
+  // 0.3.63 can store the offsets of an id with a slash.
+  await chooseOldRelease(page);
   await button(page, "+ Groups").click();
   const editor = region(page, "Add groups");
   await paste(page, "alpha, beta");

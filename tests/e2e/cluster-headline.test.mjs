@@ -1,7 +1,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { assertHeadline, costs, notes, showFigure, showSystem, withDetails } from "./support/cluster.mjs";
+import {
+  assertHeadline,
+  chooseOldRelease,
+  costs,
+  notes,
+  showFigure,
+  showSystem,
+  withDetails,
+} from "./support/cluster.mjs";
 import {
   assertAccessible,
   assertInViewport,
@@ -125,6 +133,7 @@ test("a volume opens with its groups that have no coordinator in view", async (t
 
 test("a kill says what it repeated, how offsets can be lost, and why the moved groups have no pin", async (t) => {
   const page = await openPage(t);
+  await chooseOldRelease(page);
   await button(page, "Kill kaas-1").click();
   await withDetails(page, () =>
     page.getByRole("table", { name: "Costs since the action, at 10 records/s per partition" }).waitFor(),

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 
 import { tests } from "../support/node/project.mjs";
-import { openDesign, showSection } from "./support/design.mjs";
+import { designOldRelease, openDesign, showSection } from "./support/design.mjs";
 import { assertNoHorizontalScroll, PHONE } from "./support/drawer.mjs";
 import {
   assertAccessible,
@@ -34,6 +34,7 @@ test("a maintainer chooses a repair, reads its side effect, and sends the link",
   const offer = page.getByRole("button", { name: /^Change the design/ });
   await assertInViewport(offer);
   await offer.click();
+  await designOldRelease(page);
   await choice(page, AFTER_MOVE).click();
   await assertInViewport(headline(page, HOLES));
   await assertAccessible(page);
@@ -65,6 +66,7 @@ test("a maintainer chooses a repair, reads its side effect, and sends the link",
 test("the table and its figure come before the conclusion, and stay where they are", async (t) => {
   const page = await openPage(t, { context: { viewport: { width: 1440, height: 900 } } });
   await openDesign(page);
+  await designOldRelease(page);
   const places = await page
     .getByRole("radio", { name: "Read if memory is empty", exact: true })
     .evaluate(async (choice) => {
@@ -89,6 +91,7 @@ test("the table and its figure come before the conclusion, and stay where they a
 
 test("the arrow keys select a cell, whose figure has a text equivalent and can be played", async (t) => {
   const page = await openPage(t, { path: "/#cluster.panel=rules" });
+  await designOldRelease(page);
   await page.locator("input[name=cell]:checked").focus();
   await page.keyboard.press("ArrowRight");
   await page
@@ -101,6 +104,7 @@ test("the arrow keys select a cell, whose figure has a text equivalent and can b
 
 test("a review is presented, and exported as an image", async (t) => {
   const page = await openPage(t, { path: "/#cluster.panel=rules" });
+  await designOldRelease(page);
   await choice(page, AFTER_MOVE).click();
   await headline(page, HOLES).waitFor();
   const download = page.waitForEvent("download");

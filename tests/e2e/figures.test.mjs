@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { cli } from "../support/node/project.mjs";
-import { legend } from "./support/cluster.mjs";
+import { chooseOldRelease, legend } from "./support/cluster.mjs";
 import { chooseBadRule } from "./support/design.mjs";
 import {
   assertAccessible,
@@ -78,6 +78,7 @@ test("the chart's gaps on the page add up to the unconsumed time that `run` repo
 
 test("pointing at a group draws its route, and a crash leaves a trail", async (t) => {
   const page = await openPage(t);
+  await chooseOldRelease(page);
   await groupChip(page, "search").hover();
   assert.match(
     await route(page).getAttribute("aria-label"),

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { assertHeadline, costs, groupsOn, showSystem } from "./support/cluster.mjs";
+import { assertHeadline, chooseOldRelease, costs, groupsOn, showSystem } from "./support/cluster.mjs";
 import { PHONE } from "./support/drawer.mjs";
 import { assertAccessible, assertInViewport, button, choose, openPage, rendered } from "./support/page.mjs";
 import { settled } from "./support/panels.mjs";
@@ -103,6 +103,7 @@ test("the editor shows the form of a pin, and inserts one", async (t) => {
 
 test("a kill has a short conclusion and its two worst costs, and Undo brings the followed group back", async (t) => {
   const page = await openPage(t);
+  await chooseOldRelease(page);
   await pressOn(page, "Kill kaas-0", "Enter");
   assert.deepEqual(await mainCosts(page), [
     "18 s in which a group cannot commit",
@@ -114,7 +115,7 @@ test("a kill has a short conclusion and its two worst costs, and Undo brings the
   assert.deepEqual(await page.locator(".story-action, h1, .story-risk").allTextContents(), [
     "kaas-1 crashed",
     "4 of 10 groups moved to kaas-2",
-    "4 groups can lose offsets on real kaas. They lost none in this run. A loss needs a commit before the first JoinGroup. Show how",
+    "4 groups can have offsets erased on real kaas 0.3.7. They lost none in this run. A loss needs a commit before the first JoinGroup. Show how",
   ]);
   assert.equal((await mainCosts(page))[1], "984 records processed twice (246 in billing)");
   assert.equal((await costs(page))["Records skipped"], undefined);
@@ -125,6 +126,7 @@ test("a kill has a short conclusion and its two worst costs, and Undo brings the
 
 test("the cards and the table mark the groups that can lose offsets, only in kaas", async (t) => {
   const page = await openPage(t);
+  await chooseOldRelease(page);
   await button(page, "Kill kaas-1").click();
   await settled(page);
   const mark = { has: page.getByRole("img", { name: /can lose offsets/ }) };
@@ -171,6 +173,7 @@ test("a key that opens a menu's item starts the typed name again", async (t) => 
 
 test("the inspector leaves the reason and the main costs in view, with those of its group", async (t) => {
   const page = await openPage(t);
+  await chooseOldRelease(page);
   await button(page, "Kill kaas-1").click();
   await settled(page);
   await page.locator('[data-group="checkout"]').click();
@@ -181,6 +184,7 @@ test("the inspector leaves the reason and the main costs in view, with those of 
 
 test("a phone shows the main costs and the warning about offsets with the cards that they are about", async (t) => {
   const page = await openPage(t, { context: PHONE });
+  await chooseOldRelease(page);
   await button(page, "Kill kaas-1").click();
   await settled(page);
   await assertInViewport(page.locator(".story-costs"));

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { assertHeadline } from "./support/cluster.mjs";
+import { assertHeadline, chooseOldRelease } from "./support/cluster.mjs";
 import { PHONE } from "./support/drawer.mjs";
 import { assertInViewport, button, openPage } from "./support/page.mjs";
 import { groupChip, settled } from "./support/panels.mjs";
@@ -63,6 +63,7 @@ test("an edit plays without captions; Play has them, and marks the conclusion as
 
 test("the user can skip to the result, and then play the order of requests that loses offsets", async (t) => {
   const page = await openPage(t, MOVING);
+  await chooseOldRelease(page);
   await button(page, "Kill kaas-1").click();
   await settled(page);
   await button(page, "Play").click();
@@ -71,7 +72,7 @@ test("the user can skip to the result, and then play the order of requests that 
   assert.equal(await page.getByRole("timer").innerText(), "00:46.0");
   assert.match(
     await page.locator(".story-risk").innerText(),
-    /^4 groups can lose offsets on real kaas. They lost none/,
+    /^4 groups can have offsets erased on real kaas 0.3.7. They lost none/,
   );
   await button(page, "Show how").click();
   await page.getByRole("dialog").getByText("kaas-1 crashes, and billing moves to kaas-2").waitFor();

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { designOldRelease } from "./support/design.mjs";
 
 import { assertNoHorizontalScroll, PHONE } from "./support/drawer.mjs";
 import { exportedCsv, exportedMarkdown } from "./support/exports.mjs";
@@ -41,7 +42,7 @@ function matrix(page, name = /^Coordinators/) {
 
 test("every invariant is checked under every variant, and a counterexample is drawn and played", async (t) => {
   const page = await openPage(t, { path: "/#view=verify&verify.depth=2" });
-  await assertInViewport(page.getByRole("heading", { level: 1, name: /^kaas breaks \d+ of 21 guarantees$/ }));
+  await assertInViewport(page.getByRole("heading", { level: 1, name: /^kaas 0\.3\.63 breaks \d+ of 21 guarantees$/ }));
   await button(page, "Check").waitFor();
   await page.getByRole("combobox", { name: "Steps" }).selectOption("4");
   await button(page, "Check").click();
@@ -80,6 +81,7 @@ test("every invariant is checked under every variant, and a counterexample is dr
 
 test("the chosen design is marked, and its cells have the words and the figures of the review", async (t) => {
   const page = await openPage(t, { path: "/#cluster.panel=rules" });
+  await designOldRelease(page);
   await page.getByRole("radio", { name: "Read after each move", exact: true }).click();
   await page.getByRole("radio", { name: "Check who commits", exact: true }).click();
   const cells = await page.locator(".design-repairs tbody td").allTextContents();
@@ -106,9 +108,9 @@ test("the counts, the exports and the slides have the cells on screen", async (t
   const rows = await page
     .locator(".verify-table tbody tr")
     .evaluateAll((all) => all.map((row) => [...row.children].map(({ textContent }) => textContent)));
-  const broken = rows.map(([, kaas]) => !["holds", "kept"].includes(kaas));
+  const broken = rows.map(([, kaas]) => !["holds", "kept", "dropped if not yet stored"].includes(kaas));
   const count = (list) => list.filter(Boolean).length;
-  const title = `kaas breaks ${count(broken)} of 21 guarantees`;
+  const title = `kaas 0.3.63 breaks ${count(broken)} of 21 guarantees`;
   assert.equal(await page.getByRole("heading", { level: 1 }).innerText(), title);
   await page.getByText(`${9 - count(broken.slice(0, 9))} of 9 guarantees hold`).waitFor();
 

@@ -1,23 +1,70 @@
-// The page plays the same actions in either release of kaas.
+// The page starts with kaas 0.3.63, and plays the same actions in either release.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { button, copyLink, idle, openPage } from "./support/page.mjs";
+import { assertHeadline, chooseOldRelease, crashTwice } from "./support/cluster.mjs";
+import { PHONE } from "./support/drawer.mjs";
+import { assertAccessible, assertInViewport, button, choose, copyLink, downloaded, openPage } from "./support/page.mjs";
+import { brokerCard, settled } from "./support/panels.mjs";
 
-test("a first crash puts offsets at risk only in 0.3.7, and a link keeps the version", async (t) => {
+const REWIND = "Partition 0 is rewound from 40 to 10";
+
+test("a first crash puts offsets at risk only in 0.3.7, and links and images keep the version", async (t) => {
   const page = await openPage(t);
+  const image = async () => (await downloaded(page, () => choose(page, "Share", "Download image (SVG)"))).text;
+  const linked = async () => openPage(t, { path: `/${new URL(await copyLink(page)).hash}` });
   await button(page, "Kill kaas-1").click();
-  const risk = page.getByText(/can lose offsets/).first();
-  await risk.waitFor();
-  await button(page, "View").click();
-  await page.getByRole("menuitemradio", { name: "kaas 0.3.63" }).click();
-  await idle(page);
-  await risk.waitFor({ state: "detached" });
-  const linked = await openPage(t, { path: `/${new URL(await copyLink(page)).hash}` });
-  await linked.getByRole("radio", { name: "kaas 0.3.63" }).waitFor();
-  await linked
-    .getByText(/^kaas-1 crashed/)
-    .first()
-    .waitFor();
-  assert.equal(await linked.getByText(/can lose offsets/).count(), 0);
+  await assertHeadline(page, /^kaas-1 crashed/);
+  assert.equal(await page.locator(".story-risk").count(), 0);
+  assert.match(await image(), /simulated release is kaas 0\.3\.63/);
+  await (await linked()).getByRole("radio", { name: "kaas 0.3.63" }).waitFor();
+
+  await chooseOldRelease(page);
+  assert.match(await image(), /simulated release is kaas 0\.3\.7/);
+  await (await linked()).getByText(/^4 groups can have offsets erased on real kaas 0\.3\.7\./).waitFor();
+});
+
+test("a return to a stale broker can rewind offsets, which the page draws and plays", async (t) => {
+  const page = await openPage(t);
+  await crashTwice(page);
+  assert.match(
+    await page.locator(".story-risk").innerText(),
+    /^4 groups can have offsets rewound on real kaas 0\.3\.63\..*stale cache/,
+  );
+  await button(page, "Show how").click();
+  await assertInViewport(page.getByRole("dialog").getByText(REWIND, { exact: true }));
+  await button(page, "Play it on this cluster").click();
+  await assertHeadline(page, /billing lost committed offsets$/);
+});
+
+test("a card says that its broker still caches the offsets of former groups", async (t) => {
+  const page = await openPage(t);
+  for (const action of ["Kill kaas-1", "Start kaas-1"]) {
+    await button(brokerCard(page, "kaas-1"), action).click();
+    await settled(page);
+  }
+  assert.match(await brokerCard(page, "kaas-2").textContent(), /still caches offsets of\s*4\s*former groups/);
+});
+
+test("one screen says what 0.3.63 repaired, how it still loses an offset, and what prevents that", async (t) => {
+  const page = await openPage(t, { path: "/#cluster.panel=rules" });
+  await assertInViewport(page.getByRole("heading", { name: /^Unlike 0\.3\.7, kaas 0\.3\.63 keeps .* still rewound/ }));
+  await assertInViewport(page.getByText(/^“Read at every request” would keep the stored offsets/));
+  await assertInViewport(page.locator(".design-repairs"));
+  await assertInViewport(page.locator(".design-figure .picture"));
+  await page.getByText(REWIND, { exact: true }).waitFor();
+  const transaction = page.getByRole("row", { name: /^the group moves during a transaction/ });
+  assert.deepEqual(await transaction.locator(".outcome").allTextContents(), [...Array(4).fill("dropped"), "kept"]);
+  assert.equal(await page.getByText(/^Real brokers/).count(), 0);
+  await assertAccessible(page);
+});
+
+test("the toolbar of a phone has two rows", async (t) => {
+  const page = await openPage(t, { context: PHONE });
+  await button(page, "Kill kaas-1").click();
+  await page.getByRole("radiogroup", { name: "Figure", exact: true }).waitFor();
+  const tops = await page
+    .locator(".cluster-toolbar > *")
+    .evaluateAll((all) => all.map((one) => Math.round(one.getBoundingClientRect().top)));
+  assert.equal(new Set(tops).size, 2);
 });

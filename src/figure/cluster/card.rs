@@ -85,7 +85,9 @@ impl<'a> Card<'a> {
             let cells = self.cells_height(width, sides(context).first().copied());
             names.min(NAMES_HEIGHT_MAX) + cells.min(CELLS_HEIGHT_MAX)
         };
-        let notes: i32 = self.notes(context, form).iter().map(Text::height).sum();
+        let notes = self.notes(context, form).into_iter();
+        let notes = notes.chain(self.cache_note(context, form));
+        let notes: i32 = notes.map(|note| note.height()).sum();
         form.header.height + body.max(BODY_HEIGHT_MIN) + notes + BOTTOM_INSET
     }
 
@@ -99,10 +101,10 @@ impl<'a> Card<'a> {
         let mut height = area.height - form.header.height - BOTTOM_INSET;
         let mut notes = self.notes(context, form);
         // While groups leave a broker's memory, their rows matter more than any note.
+        let names =
+            || sections::height(&self.sections, Spacing::tight(), area.width - 2 * INSET, 0);
         let least = match context.state.phase() {
-            Some(PhaseKind::Load | PhaseKind::Sweep) if context.has_names() => {
-                sections::height(&self.sections, Spacing::tight(), area.width - 2 * INSET, 0)
-            }
+            Some(PhaseKind::Load | PhaseKind::Sweep) if context.has_names() => names(),
             _ => 0,
         };
         let least = if least <= height {
@@ -117,6 +119,13 @@ impl<'a> Card<'a> {
             }
             fits
         });
+        // It never takes the place of a group's name.
+        if let Some(note) = self.cache_note(context, form)
+            && height - note.height() >= names().max(BODY_HEIGHT_MIN)
+        {
+            height -= note.height();
+            notes.push(note);
+        }
         let (x, y) = (area.x + INSET, area.y + form.header.height);
         (Area::new(x, y, area.width - 2 * INSET, height), notes)
     }
@@ -191,6 +200,19 @@ impl<'a> Card<'a> {
             None => Some(text(keys::FIGURE_NO_ASSIGNMENT.into()).colour(Colour::PIN)),
         };
         placements.map(text).into_iter().chain(version).collect()
+    }
+
+    /// The number of its stale caches, where those decide whether a move is safe.
+    fn cache_note(&self, context: &Context<'_>, form: Form) -> Option<Text> {
+        let cluster = context.state.system()?.kaas().ok()?;
+        let is_wanted = context.options.memory || !context.is_crowded;
+        let broker = (self.broker).filter(|_| is_wanted && cluster.design().depends_on_cache())?;
+        let count = u64_of(cluster.stale_caches(&broker.id).len());
+        let note = Message::new(keys::FIGURE_STALE_CACHES).with("count", count);
+        (count > 0).then(|| {
+            let text = Text::new(context.frame.say(note)).colour(Colour::WARNING);
+            text.wrap(form.width - 2 * INSET - 2, NOTE_LINES_MAX)
+        })
     }
 }
 

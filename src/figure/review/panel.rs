@@ -9,13 +9,13 @@ use crate::draw::{
 };
 use crate::{Figure, Frame, Subject, keys};
 
-/// The room for the design's name and the lanes' titles.
-pub(super) const HEAD_HEIGHT: i32 = 80;
+/// The room for the design's name, and for lanes' titles of one line.
+const HEAD_HEIGHT: i32 = 64;
 /// The room for the result.
-pub(super) const FOOT_HEIGHT: i32 = 36;
+pub(super) const FOOT_HEIGHT: i32 = 32;
 const INSET: i32 = 8;
 const NAME_Y: i32 = 16;
-const CHIP: (i32, i32) = (30, 26);
+const CHIP: (i32, i32) = (30, 24);
 const WORDS: (i32, i32) = (92, 38);
 const CLIENT_WIDTH: i32 = 12;
 /// The least gaps before a lane: for a request's label, for that of a read or a write, and for none.
@@ -27,7 +27,7 @@ const MEMORY_GAP: i32 = 14;
 const LABEL_LIFT: i32 = 10;
 /// A read and a write in one row are this far above and below its middle.
 const ARROW_SHIFT: i32 = 5;
-const ROW_HEIGHT: i32 = 32;
+const ROW_HEIGHT: i32 = 29;
 /// The height of a row with two lines of words or labels.
 const TALL_ROW_HEIGHT: i32 = 46;
 /// The room for the name of the file.
@@ -36,6 +36,8 @@ const FILE_TITLE_WIDTH: i32 = 2 * (CHIP.0 + INSET);
 pub(super) struct Panel<'a> {
     frame: Frame,
     area: Area,
+    head_height: i32,
+    memory_title: (i32, usize),
     /// Each lane with the left and the right edge of its cells.
     lanes: Vec<(&'a Lane, i32, i32)>,
 }
@@ -59,6 +61,29 @@ pub(super) fn least_width(lanes: &[Lane]) -> i32 {
             .iter()
             .map(|(gap, width)| gap + width)
             .sum::<i32>()
+}
+
+/// What each gap between two lanes has beyond its least width, in a panel of this width.
+fn spare(width: i32, lanes: &[Lane]) -> i32 {
+    (width - least_width(lanes)) / (px(lanes.len()) - 1).max(1)
+}
+
+/// The width and the number of lines that the title of a broker's memory has.
+fn memory_title(frame: Frame, width: i32, lanes: &[Lane]) -> (i32, usize) {
+    let least = 2 * CHIP.0 + PLAIN_GAP;
+    let room = least + spare(width, lanes) - INSET;
+    let fits = |lane: &Lane| Text::new(frame.say(lane.title.clone())).bold().width() <= room;
+    let mut memories = lanes.iter().filter(|lane| lane.kind == LaneKind::Memory);
+    match memories.all(fits) {
+        true => (room, 1),
+        false => (least, 2),
+    }
+}
+
+/// The room above the first row, in a panel of this width.
+pub(super) fn head_height(frame: Frame, width: i32, lanes: &[Lane]) -> i32 {
+    let (_, lines) = memory_title(frame, width, lanes);
+    HEAD_HEIGHT + (px(lines) - 1) * LINE_HEIGHT
 }
 
 pub(super) fn row_height(row: &Row) -> i32 {
@@ -114,7 +139,7 @@ fn around((x, y): Point, (width, height): (i32, i32)) -> Area {
 
 impl<'a> Panel<'a> {
     pub(super) fn new(frame: Frame, area: Area, lanes: &'a [Lane]) -> Self {
-        let spare = (area.width - least_width(lanes)) / (px(lanes.len()) - 1).max(1);
+        let spare = spare(area.width, lanes);
         let mut right = area.x + INSET - spare;
         let place = |(lane, (gap, width))| {
             right += gap + spare + width;
@@ -123,6 +148,8 @@ impl<'a> Panel<'a> {
         Self {
             frame,
             area,
+            head_height: head_height(frame, area.width, lanes),
+            memory_title: memory_title(frame, area.width, lanes),
             lanes: lanes.iter().zip(extents(lanes)).map(place).collect(),
         }
     }
@@ -181,7 +208,7 @@ impl<'a> Panel<'a> {
     }
 
     fn lane(&self, figure: &mut Figure, lane: &Lane, x: i32) {
-        let top = self.area.y + HEAD_HEIGHT;
+        let top = self.area.y + self.head_height;
         let (title, last_line) = (
             Text::new(self.frame.say(lane.title.clone())).bold().dim(),
             top - LINE_HEIGHT - LABEL_LIFT,
@@ -196,7 +223,8 @@ impl<'a> Panel<'a> {
                 title.at(x, last_line)
             }
             LaneKind::Memory => {
-                let title = title.centred().wrap(2 * CHIP.0 + PLAIN_GAP, 2);
+                let (width, lines) = self.memory_title;
+                let title = title.centred().wrap(width, lines);
                 let y = last_line + LINE_HEIGHT - title.height();
                 title.at(x, y)
             }

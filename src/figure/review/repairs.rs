@@ -40,7 +40,7 @@ fn rows(frame: Frame, table: &Table, size: i32) -> Vec<Row> {
     [head]
         .into_iter()
         .chain(Situation::ALL.map(situation))
-        .chain([foot])
+        .chain(table.has_real_runs().then_some(foot))
         .collect()
 }
 

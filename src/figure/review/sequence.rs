@@ -10,6 +10,8 @@ use crate::{Figure, Frame, Subject};
 /// With less room beside the lanes, each sentence stands above its row.
 const SENTENCES_WIDTH_MIN: i32 = 150;
 const SENTENCES_WIDTH_MAX: i32 = 290;
+/// The sentences take up to this width if the widest panels leave it.
+const SENTENCES_WIDTH_SPARE: i32 = 420;
 const NUMBER_WIDTH: i32 = 20;
 const SENTENCE_LINES_MAX: usize = 6;
 const PANEL_WIDTH_MAX: i32 = 520;
@@ -43,7 +45,8 @@ fn add_runs(figure: &mut Figure, frame: Frame, sequence: &Sequence, runs: &[Run]
     let (whole, count) = (figure.area, px(runs.len()));
     let spare = whole.width - count * (panel::least_width(&sequence.lanes) + GAP);
     let is_beside = spare >= SENTENCES_WIDTH_MIN;
-    let column = spare.min(SENTENCES_WIDTH_MAX);
+    let left_over = whole.width - count * (PANEL_WIDTH_MAX + GAP);
+    let column = spare.min(left_over.clamp(SENTENCES_WIDTH_MAX, SENTENCES_WIDTH_SPARE));
     let (left, width, words) = match is_beside {
         true => (
             whole.x + column + GAP,
@@ -64,8 +67,9 @@ fn add_runs(figure: &mut Figure, frame: Frame, sequence: &Sequence, runs: &[Run]
                 (text, cells.map(panel::row_height).max().unwrap_or_default())
             }),
     );
+    let head = panel::head_height(frame, width, &sequence.lanes);
     let room = match is_beside && runs.len() == sequence.runs.len() {
-        true => (frame.height - panel::HEAD_HEIGHT - panel::FOOT_HEIGHT).max(ROWS_HEIGHT),
+        true => (frame.height - head - panel::FOOT_HEIGHT).max(ROWS_HEIGHT),
         false => 0,
     };
     let total = |least: i32| {
@@ -77,7 +81,7 @@ fn add_runs(figure: &mut Figure, frame: Frame, sequence: &Sequence, runs: &[Run]
         .rfind(|least| total(*least) <= room)
         .unwrap_or_default();
     let top = whole.bottom();
-    let (mut y, mut bands, mut sentences) = (top + panel::HEAD_HEIGHT, Vec::new(), Vec::new());
+    let (mut y, mut bands, mut sentences) = (top + head, Vec::new(), Vec::new());
     for (index, (text, cells)) in rows.into_iter().enumerate() {
         let (content, needed) = (cells.max(least), text.height() + SENTENCE_GAP);
         let (band, room) = match is_beside {

@@ -102,7 +102,10 @@ pub(super) fn verdict(text: Text, is_broken: bool) -> Text {
 
 /// Its word, and below that its condition.
 pub(super) fn outcome(outcome: &Outcome, text: impl Fn(Message) -> Text) -> Vec<Text> {
-    let word = verdict(text(outcome.word()), outcome.loss.is_some());
+    let word = match outcome.is_dropped {
+        true => text(outcome.word()).bold().colour(Colour::WARNING),
+        false => verdict(text(outcome.word()), outcome.loss.is_some()),
+    };
     let condition = outcome
         .condition()
         .map(|own| text(own).size(TEXT_SIZE).dim());

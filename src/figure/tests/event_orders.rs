@@ -9,6 +9,7 @@ use orrery_figure::{Figure, Frame, review};
 use orrery_model::base::messages::Locale;
 use orrery_model::protocol::design::proposed_variants;
 use orrery_model::protocol::rules::{Rules, faulty_variants};
+use orrery_model::protocol::version::Version;
 use orrery_scenario as scenario;
 use orrery_scenario::Action;
 use orrery_session::review::Picture;
@@ -224,10 +225,9 @@ fn every_counterexample_about_ownership_with_a_scenario_has_a_row_for_each_event
 
 #[test]
 fn each_cell_of_the_table_has_a_figure_that_ends_as_the_cell_says() {
-    for outcome in Table::of(Rules::default())
-        .unwrap()
-        .columns
+    for outcome in Version::ALL
         .into_iter()
+        .flat_map(|version| Table::of(Rules::of(version)).unwrap().columns)
         .flat_map(|column| column.outcomes)
     {
         let drawing = Drawing::of(&drawn(&outcome.sequence().unwrap()));
@@ -238,9 +238,10 @@ fn each_cell_of_the_table_has_a_figure_that_ends_as_the_cell_says() {
 
 #[test]
 fn the_figure_of_the_readme_is_current() {
-    let table = Table::of(Rules::only("offsetsLoad", "always").unwrap()).unwrap();
+    let design = Rules::of(Version::LATEST).with("offsetsLoad", "always");
+    let table = Table::of(design.unwrap()).unwrap();
     let outcome = table.main_outcome().unwrap();
-    let title = value::name("How kaas loses an offset, and a proposal that keeps it");
+    let title = value::name("How kaas rewinds an offset, and a proposal that keeps it");
     let svg = review::svg(
         &title,
         &[Picture::of_outcome(outcome).unwrap()],

@@ -67,7 +67,7 @@ fn no_row_has_two_marks_in_any_phase() {
 
 #[test]
 fn consumers_that_use_the_former_coordinator_are_marked_on_its_card() {
-    let mut session = after(&example(), [pin("billing", Some("kaas-0"))]);
+    let mut session = after(&old_example(), [pin("billing", Some("kaas-0"))]);
     let load = session
         .phases()
         .iter()
@@ -83,7 +83,7 @@ fn consumers_that_use_the_former_coordinator_are_marked_on_its_card() {
 
 #[test]
 fn the_risk_is_marked_once_the_groups_have_moved() {
-    let mut session = begin(&example(), kill("kaas-1"));
+    let mut session = begin(&old_example(), kill("kaas-1"));
     let corners = |session: &Session| {
         let figure = draw(session, None, Density::Chips);
         rows(&figure)
@@ -97,7 +97,7 @@ fn the_risk_is_marked_once_the_groups_have_moved() {
 
 #[test]
 fn a_group_that_has_lost_offsets_stays_harmed() {
-    let mut killed = after(&example(), [kill("kaas-1")]);
+    let mut killed = after(&old_example(), [kill("kaas-1")]);
     let headline = killed.headline(None).unwrap();
     let (at, commit) = killed.early_commit(&headline, Some("billing")).unwrap();
     killed.seek_time(at);

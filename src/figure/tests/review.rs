@@ -46,7 +46,7 @@ fn the_table_has_all_its_cells_at_every_width() {
     for design in [Rules::default(), combined] {
         let table = Table::of(design).unwrap();
         let outcomes = table.columns.iter().flat_map(|column| &column.outcomes);
-        let kept = outcomes.filter(|outcome| outcome.loss.is_none()).count();
+        let kept = outcomes.filter(|outcome| outcome.code() == "kept").count();
         for drawing in drawings(&Picture::Repairs(Arc::new(table.clone()))) {
             assert_eq!(
                 drawing

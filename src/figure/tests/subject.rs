@@ -114,7 +114,7 @@ fn generated(seed: u64) -> Session {
     let mut random = Random::new(seed);
     let is_kafka = seed % 3 == 2;
     let mut session = shown(
-        &example(),
+        &old_example(),
         if is_kafka {
             Systems::Kafka
         } else {
@@ -348,7 +348,7 @@ fn the_chart_of_each_system_has_the_pause_that_the_story_states_after_generated_
 #[test]
 fn the_bars_mark_the_groups_at_risk_and_go_when_the_story_moves_on() {
     let drawn = |session: &Session| Drawing::of(&chart(session, WIDE, "billing").figure);
-    let killed = after(&example(), [kill("kaas-1")]);
+    let killed = after(&old_example(), [kill("kaas-1")]);
     assert_eq!(
         (
             drawn(&killed).count("bar-name"),
@@ -363,7 +363,7 @@ fn the_bars_mark_the_groups_at_risk_and_go_when_the_story_moves_on() {
 
 #[test]
 fn a_dot_is_marked_like_a_named_row() {
-    let session = after(&example(), [kill("kaas-1")]);
+    let session = after(&old_example(), [kill("kaas-1")]);
     let (run, headline) = (session.primary(), session.headline(None).unwrap());
     let options = ClusterOptions {
         density: Density::Dots,

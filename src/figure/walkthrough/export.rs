@@ -182,6 +182,12 @@ impl ShownStep {
             .iter()
             .map(|(corner, figure)| (*corner, figure));
         sheet.figures(&Vec::from_iter(figures));
+        // A picture names its designs itself.
+        let is_of_runs = self.picture.is_none() && self.answer.is_none();
+        let release = self.runs.iter().find_map(|run| run.session.release());
+        if let Some(version) = release.filter(|_| is_of_runs) {
+            sheet.release(version, locale);
+        }
         sheet.finish()
     }
 }

@@ -139,15 +139,13 @@ pub fn review_slides(
     } else {
         format!(" {}={}", change.0, change.1)
     };
-    let title = Message::new(keys::SLIDE_SITUATION)
+    let key = match selected.is_dropped {
+        true => keys::SLIDE_DROPPED,
+        false => keys::SLIDE_SITUATION,
+    };
+    let title = Message::new(key)
         .with("design", vec![design_name(selected.design)])
-        .with(
-            "outcome",
-            vec![match selected.loss {
-                Some(_) => selected.word(),
-                None => selected.qualified(),
-            }],
-        )
+        .with("outcome", vec![selected.word()])
         .with("clause", vec![selected.situation.clause()]);
     let condition = selected
         .condition_of_loss()

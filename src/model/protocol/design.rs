@@ -176,6 +176,12 @@ impl Rules {
         self.offsets_load == OffsetsLoad::IfUncached && self.version.behaviour().loads_on_use
     }
 
+    /// Whether a new coordinator reads the offsets file only if it has no cache, so that its cache decides whether a move is safe.
+    #[must_use]
+    pub fn depends_on_cache(self) -> bool {
+        self.version.behaviour().loads_on_use && self.offsets_load != OffsetsLoad::Always
+    }
+
     /// Whether it reads offsets files more often than its release.
     #[must_use]
     pub fn reads_more(self) -> bool {

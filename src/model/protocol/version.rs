@@ -60,6 +60,8 @@ pub struct Behaviour {
 impl Version {
     /// Oldest first.
     pub const ALL: [Self; 2] = [Self::V0_3_7, Self::V0_3_63];
+    /// What a new document simulates.
+    pub const LATEST: Self = Self::V0_3_63;
 
     #[must_use]
     pub fn as_str(self) -> &'static str {

@@ -8,7 +8,7 @@ use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;
 
 use super::harm::Harm;
-use super::limit::{Limit, NAMES_MAX, qualify, under};
+use super::limit::{Limit, NAMES_MAX, qualify, risk};
 use super::run_summary::RunSummary;
 use super::words::{clauses, count};
 use crate::keys;
@@ -170,13 +170,16 @@ impl RunSummary {
     }
 
     pub(super) fn brief_offsets_risk(&self) -> Option<(Message, Option<Message>)> {
-        let counted = |key| count(key, self.exposed.len());
+        let not_lost = match self.needs_stale_cache() {
+            true => keys::BRIEF_NOT_LOST_STALE,
+            false => keys::BRIEF_NOT_LOST,
+        };
         // Offsets that cannot be stored or loaded are lost in any order of requests.
         let is_race = self.unstorable_offsets().is_none();
         (!self.exposed.is_empty()).then(|| {
             (
-                under(self.design, counted(keys::BRIEF_OFFSETS_RISK)),
-                is_race.then(|| counted(keys::BRIEF_NOT_LOST)),
+                risk(keys::BRIEF_OFFSETS_RISK, &self.exposed, self.design),
+                is_race.then(|| count(not_lost, self.exposed.len())),
             )
         })
     }

@@ -176,7 +176,10 @@ impl Session {
             ended.seek_action(self.actions_started());
         }
         let run_summary = ended.slide_summary(false, None);
-        run_summary.map(|own| own.exposed).unwrap_or_default()
+        (run_summary
+            .into_iter()
+            .flat_map(|own| own.exposed.into_keys()))
+        .collect()
     }
 
     fn slide_summary(&self, is_total: bool, group: Option<&str>) -> Option<RunSummary> {
@@ -272,7 +275,7 @@ impl RunSummary {
                 .min(self.outage_ms);
             harms.disruption = run.disruption(start, |id| id == group);
             self.early_commits.retain(|id| **id == *group);
-            self.exposed.retain(|id| **id == *group);
+            self.exposed.retain(|id, _| **id == *group);
             harms.can_skip_more = !self.exposed.is_empty();
             harms.lost.retain(|id| **id == *group);
             harms

@@ -3,13 +3,13 @@
 //! Whether a commit beats the first JoinGroup depends on timing, which one simulated run cannot decide.
 //! So the model tries that order for every group that gets another coordinator while its consumers run.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
 
 use orrery_analysis::plan::{Exposure, PlanStart, exposed_by_restart};
 use orrery_model::base::time::Millis;
-use orrery_model::kaas::cluster::{ASSIGNMENT, Caches, Committer};
+use orrery_model::kaas::cluster::{ASSIGNMENT, Caches, Committer, Loss};
 use orrery_model::protocol::event::{Event, EventKind};
 use orrery_scenario::Flavor;
 
@@ -18,7 +18,7 @@ use crate::{Action, ActionKind, Placement, PlacementState, Run, Session};
 /// A group, and the broker that takes it over.
 type Takeover = (Arc<str>, Arc<str>);
 
-/// The groups at risk from these actions. The changes of `run` count from the first of them.
+/// The groups at risk from these actions, each with its first possible loss. The changes of `run` count from the first of them.
 ///
 /// Unless a committer is `assumed` for all groups, simulated consumers subscribe. Those of a snapshot or a lab may use `assign()`.
 pub(super) fn exposed_groups(
@@ -26,8 +26,8 @@ pub(super) fn exposed_groups(
     run: &Run,
     actions: Range<usize>,
     assumed: Option<Committer>,
-) -> BTreeSet<Arc<str>> {
-    let mut exposed = BTreeSet::new();
+) -> BTreeMap<Arc<str>, Loss> {
+    let mut exposed = BTreeMap::new();
     if run.flavor() != Flavor::Kaas {
         return exposed;
     }
@@ -44,7 +44,7 @@ pub(super) fn exposed_groups(
     let placement = run.placement();
     let states = placement.states_of(actions.clone());
     for (state, mut takeovers) in takeovers(placement, states, run.position()) {
-        takeovers.retain(|(group, _)| !exposed.contains(group));
+        takeovers.retain(|(group, _)| !exposed.contains_key(group));
         for committer in COMMITTERS {
             let mut tried = takeovers.clone();
             tried.retain(|(group, _)| committer_at(group, state.at) == Some(committer));
@@ -55,7 +55,7 @@ pub(super) fn exposed_groups(
                     .system()
                     .kaas()
             {
-                exposed.extend(before.offsets_at_risk(&tried, committer, caches));
+                exposed.extend(before.possible_losses(&tried, committer, caches));
             }
         }
     }
@@ -66,18 +66,16 @@ pub(super) fn exposed_groups(
             (stops.iter()).any(|(_, at)| committer_at(group, *at) == Some(committer))
         };
         let mut others = run.scene().groups.iter().map(|group| &group.id);
-        if others.any(|group| !exposed.contains(group) && may_commit(group)) {
-            let planned = planned_groups(
-                session,
-                run,
-                &stops,
-                Exposure {
-                    committer,
-                    caches,
-                    ..Exposure::OF_SNAPSHOT
-                },
-            );
-            exposed.extend(planned.into_iter().filter(may_commit));
+        if others.any(|group| !exposed.contains_key(group) && may_commit(group)) {
+            let exposure = Exposure {
+                committer,
+                caches,
+                ..Exposure::OF_SNAPSHOT
+            };
+            let planned = planned_groups(session, run, &stops, exposure);
+            for (group, loss) in planned.into_iter().filter(|(group, _)| may_commit(group)) {
+                exposed.entry(group).or_insert(loss);
+            }
         }
     }
     exposed
@@ -135,7 +133,7 @@ fn planned_groups(
     run: &Run,
     stops: &[(&Arc<str>, Millis)],
     mut exposure: Exposure,
-) -> Vec<Arc<str>> {
+) -> Vec<(Arc<str>, Loss)> {
     let (before, mut restarted) = (run.before(), Vec::new());
     for (id, _) in stops {
         super::push_new(&mut restarted, id.to_string());
@@ -148,7 +146,17 @@ fn planned_groups(
     let planned = start
         .and_then(|start| exposed_by_restart(&start, restarted, session.design(), exposure).ok());
     // Without a plan, no group is known to be safe.
-    planned.unwrap_or_else(|| before.cluster().all_groups().into_iter().collect())
+    let planned = planned.unwrap_or_else(|| before.cluster().all_groups().into_iter().collect());
+    // A loss that a broker without a cache does not cause is the write of a stale one.
+    let to_new_broker = Vec::from_iter(planned.iter().map(|id| (id.clone(), Arc::default())));
+    let uncached = (before.system().kaas())
+        .map(|kaas| kaas.possible_losses(&to_new_broker, exposure.committer, Caches::Empty))
+        .unwrap_or_default();
+    let with_loss = |id: Arc<str>| {
+        let loss = uncached.get(&id).copied().unwrap_or(Loss::Rewound);
+        (id, loss)
+    };
+    planned.into_iter().map(with_loss).collect()
 }
 
 /// The times in which each simulated consumer ran, by group.

@@ -1,12 +1,13 @@
 //! What an answer has not measured, and which settings it advises.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use orrery_analysis::answer::{Answer, Operation, Procedure, steps_of};
 use orrery_model::base::json::quoted;
-use orrery_model::base::messages::Message;
+use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::{first_few, shown};
+use orrery_model::kaas::cluster::Loss;
 use orrery_model::protocol::api::{ApiKey, ErrorCode};
 use orrery_model::protocol::rules::Rules;
 use orrery_scenario::Flavor;
@@ -31,7 +32,7 @@ pub(super) enum Limit {
     /// kaas cannot store or load the offsets of these groups.
     OffsetsAtRisk(Vec<Arc<str>>),
     /// These groups can lose offsets on real kaas, although they have not in this run.
-    CanLoseOffsets(Vec<Arc<str>>, Rules),
+    CanLoseOffsets(BTreeMap<Arc<str>, Loss>, Rules),
     /// A proposal changes how offsets are kept, and only one harmful order of requests was tried.
     OnlyEarlyCommit,
     /// The system could not apply this many actions.
@@ -53,9 +54,8 @@ pub(super) enum Limit {
 }
 
 impl Limit {
-    pub(super) fn offsets_risk(exposed: &BTreeSet<Arc<str>>, design: Rules) -> Option<Self> {
-        (!exposed.is_empty())
-            .then(|| Self::CanLoseOffsets(exposed.iter().cloned().collect(), design))
+    pub(super) fn offsets_risk(exposed: &BTreeMap<Arc<str>, Loss>, design: Rules) -> Option<Self> {
+        (!exposed.is_empty()).then(|| Self::CanLoseOffsets(exposed.clone(), design))
     }
 
     /// Whether it warns of a loss of offsets that this run did not have.
@@ -77,11 +77,11 @@ impl Limit {
                 Message::new(keys::OUTCOME_OFFSETS_AT_RISK).with("groups", groups(&ids))
             }
             Self::CanLoseOffsets(ids, design) if ids.len() > NAMES_MAX => {
-                under(design, count(keys::BRIEF_OFFSETS_RISK, ids.len()))
+                risk(keys::BRIEF_OFFSETS_RISK, &ids, design)
             }
             Self::CanLoseOffsets(ids, design) => {
-                let names = first_few(ids.iter().map(|id| shown(id)), NAMES_MAX);
-                under(design, count(keys::OUTCOME_CAN_LOSE_OFFSETS, ids.len())).with("names", names)
+                let names = first_few(ids.keys().map(|id| shown(id)), NAMES_MAX);
+                risk(keys::OUTCOME_CAN_LOSE_OFFSETS, &ids, design).with("names", names)
             }
             Self::Unapplied(flavor, actions) => {
                 count(keys::OUTCOME_UNAPPLIED, actions).with("system", flavor.name())
@@ -102,16 +102,20 @@ impl Limit {
     }
 }
 
-/// Tells a message about the risk to offsets whether real kaas has these rules.
-pub(super) fn under(design: Rules, message: Message) -> Message {
-    message.with(
-        "design",
-        if design.has_proposal() {
-            "proposal"
-        } else {
-            "kaas"
-        },
-    )
+/// Says how many groups can lose offsets in which way, and whether real kaas has these rules.
+pub(super) fn risk(key: Key, exposed: &BTreeMap<Arc<str>, Loss>, design: Rules) -> Message {
+    let loss = match (exposed.values().min(), exposed.values().max()) {
+        (Some(one), Some(other)) if one == other => one.into(),
+        _ => "either",
+    };
+    let rules = match design.has_proposal() {
+        true => "proposal",
+        false => "kaas",
+    };
+    count(key, exposed.len())
+        .with("loss", loss)
+        .with("design", rules)
+        .with("version", design.version.as_str())
 }
 
 // The settings that avoid a harm.

@@ -1,5 +1,6 @@
 //! What a run's trace gets from the placement of its groups, so that two designs can be compared.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -44,7 +45,8 @@ impl Session {
             metrics.contains(&metric)
         });
         let at_risk = |committer| {
-            let mut groups = exposed_groups(self, run, actions.clone(), Some(committer));
+            let exposed = exposed_groups(self, run, actions.clone(), Some(committer));
+            let mut groups = BTreeSet::from_iter(exposed.into_keys());
             groups.extend(summary.harms.lost.iter().cloned());
             groups.len()
         };

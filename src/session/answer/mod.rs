@@ -26,11 +26,12 @@ mod sole_action;
 mod subject;
 mod words;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_analysis::answer::{Answer, Tone};
 use orrery_model::base::messages::Message;
+use orrery_model::kaas::cluster::Loss;
 use orrery_model::protocol::rules::Rules;
 use orrery_scenario::Flavor;
 
@@ -58,6 +59,8 @@ pub struct Headline {
     pub exposed: Arc<BTreeSet<Arc<str>>>,
     /// The outcome of the last action in the first system.
     pub outcome: Option<Outcome>,
+    /// How each of the groups at risk can lose an offset.
+    pub(crate) losses: BTreeMap<Arc<str>, Loss>,
     design: Rules,
 }
 
@@ -65,7 +68,7 @@ impl Headline {
     /// The warning about the groups that can lose offsets.
     #[must_use]
     pub fn offsets_risk(&self) -> Option<Message> {
-        Limit::offsets_risk(&self.exposed, self.design).map(Limit::message)
+        Limit::offsets_risk(&self.losses, self.design).map(Limit::message)
     }
 }
 
@@ -87,12 +90,12 @@ impl Session {
         group: Option<&str>,
         followed: Option<&str>,
     ) -> Option<Headline> {
-        let mut exposed = BTreeSet::new();
+        let mut losses = BTreeMap::new();
         let (answer, brief, summaries) = match self.scope() {
             None => (self.initial_outage()?, None, Vec::new()),
             Some(scope) => {
                 let first = RunSummary::new(self, self.primary(), &scope);
-                exposed.clone_from(&first.exposed);
+                losses.clone_from(&first.exposed);
                 if let [_, kafka] = self.runs() {
                     self.comparison(&scope, [&first, &RunSummary::new(self, kafka, &scope)])
                 } else {
@@ -114,7 +117,8 @@ impl Session {
             answer,
             brief,
             summaries,
-            exposed: Arc::new(exposed),
+            exposed: Arc::new(losses.keys().cloned().collect()),
+            losses,
             outcome: self.outcome(self.primary().flavor()),
             design: self.design(),
         })

@@ -1,6 +1,6 @@
 //! What the actions of a scope have done in one system, and the answer for that system alone.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -11,6 +11,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::assignment::Health;
+use orrery_model::kaas::cluster::Loss;
 use orrery_model::protocol::rules::Rules;
 use orrery_scenario::Flavor;
 
@@ -44,7 +45,7 @@ pub(super) struct RunSummary {
     /// The groups whose offsets file a broker wrote before they had joined it.
     pub(super) early_commits: BTreeSet<Arc<str>>,
     /// The groups that can lose offsets on real kaas, and have not in this run.
-    pub(super) exposed: BTreeSet<Arc<str>>,
+    pub(super) exposed: BTreeMap<Arc<str>, Loss>,
     /// The rules of this run.
     pub(super) design: Rules,
     /// Whether a rolling restart has just ended.
@@ -95,7 +96,7 @@ impl RunSummary {
         };
         let outage_ms = if is_measured { outage() } else { 0 };
         let early_commits = early_commits(run.events(), scope.start);
-        let mut exposed = BTreeSet::new();
+        let mut exposed = BTreeMap::new();
         if is_measured {
             exposed = exposed_groups(session, &run, scope.first..started, None);
             for id in &harms.lost {
@@ -392,7 +393,7 @@ impl RunSummary {
         let saves_repeats =
             !self.early_commits.is_empty() && records.is_some_and(|records| records.repeated == 0);
         let all = (self.exposed.len() > NAMES_MAX).then(|| {
-            let names = Vec::from_iter(self.exposed.iter().map(|id| shown(id)));
+            let names = Vec::from_iter(self.exposed.keys().map(|id| shown(id)));
             Message::new(keys::OUTCOME_ALL_EXPOSED).with("names", names.join(", "))
         });
         let mut actions = self.actions();
@@ -408,9 +409,14 @@ impl RunSummary {
         all.into_iter().chain(notes.into_iter().flatten())
     }
 
-    /// When its release loses offsets, if any group is at that risk.
+    /// Whether the groups at risk are so only because of what their new coordinator has cached.
+    pub(super) fn needs_stale_cache(&self) -> bool {
+        self.design.depends_on_cache() || self.exposed.values().all(|loss| *loss == Loss::Rewound)
+    }
+
+    /// When offsets are lost, if any group is at that risk.
     pub(super) fn risk_condition(&self) -> Option<Message> {
-        let key = match self.design.version.behaviour().loads_on_use {
+        let key = match self.needs_stale_cache() {
             true => keys::OUTCOME_OFFSETS_STALE,
             false => keys::OUTCOME_OFFSETS_CONDITION,
         };

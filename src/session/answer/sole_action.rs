@@ -63,7 +63,7 @@ impl Session {
             at: action.at,
             label: self.label(&action.kind),
             first_state: run.placement().states_of(index..index).start,
-            exposed: RunSummary::new(&ended, own, &scope).exposed,
+            exposed: (RunSummary::new(&ended, own, &scope).exposed.into_keys()).collect(),
         })
     }
 }

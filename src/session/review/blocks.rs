@@ -180,22 +180,13 @@ fn shown_columns(table: &Table, all: bool) -> impl Iterator<Item = usize> + Clon
     (0..table.columns.len()).filter(move |index| all || [0, table.chosen].contains(index))
 }
 
-fn has_real_runs(table: &Table, all: bool) -> bool {
-    shown_columns(table, all).any(|index| {
-        table
-            .columns
-            .get(index)
-            .is_some_and(|own| own.real_runs().is_some())
-    })
-}
-
 impl Picture {
     /// Its title, its table, and what the table is based on.
     #[must_use]
     pub fn blocks(&self, layout: Layout) -> Vec<Block> {
         let (title, columns, rows) = self.as_table(&|own| own.text_in(layout.locale), layout.all);
         let basis = match self {
-            Self::Repairs(table) => has_real_runs(table, layout.all).then(Table::real_details),
+            Self::Repairs(table) => table.has_real_runs().then(Table::real_details),
             Self::Guarantees(matrix) => matrix.summary(),
             Self::Events(..) | Self::Shares(_) => None,
         };
@@ -226,10 +217,11 @@ impl Picture {
                 let runs = columns
                     .clone()
                     .map(|own| own.real_runs().as_ref().map_or("–".to_owned(), text));
-                let rows = Situation::ALL
-                    .map(situation)
-                    .into_iter()
-                    .chain(has_real_runs(table, all).then(|| row(text(&real), runs.collect())));
+                let rows = Situation::ALL.map(situation).into_iter().chain(
+                    table
+                        .has_real_runs()
+                        .then(|| row(text(&real), runs.collect())),
+                );
                 let names = indexes.map(|index| text(&table.heading(index)));
                 (
                     text(&keys::REVIEW_STORED_OFFSETS.into()),

@@ -2,7 +2,7 @@
 
 use orrery_analysis::experiment::Measured;
 use orrery_verify::explore::Verdict;
-use orrery_verify::offsets::situation::{Column, Situation};
+use orrery_verify::offsets::situation::{Column, Situation, Table};
 use serde::Serialize;
 
 use super::upgrade::disputed_groups;
@@ -55,6 +55,8 @@ pub(super) struct Facts<'r> {
     pub(super) disputed: (u32, Option<u32>),
     /// What happens to stored offsets in kaas, and in the design.
     pub(super) offsets: [Option<&'r Column>; 2],
+    /// The same for each repair, and for the other release.
+    pub(super) table: &'r Table,
 }
 
 /// Whether chance explains the difference between two counts of groups.
@@ -165,6 +167,7 @@ impl Review {
             disputed,
             design,
             offsets: both.map(|own| self.trial(own).map(|trial| &trial.offsets)),
+            table: &self.table,
         }
     }
 

@@ -4,10 +4,11 @@ use std::sync::Arc;
 
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
+use orrery_model::kaas::cluster::Loss;
 use orrery_model::protocol::rules::Rules;
 use orrery_verify::matrix::Matrix;
 use orrery_verify::offsets::Names;
-use orrery_verify::offsets::situation::{Column, Outcome, Table};
+use orrery_verify::offsets::situation::{Column, Outcome, Situation, Table};
 use orrery_verify::sequence::Sequence;
 
 use super::Shares;
@@ -34,35 +35,38 @@ impl Picture {
         ))
     }
 
-    /// The most ordinary way in which a design loses offsets. If it has none, kaas' way stands beside it.
+    /// The most ordinary way in which a design loses offsets, with this `loss` if it has one, and its situation.
+    /// If it loses none, kaas' way stands beside it.
     #[must_use]
-    pub fn of_loss(design: Rules, names: &Names) -> Option<Self> {
+    pub fn of_loss(design: Rules, loss: Option<Loss>, names: &Names) -> Option<(Self, Situation)> {
         let column = Column::of(design).ok()?;
-        let outcome = column.first_loss()?;
-        Some(Self::Events(
-            outcome.situation.title(),
-            outcome.sequence_of(names).ok()?,
-        ))
+        let outcome = (column.losses().min_by_key(|own| own.loss != loss))
+            .or_else(|| column.outcomes.first())?;
+        let events = outcome.sequence_of(names).ok()?;
+        let situation = outcome.situation;
+        Some((Self::Events(situation.title(), events), situation))
     }
 }
 
 impl Session {
-    /// A group that can lose offsets in `headline`, which is the `followed` one if possible, and the brokers of its move.
+    /// A group that can lose offsets in `headline`, which is the `followed` one if possible, with the brokers of its move and its loss.
     #[must_use]
-    pub fn exposed_names(&self, headline: &Headline, followed: Option<&str>) -> Option<Names> {
+    pub fn exposed_names(
+        &self,
+        headline: &Headline,
+        followed: Option<&str>,
+    ) -> Option<(Names, Loss)> {
         let scene = self.primary().scene();
-        let mut exposed = Vec::from_iter(headline.exposed.iter());
-        exposed.sort_by_key(|id| Some(&***id) != followed);
-        exposed.into_iter().find_map(|id| {
+        let mut exposed = Vec::from_iter(&headline.losses);
+        exposed.sort_by_key(|(id, _)| Some(&***id) != followed);
+        exposed.into_iter().find_map(|(id, loss)| {
             let group = scene.group(id)?;
             let (from, to) = group
                 .moved_from
                 .as_deref()
                 .zip(group.coordinator.as_deref())?;
-            Some(Names {
-                group: shown(id),
-                brokers: [from, to].map(shown),
-            })
+            let (group, brokers) = (shown(id), [from, to].map(shown));
+            Some((Names { group, brokers }, *loss))
         })
     }
 }

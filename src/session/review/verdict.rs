@@ -6,6 +6,7 @@ use orrery_analysis::judge::Gate;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::design::OffsetsLoad;
+use orrery_verify::sequence::design_name;
 
 use super::differences::{Entry, Side, Topic, headline};
 use super::facts::{Facts, Verdicts};
@@ -125,12 +126,24 @@ impl Facts<'_> {
         }
     }
 
+    /// What the release has repaired and what it has left, or else how many guarantees it breaks.
     fn of_kaas(&self) -> Message {
+        let version = self.design.design.version;
+        let left = (self.table.columns.first()).and_then(|own| own.losses().next());
+        if let Some((repaired, left)) = self.table.repaired_by_release().zip(left) {
+            return Message::new(keys::REVIEW_RELEASE_REPAIRS)
+                .with("version", version.as_str())
+                .with("other", repaired.design.version.as_str())
+                .with("repaired", vec![repaired.situation.clause()])
+                .with("loss", vec![left.word()])
+                .with("left", vec![left.situation.clause()]);
+        }
         let key = match self.has_risk(Metric::OffsetsAtRisk) {
             [true, _] => keys::REVIEW_KAAS_LOSES,
             [false, _] => keys::REVIEW_KAAS_BREAKS,
         };
         Message::new(key)
+            .with("version", version.as_str())
             .with("broken", u64_of(self.broken_in_both()))
             .with("total", u64_of(self.guarantees.len()))
     }
@@ -187,8 +200,18 @@ impl Comparison {
     /// The sentences below the conclusion.
     #[must_use]
     pub fn lead(&self) -> Vec<Message> {
-        let reason = self.reason().or_else(|| self.cause.clone());
+        let reason = (self.reason().or_else(|| self.cause.clone())).or_else(|| self.remedy());
         reason.into_iter().chain(self.remarks.clone()).collect()
+    }
+
+    /// For a release without a change, the repair that ends its losses.
+    fn remedy(&self) -> Option<Message> {
+        let repair = (self.table.sound_repair()).filter(|_| self.changes.is_empty())?;
+        let key = match repair.outcomes.iter().any(|own| own.is_dropped) {
+            true => keys::REVIEW_REMEDY_DROPS,
+            false => keys::REVIEW_REMEDY,
+        };
+        Some(Message::new(key).with("name", vec![design_name(repair.design)]))
     }
 
     /// `None` until the comparison is complete.

@@ -23,7 +23,7 @@ const SCALED: Phrase = "{text}Scaled from {n} to {n} broker{text}";
 const ADDED: Phrase = "Added {n} group{text}";
 const CRASHED: Phrase = "{text} crashed{text}";
 const OFFSETS: [&str; 4] = [
-    "can lose offsets",
+    "can have offsets",
     "may be lost",
     "lost committed offsets",
     "offsets are replicated",

@@ -61,7 +61,7 @@ fn a_rolling_restart_is_worse_in_kaas_because_each_move_is_a_rebalance() {
     assert_eq!(
         Vec::from_iter(answer.limits.iter().map(Message::text)),
         [
-            "10 groups can lose offsets on real kaas.",
+            "2 groups can have offsets rewound on real kaas 0.3.63: analytics, email.",
             "Only coordination is counted, not the leaders of data partitions."
         ]
     );
@@ -371,7 +371,10 @@ fn only_a_classic_group_waits_for_its_metadata_when_it_gets_new_partitions() {
 
 #[test]
 fn a_second_action_says_what_its_numbers_cover_and_where_its_pause_comes_from() {
-    let answer = answer(&after(&example(), [Edit::AddBroker(None), kill("kaas-1")]));
+    let answer = answer(&after(
+        &old_example(),
+        [Edit::AddBroker(None), kill("kaas-1")],
+    ));
     assert_eq!(
         answer.costs.caption().unwrap().text(),
         "All groups since the action, at 10 records/s per partition"
@@ -381,7 +384,7 @@ fn a_second_action_says_what_its_numbers_cover_and_where_its_pause_comes_from() 
     assert_eq!(
         Vec::from_iter(answer.limits.iter().map(Message::text)),
         [
-            "2 groups can lose offsets on real kaas: checkout, search.",
+            "2 groups can have offsets erased on real kaas 0.3.7: checkout, search.",
             "Records also wait while their partitions get new leaders and brokers start. That is not simulated, so real pauses are longer."
         ]
     );

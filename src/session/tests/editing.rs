@@ -142,7 +142,7 @@ fn requests_refer_to_earlier_responses_and_let_no_time_pass() {
 
 #[test]
 fn a_refused_edit_names_its_cause() {
-    let session = after(&example(), [kill("kaas-1")]);
+    let session = after(&old_example(), [kill("kaas-1")]);
     let cases = [
         (kill("kaas-1"), "kaas-1"),
         (kill("kaas-7"), "kaas-7"),

@@ -81,7 +81,7 @@ fn a_move_names_its_groups_and_does_not_show_that_nothing_was_skipped() {
         Edit::AddBroker(None),
         pin("billing", Some("kaas-0")),
     ] {
-        let session = after(&example(), [edit]);
+        let session = after(&old_example(), [edit]);
         let moved = session
             .primary()
             .scene()
@@ -108,7 +108,7 @@ fn a_move_names_its_groups_and_does_not_show_that_nothing_was_skipped() {
 fn a_group_whose_consumers_are_stopped_is_not_at_risk() {
     let close = |id| steps(json!([{"client": "stop", "id": id}]));
     let session = after(
-        &example(),
+        &old_example(),
         [close("billing-1"), close("billing-2"), kill("kaas-1")],
     );
     assert_eq!(exposed(&session), ids("checkout fraud-check search"));
@@ -117,7 +117,7 @@ fn a_group_whose_consumers_are_stopped_is_not_at_risk() {
 #[test]
 fn a_shutdown_also_names_the_groups_that_move_if_the_pod_leaves_the_broker_list() {
     let [killed, stopped] = [kill("kaas-1"), Edit::Stop("kaas-1".into())]
-        .map(|edit| BTreeSet::from_iter(exposed(&after(&example(), [edit]))));
+        .map(|edit| BTreeSet::from_iter(exposed(&after(&old_example(), [edit]))));
     assert!(
         killed.is_subset(&stopped) && killed != stopped,
         "{killed:?} {stopped:?}"
@@ -127,7 +127,7 @@ fn a_shutdown_also_names_the_groups_that_move_if_the_pod_leaves_the_broker_list(
 #[test]
 fn a_write_fault_of_one_group_hides_no_risk() {
     let fault = json!([{"cluster": "writeFails", "path": "__consumer_offsets/billing.json"}]);
-    let session = after(&example(), [steps(fault), kill("kaas-1")]);
+    let session = after(&old_example(), [steps(fault), kill("kaas-1")]);
     assert_eq!(
         exposed(&session),
         ids("billing checkout fraud-check search")
@@ -137,20 +137,20 @@ fn a_write_fault_of_one_group_hides_no_risk() {
 #[test]
 fn a_proposal_is_not_said_to_act_on_real_kaas() {
     let session = after(
-        &example(),
+        &old_example(),
         [rule("placement", "rendezvous"), kill("kaas-1")],
     );
     let warning = session.headline(None).unwrap().offsets_risk().unwrap();
     assert_eq!(
         warning.text(),
-        "1 group can lose offsets with this design: inventory."
+        "1 group can have offsets erased with this design: inventory."
     );
 }
 
 #[test]
 fn a_repair_says_which_order_of_events_was_tried() {
     let session = after(
-        &example(),
+        &old_example(),
         [rule("offsetsLoad", "after-move"), kill("kaas-1")],
     );
     assert_eq!(exposed(&session), []);
@@ -171,7 +171,7 @@ fn the_offered_commit_loses_the_offsets_of_the_followed_group() {
         Edit::RemoveBroker("kaas-1".into()),
     ];
     for edit in edits {
-        let mut session = after(&example(), [edit.clone()]);
+        let mut session = after(&old_example(), [edit.clone()]);
         let headline = session.headline(None).unwrap();
         let (at, commit) = session.early_commit(&headline, Some("search")).unwrap();
         session.seek_time(at);
@@ -185,10 +185,13 @@ fn the_offered_commit_loses_the_offsets_of_the_followed_group() {
         );
     }
     // The consumers' own commits precede their joins here, and would store every offset again.
-    let drained = after(&example(), [Edit::Drain("kaas-1".into())]);
+    let drained = after(&old_example(), [Edit::Drain("kaas-1".into())]);
     let headline = drained.headline(None).unwrap();
     assert_eq!(drained.early_commit(&headline, Some("search")), None);
-    let repaired = after(&example(), [rule("offsetsLoad", "always"), kill("kaas-1")]);
+    let repaired = after(
+        &old_example(),
+        [rule("offsetsLoad", "always"), kill("kaas-1")],
+    );
     assert_eq!(
         repaired.early_commit(&repaired.headline(None).unwrap(), None),
         None

@@ -252,7 +252,12 @@ fn offsets_come_from_the_file_until_the_coordinator_loads_them() {
     assert_eq!(cold.rows[&("t".into(), 0)].committed, Some(5));
     assert_eq!(cold.warnings[0].key.id, "inspect-offsets-not-loaded");
     let warm = offsets(&[json!({"client": "start", "id": "a", "group": "risk.limits"})]);
-    assert_eq!((warm.rows, warm.warnings), (cold.rows, Vec::new()));
+    let warnings = Vec::from_iter(warm.warnings.iter().map(|warning| warning.key.id));
+    // A former coordinator still has the offsets.
+    assert_eq!(
+        (warm.rows, warnings),
+        (cold.rows, vec!["inspect-offsets-stale-cache"])
+    );
 }
 
 #[test]

@@ -22,8 +22,8 @@ const BUNDLE: &str = "offsetsLoad=always failoverPin=fallback";
 /// The example under each proposed change and under [`BUNDLE`]. One review serves all, so that kaas is tried once.
 static COMPARISONS: LazyLock<Vec<(String, Comparison)>> = LazyLock::new(|| {
     let proposed = proposed_variants().map(|(rule, variant)| format!("{rule}={variant}"));
-    let mut review = Review::new(&example());
-    let cluster = example();
+    let mut review = Review::new(&old_example());
+    let cluster = old_example();
     let compared = proposed.chain([BUNDLE.to_owned()]).map(|rules| {
         let comparison = compare(&mut review, &cluster, &rules);
         (rules, comparison)
@@ -166,7 +166,7 @@ fn the_gate_fails_only_for_what_is_worse_than_in_kaas() {
 #[test]
 fn a_change_that_another_overrides_causes_nothing() {
     let (cluster, rules) = (
-        example(),
+        old_example(),
         "offsetsLoad=always fallback=by-id placement=rendezvous",
     );
     let comparison = compare(&mut Review::new(&cluster), &cluster, rules);
@@ -183,7 +183,7 @@ fn a_change_that_another_overrides_causes_nothing() {
 
 #[test]
 fn stale_cache_is_named_although_no_event_returns_a_group() {
-    let cluster = example();
+    let cluster = old_example();
     let rules = "offsetsLoad=if-uncached failoverPin=fallback";
     let comparison = compare(&mut Review::new(&cluster), &cluster, rules);
     let conclusion = comparison.conclusion.unwrap().text();
@@ -254,7 +254,7 @@ fn each_difference_of_a_bundle_names_its_change() {
 
 #[test]
 fn first_event_is_known_before_the_others_and_before_any_search() {
-    let mut review = Review::new(&redesigned(&example(), "offsetsLoad=always"));
+    let mut review = Review::new(&redesigned(&old_example(), "offsetsLoad=always"));
     while review.comparison().events.is_empty() {
         assert!(review.advance().unwrap());
     }
@@ -280,7 +280,7 @@ fn on_a_snapshot_a_broker_may_have_had_the_group_before() {
 #[test]
 fn saved_session_keeps_its_design() {
     let session = redesigned(
-        &example(),
+        &old_example(),
         "offsetsLoad=always placement=rendezvous sweep=none statusMs=500",
     );
     let opened = open(&session.to_scenario("A design").unwrap());
@@ -289,7 +289,7 @@ fn saved_session_keeps_its_design() {
 
 #[test]
 fn no_known_bad_rule_is_an_unqualified_gain() {
-    let cluster = example();
+    let cluster = old_example();
     let mut review = Review::new(&cluster);
     let mut conclusions = String::new();
     for (rule, variant) in faulty_variants() {
@@ -321,7 +321,7 @@ fn labels(shares: &Shares) -> Vec<String> {
 }
 
 fn shares(rules: &str, population: Population) -> Shares {
-    Shares::of(&redesigned(&example(), rules), population)
+    Shares::of(&redesigned(&old_example(), rules), population)
         .unwrap()
         .unwrap()
 }
@@ -386,11 +386,11 @@ fn the_bars_of_the_clusters_own_groups_agree_with_its_simulation() {
 
 #[test]
 fn a_situation_that_is_played_on_the_cluster_loses_offsets_where_its_cell_says() {
-    let mut review = Review::new(&example());
+    let mut review = Review::new(&old_example());
     for rules in ["", "offsetsLoad=if-uncached", "offsetsLoad=always"] {
         let (table, cluster) = (
-            compare(&mut review, &example(), rules).table,
-            redesigned(&example(), rules),
+            compare(&mut review, &old_example(), rules).table,
+            redesigned(&old_example(), rules),
         );
         for situation in [Situation::FirstCommit, Situation::Return] {
             let mut played = cluster

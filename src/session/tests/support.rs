@@ -3,11 +3,22 @@
 pub use std::sync::Arc;
 
 pub use orrery_model::client::Command;
+pub use orrery_model::protocol::version::Version;
 pub use orrery_scenario as scenario;
 pub use orrery_session::{Edit, NewGroups, Outcome, Session, Systems};
 
 pub fn example() -> Session {
     Session::example().unwrap()
+}
+
+/// The example in kaas 0.3.7, in which every move can erase offsets.
+pub fn old_example() -> Session {
+    Session::example_in(Version::V0_3_7).unwrap()
+}
+
+pub fn in_version(session: &Session, version: Version) -> Session {
+    let design = session.timed_design().in_version(version);
+    session.redesign(design).unwrap().finish().unwrap()
 }
 
 pub fn open(text: &str) -> Session {

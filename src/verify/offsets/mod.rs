@@ -33,7 +33,7 @@ use crate::sequence::offset_text;
 
 pub use self::event::GROUP;
 pub use self::guarantee::Guarantee;
-pub use self::play::{Loss, Order};
+pub use self::play::Order;
 pub use self::rows::Names;
 
 /// The virtual time between two events, in which a first JoinGroup completes.

@@ -1,5 +1,6 @@
 //! Plays one order of events under any design, and notes the offsets after each event.
 
+use orrery_model::kaas::cluster::Loss;
 use orrery_model::kaas::rules::LOAD_OFFSETS;
 use orrery_model::protocol::api::ErrorCode;
 use orrery_model::protocol::event::EventKind;
@@ -15,14 +16,6 @@ use super::{EVENT_MS, OffsetsSearch};
 pub struct Order {
     pub(super) events: Vec<Event>,
     pub(super) home: Broker,
-}
-
-/// How a stored offset is lost.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
-#[strum(serialize_all = "lowercase")]
-pub enum Loss {
-    Erased,
-    Rewound,
 }
 
 /// The cluster after an event. Brokers are in the order of [`BROKERS`].

@@ -4,11 +4,12 @@ use std::ops::Range;
 
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
+use orrery_model::kaas::cluster::Loss;
 use orrery_model::protocol::rules::Rules;
 use orrery_scenario::RunError;
 
 use super::event::{BROKERS, Event, FIRST_OFFSET, GROUP};
-use super::play::{Loss, Moment, Order, Player, drops_own, last_loss};
+use super::play::{Moment, Order, Player, drops_own, last_loss};
 use super::state::{Offsets, index_of};
 use crate::keys;
 use crate::sequence::{Arrow, Cell, Emphasis, Lane, LaneKind, Row, Run, Sequence, offset_text};

@@ -4,11 +4,12 @@
 //! tests/situations.rs checks that they lose offsets exactly where the search finds a loss.
 
 use orrery_model::base::messages::Message;
+use orrery_model::kaas::cluster::Loss;
 use orrery_model::protocol::rules::Rules;
 use orrery_scenario::RunError;
 
 use super::event::{BROKERS, Event, Sender};
-use super::play::{Loss, Order, Player, drops_own, last_loss};
+use super::play::{Order, Player, drops_own, last_loss};
 use super::{Guarantee, Names};
 use crate::keys;
 use crate::sequence::{Sequence, chosen_name, design_name};
@@ -32,14 +33,12 @@ pub enum Situation {
     MovedTransaction,
 }
 
-/// What a loss needs beyond its situation, or what is not kept.
+/// What a loss needs beyond its situation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Condition {
     Assign,
     /// A broker loads an assignment late.
     Lag,
-    /// No stored offset is lost, but those of the transaction never reach the file.
-    Dropped,
 }
 
 /// One situation under one design.
@@ -50,6 +49,8 @@ pub struct Outcome {
     /// The design that its figure shows beside it.
     baseline: Rules,
     pub loss: Option<Loss>,
+    /// Whether no stored offset is lost, but those of the transaction never reach the file.
+    pub is_dropped: bool,
     /// Any one of them suffices. It is empty if an ordinary order loses the offsets.
     conditions: Vec<Condition>,
     /// The most ordinary order that has this outcome.
@@ -224,13 +225,13 @@ impl Situation {
             }
         }
         conditions.dedup();
-        conditions.extend((is_dropped && lost.is_none()).then_some(Condition::Dropped));
         let (loss, order) = lost.unzip();
         Ok(Outcome {
             situation: self,
             design,
             baseline: design.released(),
             loss,
+            is_dropped: is_dropped && loss.is_none(),
             conditions,
             order: order.or(first).unwrap_or(Order {
                 events: Vec::new(),
@@ -241,10 +242,11 @@ impl Situation {
 }
 
 impl Outcome {
-    /// "kept", "erased" or "rewound".
+    /// "kept", "dropped", "erased" or "rewound".
     #[must_use]
     pub fn code(&self) -> &'static str {
-        self.loss.map_or("kept", Into::into)
+        let otherwise = if self.is_dropped { "dropped" } else { "kept" };
+        self.loss.map_or(otherwise, Into::into)
     }
 
     #[must_use]
@@ -252,14 +254,14 @@ impl Outcome {
         Message::new(keys::SITUATION_OUTCOME).with("outcome", self.code())
     }
 
-    /// What the loss needs, unless an ordinary order of events has it. Without a loss, what is not kept.
+    /// What the loss needs, unless an ordinary order of events has it. For dropped offsets, which ones they are.
     #[must_use]
     pub fn condition(&self) -> Option<Message> {
         let condition = match self.conditions.as_slice() {
+            [] if self.is_dropped => "dropped",
             [] => return None,
             [Condition::Assign] => "assign",
             [Condition::Lag] => "lag",
-            [Condition::Dropped] => "dropped",
             _ => "either",
         };
         Some(Message::new(keys::SITUATION_CONDITION).with("condition", condition))
@@ -324,10 +326,9 @@ impl Column {
         self.outcomes.iter().find(|own| own.situation == situation)
     }
 
-    /// Its first loss, or else its first outcome.
-    #[must_use]
-    pub fn first_loss(&self) -> Option<&Outcome> {
-        self.outcomes.iter().min_by_key(|own| own.loss.is_none())
+    /// The outcomes in which it loses a stored offset.
+    pub fn losses(&self) -> impl Iterator<Item = &Outcome> {
+        self.outcomes.iter().filter(|own| own.loss.is_some())
     }
 
     /// How many failovers of real brokers with this design lost offsets, if it was tried.
@@ -417,6 +418,25 @@ impl Table {
             )
         });
         main.map(|(own, _)| own)
+    }
+
+    /// The first loss of the other release that this one does not have.
+    #[must_use]
+    pub fn repaired_by_release(&self) -> Option<&Outcome> {
+        let (own, other) = self.columns.first().zip(self.columns.last())?;
+        (other.losses()).find(|lost| own.losses().all(|own| own.situation != lost.situation))
+    }
+
+    /// The first repair that loses no stored offset.
+    #[must_use]
+    pub fn sound_repair(&self) -> Option<&Column> {
+        (self.columns.iter()).find(|own| !own.design.is_kaas() && own.losses().next().is_none())
+    }
+
+    /// Whether its release and that release's repairs have run on real brokers.
+    #[must_use]
+    pub fn has_real_runs(&self) -> bool {
+        (self.columns.first()).is_some_and(|own| own.real_runs().is_some())
     }
 
     /// The first cell of the heading, and that of the row about real brokers.

@@ -36,7 +36,7 @@ fn a_loss_that_is_longer_than_the_search_counts_as_broken() {
         );
         assert_eq!(
             conclusion(&[matrix]).unwrap().text(),
-            format!("kaas breaks {} of 9 guarantees", 9 - hold)
+            format!("kaas 0.3.7 breaks {} of 9 guarantees", 9 - hold)
         );
     }
 }

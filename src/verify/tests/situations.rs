@@ -72,7 +72,7 @@ fn the_table_has_the_losses_of_real_brokers() {
     );
     assert_eq!(
         row(Situation::MovedTransaction),
-        "kept | kept | erased | kept | kept | kept without the transaction's own"
+        "kept | kept | erased | kept | kept | dropped if not yet stored"
     );
 }
 
@@ -140,7 +140,7 @@ fn kaas_0_3_63_keeps_offsets_in_a_first_failover_and_rewinds_them_on_a_return() 
             "rewound",
             "rewound",
             "kept",
-            "kept without the transaction's own"
+            "dropped if not yet stored"
         ]
     );
     assert_eq!(

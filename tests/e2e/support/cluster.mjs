@@ -1,7 +1,7 @@
 // Helpers for the headline and the cards of the Cluster view.
 import assert from "node:assert/strict";
 
-import { assertInViewport, rendered } from "./page.mjs";
+import { assertInViewport, button, choose, rendered } from "./page.mjs";
 import { brokerCard, settled } from "./panels.mjs";
 
 /** Asserts the settled headline, and optionally its reason, steps and limits, and that it is in view. */
@@ -64,6 +64,20 @@ export function staleCopies(scope) {
 export async function showSystem(page, name) {
   await page.getByRole("radiogroup", { name: "System", exact: true }).getByRole("radio", { name }).click();
   await settled(page);
+}
+
+/** Switches the document to kaas 0.3.7, in which every move can erase offsets. */
+export async function chooseOldRelease(page) {
+  await choose(page, "View", "kaas 0.3.7");
+  await settled(page);
+}
+
+/** Kills kaas-1, starts it and kills it again, which returns its groups to a broker that has cached their offsets. */
+export async function crashTwice(page) {
+  for (const action of ["Kill kaas-1", "Start kaas-1", "Kill kaas-1"]) {
+    await button(brokerCard(page, "kaas-1"), action).click();
+    await settled(page);
+  }
 }
 
 export function legend(page) {

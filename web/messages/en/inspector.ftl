@@ -118,6 +118,7 @@ inspector-owner-unknown = The leader's choice
 
 inspector-offsets = Offsets
 inspector-committed = Committed offset
+inspector-cached = { $offset } cached on { $broker }
 inspector-pending = { $offset } pending, producer { $producer }
 inspector-pending-hint = OffsetFetch returns a pending offset only after its transaction commits.
 inspector-commit-hint = To commit, select Commit offsets in a consumer's menu, or set auto.commit.interval.ms in its settings.
@@ -156,6 +157,7 @@ inspector-fallback = Groups that hash to its slot fall back to { $broker }.
 inspector-groups = Groups ({ $count })
 inspector-pinned-groups = Pinned groups ({ $count })
 inspector-hashed-groups = Groups placed by hash ({ $count })
+inspector-stale-caches = Former groups with cached offsets ({ $count })
 inspector-stale-copies = Stale groups ({ $count })
 inspector-isolate = Isolate from the controller
 inspector-rejoin = Reconnect to the controller

@@ -114,6 +114,7 @@ inspector-owner-unknown = 由 leader 指定
 
 inspector-offsets = Offset
 inspector-committed = 已提交 Offset
+inspector-cached = { $broker } 缓存的是 { $offset }
 inspector-pending = { $offset } 待提交，生产者 { $producer }
 inspector-pending-hint = 事务提交之后，OffsetFetch 才会返回待提交的 Offset。
 inspector-commit-hint = 要提交 Offset，请在消费者菜单中选择“提交 Offset”，或在其设置中填写 auto.commit.interval.ms。
@@ -146,6 +147,7 @@ inspector-fallback = 哈希到其槽位的组改由 { $broker } 协调。
 inspector-groups = 消费者组（{ $count }）
 inspector-pinned-groups = 固定的组（{ $count }）
 inspector-hashed-groups = 按哈希放置的组（{ $count }）
+inspector-stale-caches = 仍缓存着 Offset 的已迁出组（{ $count }）
 inspector-stale-copies = 残留组（{ $count }）
 inspector-isolate = 与控制器隔离
 inspector-rejoin = 重新连接控制器

@@ -1,10 +1,12 @@
 //! The link from a risk to offsets to the order of events that loses them.
 
 use orrery_analysis::answer::Answer;
+use orrery_model::kaas::cluster::Loss;
 use orrery_model::protocol::rules::Rules;
 use orrery_model::protocol::version::Version;
 use orrery_session::review::Picture;
 use orrery_verify::offsets::Names;
+use orrery_verify::offsets::situation::Situation;
 use yew::prelude::*;
 
 use crate::app::messages::{keys, t};
@@ -18,6 +20,9 @@ pub struct LossLinkProps {
     pub design: Rules,
     #[prop_or_default]
     pub names: Names,
+    /// The loss to show, if the design has several.
+    #[prop_or_default]
+    pub loss: Option<Loss>,
     /// Plays the loss on the user's own cluster.
     #[prop_or_default]
     pub on_play: Option<Callback<()>>,
@@ -27,10 +32,14 @@ pub struct LossLinkProps {
 pub fn LossLink(props: &LossLinkProps) -> Html {
     let opened = use_state(|| None);
     let (setter, design, names) = (opened.setter(), props.design, props.names.clone());
-    let onclick = move |_| setter.set(Picture::of_loss(design, &names).map(Same::new));
-    let example = match design.version.behaviour().loads_on_use {
-        true => keys::STORY_REWIND_EXAMPLE,
-        false => keys::STORY_LOSS_EXAMPLE,
+    let loss = props.loss;
+    let onclick = move |_| {
+        let found = Picture::of_loss(design, loss, &names);
+        setter.set(found.map(|(picture, situation)| (Same::new(picture), situation)));
+    };
+    let example = |situation| match situation {
+        Situation::Return => keys::STORY_REWIND_EXAMPLE,
+        _ => keys::STORY_LOSS_EXAMPLE,
     };
     let on_close = use_callback(opened.setter(), |(), opened| opened.set(None));
     let actions = props.on_play.clone().map(|on_play| {
@@ -40,9 +49,9 @@ pub fn LossLink(props: &LossLinkProps) -> Html {
     html! {
         <>
             <button type="button" class="link" {onclick}>{ &props.label }</button>
-            if let Some(picture) = (*opened).clone() {
+            if let Some((picture, situation)) = (*opened).clone() {
                 <EventsDialog {picture} {on_close}>
-                    <div class="row"><p class="grow hint">{ t(example) }</p>{ actions }</div>
+                    <div class="row"><p class="grow hint">{ t(example(situation)) }</p>{ actions }</div>
                 </EventsDialog>
             }
         </>

@@ -30,7 +30,7 @@ pub fn DrawnPicture(props: &PictureProps) -> Html {
 pub fn outcome(outcome: &Outcome) -> Html {
     html! {
         <>
-            <span class={classes!("outcome", outcome.loss.map(|_| "lost"))}>{ tell(&outcome.word()) }</span>
+            <span class={classes!("outcome", outcome.loss.map(|_| "lost"), outcome.is_dropped.then_some("dropped"))}>{ tell(&outcome.word()) }</span>
             if let Some(condition) = outcome.condition() { { " " }<span class="outcome-condition">{ tell(&condition) }</span> }
         </>
     }

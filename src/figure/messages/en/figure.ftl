@@ -164,6 +164,10 @@ figure-no-broker = No broker
 figure-sorted-slot = slot { $slot } (ids are sorted as text)
 figure-loaded = loaded assignment v{ $version }
 figure-behind = still on assignment v{ $version }
+figure-stale-caches = still caches offsets of { $count ->
+    [one] 1 former group
+   *[other] { $count } former groups
+}
 figure-placements = { $count } pinned, { $hashed } by hash, { $resident } in memory
 figure-group-count = { $count ->
     [one] { $count } group
@@ -263,6 +267,7 @@ figure-coordinates = { $broker } coordinates { $group }
 figure-unserved = { $group } has no running coordinator
 figure-as-listed = Brokers are drawn as the assignment lists them. What they have loaded is unknown.
 figure-simulated-at = Simulated, at { $seconds } s. Moves count from the start.
+figure-release = The simulated release is kaas { $version }.
 figure-rejected-step = Step { $step } was not applied: { $reason }
 figure-proposed-rule = A proposal, which kaas { $version } does not have: { $name }
 figure-faulty-rule = Faulty rule variant, which kaas does not have: { $name }
@@ -642,5 +647,6 @@ slide-again = { $title } ({ $count ->
 sequence-refused = refused
 shares-moved = moved in this step
 shares-sorted = brokers sorted by size
+slide-dropped = { $design }: the transaction's own offsets are dropped if { $clause }
 slide-situation = { $design }: stored offsets are { $outcome } if { $clause }
 slide-condition = That happens only { $condition }.

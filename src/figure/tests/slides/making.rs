@@ -57,12 +57,15 @@ fn a_comparison_repeats_its_branch() {
         [pin("billing", Some("kaas-0")), Edit::RollingRestart],
     );
     let faulty = after(&kaas, [rule("listedBrokers", "alive-only")]);
-    let kafka = after(&shown(&example(), Systems::Kafka), [kill("kaas-1")]);
+    let kafka = after(&shown(&old_example(), Systems::Kafka), [kill("kaas-1")]);
+    let old = in_version(&kaas, Version::V0_3_7);
     for (session, branch) in [
         (&kafka, &kaas),
         (&kaas, &kafka),
         (&faulty, &kaas),
         (&kaas, &faulty),
+        (&kaas, &old),
+        (&old, &kaas),
     ] {
         let job = session.compared(&session.comparison_with(branch).unwrap());
         let again = job.unwrap().finish().unwrap();
@@ -154,7 +157,7 @@ fn the_costs_before_any_action_say_that_there_is_none() {
 
 #[test]
 fn the_slides_say_that_an_id_which_is_no_file_name_made_its_group_skip_records() {
-    let start = after(&example(), [add_groups("a/b", NewGroups::Consumers(2))]);
+    let start = after(&old_example(), [add_groups("a/b", NewGroups::Consumers(2))]);
     let moved = after(&start, [pin("a/b", Some("kaas-1"))]);
     let history = history("id", moved, &Step::default(), 2);
     let (steps, show) = presented(&history);
@@ -194,7 +197,7 @@ fn the_slide_of_any_move_has_its_reason_and_warns_of_the_groups_that_it_marks() 
         Edit::AddBroker(None),
         pin("billing", Some("kaas-0")),
     ] {
-        let history = history("move", after(&example(), [edit]), &Step::default(), 1);
+        let history = history("move", after(&old_example(), [edit]), &Step::default(), 1);
         let headline = history.session.headline(None).unwrap();
         let (steps, show) = presented(&history);
         let slide = show(&steps[1]);
@@ -220,7 +223,7 @@ fn the_slide_of_any_move_has_its_reason_and_warns_of_the_groups_that_it_marks() 
 
 #[test]
 fn the_cards_above_a_group_mark_the_groups_at_risk_too() {
-    let killed = after(&example(), [kill("kaas-1")]);
+    let killed = after(&old_example(), [kill("kaas-1")]);
     let slide = &exported(&history("group", killed, &opened("billing"), 1))[2];
     assert!(slide.contains("class=\"at-risk\""));
 }
@@ -273,7 +276,7 @@ fn the_deck_of_a_group_counts_only_that_group_and_exports_its_pause() {
     };
     let files = exported(&history(
         "kill",
-        after(&example(), [kill("kaas-1")]),
+        after(&old_example(), [kill("kaas-1")]),
         &view,
         1,
     ));
@@ -292,7 +295,7 @@ fn the_deck_of_a_group_counts_only_that_group_and_exports_its_pause() {
             0,
             "if a commit reaches the new coordinator before the first",
         ),
-        (0, "can lose offsets"),
+        (0, "can have offsets erased"),
         (2, ">dead<"),
         (2, ">no consumer<"),
         (2, ">for 3 s<"),
@@ -381,7 +384,10 @@ fn a_returning_group_continues_its_stale_copy_as_the_deck_says() {
 
 #[test]
 fn the_costs_of_a_repair_begin_with_the_groups_at_risk() {
-    let session = after(&example(), [rule("offsetsLoad", "always"), kill("kaas-1")]);
+    let session = after(
+        &old_example(),
+        [rule("offsetsLoad", "always"), kill("kaas-1")],
+    );
     let view = Step {
         compare: vec![session.comparison_with_kaas()],
         ..Step::default()
@@ -395,7 +401,7 @@ fn the_costs_of_a_repair_begin_with_the_groups_at_risk() {
 
 #[test]
 fn the_last_slide_of_a_repair_names_the_group_that_has_lost_offsets_in_kaas() {
-    let repaired = after(&example(), [rule("offsetsLoad", "always")]);
+    let repaired = after(&old_example(), [rule("offsetsLoad", "always")]);
     let mut review = Review::new(&repaired);
     while review.comparison().events.is_empty() {
         review.advance().unwrap();
@@ -414,7 +420,7 @@ fn the_last_slide_of_a_repair_names_the_group_that_has_lost_offsets_in_kaas() {
         title.contains("(kaas' rules): billing lost committed offsets"),
         "{title}"
     );
-    assert!(text.contains("3 groups can lose offsets"), "{text}");
+    assert!(text.contains("3 groups can have offsets erased"), "{text}");
     let frame = orrery_figure::Frame {
         width: 900,
         height: 600,

@@ -11,7 +11,7 @@ use crate::kaas::context::HandlerContext;
 use crate::kaas::coordinator::Broker;
 use crate::kaas::files::Content;
 use crate::kaas::offset_store::Offsets;
-use crate::kaas::offsets::{Fence, OffsetsFile};
+use crate::kaas::offsets::{Fence, OffsetsFile, key_of};
 use crate::protocol::api::Identity;
 use crate::protocol::event::Cause;
 
@@ -36,6 +36,16 @@ pub enum Caches {
     Unknown,
 }
 
+/// How a stored offset is lost.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::IntoStaticStr)]
+#[strum(serialize_all = "lowercase")]
+pub enum Loss {
+    /// The file no longer has the partition.
+    Erased,
+    /// The file has an earlier offset.
+    Rewound,
+}
+
 impl Cluster {
     /// The groups that lose an offset if a commit is their first request to the broker that is about to take them over.
     #[must_use]
@@ -45,10 +55,23 @@ impl Cluster {
         committer: Committer,
         caches: Caches,
     ) -> BTreeSet<Arc<str>> {
+        let losses = self.possible_losses(takeovers, committer, caches);
+        losses.into_keys().collect()
+    }
+
+    /// The same groups, each with the way in which it loses the offset.
+    #[must_use]
+    pub fn possible_losses(
+        &self,
+        takeovers: &[(Arc<str>, Arc<str>)],
+        committer: Committer,
+        caches: Caches,
+    ) -> BTreeMap<Arc<str>, Loss> {
         let mut at_risk = self.try_early_commits(takeovers.iter(), committer, Past::None);
         if caches == Caches::Unknown {
             let undecided = takeovers.iter().filter(|(group, broker)| {
-                !at_risk.contains(group) && self.brokers.get(broker).is_some_and(|b| b.is_original)
+                !at_risk.contains_key(group)
+                    && self.brokers.get(broker).is_some_and(|b| b.is_original)
             });
             at_risk.extend(self.try_early_commits(undecided, committer, Past::Coordinator));
         }
@@ -62,14 +85,39 @@ impl Cluster {
         takeovers: &[(Arc<str>, Arc<str>)],
         committer: Committer,
     ) -> BTreeSet<Arc<str>> {
-        self.try_early_commits(takeovers.iter(), committer, Past::SecondWriter)
+        let losses = self.try_early_commits(takeovers.iter(), committer, Past::SecondWriter);
+        losses.into_keys().collect()
     }
 
     /// Whether a broker has cached the offsets of a group that it does not coordinate.
     #[must_use]
     pub fn has_stale_offsets(&self) -> bool {
-        let mut brokers = self.brokers.values();
-        brokers.any(|broker| (broker.offsets.groups().iter()).any(|group| !broker.accepts(group)))
+        (self.brokers.keys()).any(|id| !self.stale_caches(id).is_empty())
+    }
+
+    /// The groups whose offsets a broker has cached, and that it does not coordinate.
+    #[must_use]
+    pub fn stale_caches(&self, broker: &str) -> Vec<Arc<str>> {
+        self.brokers.get(broker).map_or_else(Vec::new, |broker| {
+            let mut groups = broker.offsets.groups();
+            groups.retain(|group| !broker.accepts(group));
+            groups
+        })
+    }
+
+    /// What a write of the broker's cache does to the group's real partitions. `None` if it has cached none of them.
+    fn loss_from_cache(&self, group: &str, broker: &str) -> Option<Loss> {
+        let cached = self.brokers.get(broker)?.offsets.offsets(group);
+        let cached = BTreeSet::from_iter(cached.iter().map(|at| key_of(&at.topic, at.partition)));
+        if cached.is_empty() {
+            return None;
+        }
+        let file = self.group_offsets(group, None).file.and_then(Result::ok);
+        let mut stored = file.iter().flat_map(|file| &file.offsets);
+        Some(match stored.all(|at| cached.contains(&*at.key)) {
+            true => Loss::Rewound,
+            false => Loss::Erased,
+        })
     }
 
     fn try_early_commits<'t>(
@@ -77,7 +125,7 @@ impl Cluster {
         takeovers: impl Iterator<Item = &'t (Arc<str>, Arc<str>)>,
         committer: Committer,
         past: Past,
-    ) -> BTreeSet<Arc<str>> {
+    ) -> BTreeMap<Arc<str>, Loss> {
         let mut copy = self.clone();
         copy.record_states(false);
         // A fault only delays the harmful write.
@@ -87,30 +135,33 @@ impl Cluster {
             .for_each(|b| *b = b.accepting_all());
         // One trial answers for all groups of which a broker holds nothing.
         let mut trials = BTreeMap::new();
-        let losing = takeovers.filter(|(group, id)| {
+        let losing = takeovers.filter_map(|(group, id)| {
             // Offsets that cannot be stored exist only in the previous coordinator's memory, if it accepts them.
             let Some(path) = self.files.offsets_path(group) else {
-                return !self.design.version.behaviour().writes_first;
+                let is_accepted = !self.design.version.behaviour().writes_first;
+                return is_accepted.then(|| (group.clone(), Loss::Erased));
             };
             let is_held = (self.brokers.get(id))
                 .is_some_and(|b| b.offsets.has(group) || b.resident.contains_key(group));
-            *trials
+            let tried = (*trials
                 .entry((id, is_held.then_some(group)))
                 .or_insert_with(|| {
                     let new = || Broker::fresh(id.clone()).accepting_all();
                     copy.brokers.entry(id.clone()).or_insert_with(new);
-                    let lost = copy.with_broker(id, Cause::Command, |broker, context| {
+                    copy.with_broker(id, Cause::Command, |broker, context| {
                         let trial = Trial {
                             group,
                             path: path.into(),
                         };
                         trial.prepare(broker, context, past);
-                        trial.loses_offset(broker, context, committer)
-                    });
-                    lost == Some(true)
-                })
+                        trial.loss(broker, context, committer)
+                    })?
+                }))?;
+            // No cache has the trial's partitions, so the trial alone would always find them erased.
+            let loss = self.loss_from_cache(group, id).unwrap_or(tried);
+            Some((group.clone(), loss))
         });
-        losing.map(|(group, _)| group.clone()).collect()
+        losing.collect()
     }
 }
 
@@ -141,12 +192,12 @@ impl Trial<'_> {
         }
     }
 
-    fn loses_offset(
+    fn loss(
         &self,
         broker: &mut Broker,
         context: &mut HandlerContext<'_>,
         committer: Committer,
-    ) -> bool {
+    ) -> Option<Loss> {
         let ([committed, other], stored) = (PARTITIONS, 2);
         self.store(context, stored);
         let (member_id, generation_id) = match committer {
@@ -166,7 +217,10 @@ impl Trial<'_> {
         );
         let file = (context.read(&self.path)).and_then(|text| OffsetsFile::parse(&text).ok());
         let mut kept = file.into_iter().flat_map(|file| file.offsets);
-        !kept.any(|kept| kept.key == other && kept.offset == stored)
+        match kept.find(|kept| kept.key == other) {
+            None => Some(Loss::Erased),
+            Some(kept) => (kept.offset != stored).then_some(Loss::Rewound),
+        }
     }
 
     /// Writes the file as another coordinator would have left it.

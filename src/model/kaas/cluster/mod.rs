@@ -43,7 +43,7 @@ use crate::protocol::event::EventKind;
 use crate::protocol::handler::Outbox;
 use crate::protocol::rules::Rules;
 
-pub use early_commit::{Caches, Committer};
+pub use early_commit::{Caches, Committer, Loss};
 pub use forecast::PendingLoad;
 pub use members::{GroupOffsets, MemberView, Vote};
 pub use queries::CoordinatorLookup;

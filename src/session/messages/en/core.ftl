@@ -118,6 +118,10 @@ inspect-offsets-in-memory = There is no offsets file. These offsets are lost whe
 inspect-offsets-invalid = The offsets file is invalid. kaas treats it as empty, and the next commit replaces it: { $reason }
 inspect-offsets-unreadable = The offsets file is invalid, so commits and fetches fail until it is repaired or removed: { $reason }
 inspect-offsets-not-loaded = The coordinator has not loaded the file. OffsetFetch returns -1 until a consumer joins.
+inspect-offsets-stale-cache = { $broker } still has this group's offsets in its cache. If the group returns there, a commit before the first JoinGroup { $loss ->
+    [erased] erases the offsets that this cache lacks
+   *[rewound] rewinds the other partitions
+}.
 inspect-offsets-fenced = The file's fence is newer than the coordinator's assignment, so commits fail with NOT_COORDINATOR.
 inspect-offsets-no-fence = Stored on the shared volume without a fence. A broker with an old assignment can overwrite the file.
 inspect-offsets-fence = Stored on the shared volume, fenced at version { $version }, epoch { $epoch }. A broker with an older assignment cannot overwrite the file.

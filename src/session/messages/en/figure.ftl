@@ -587,9 +587,13 @@ outcome-offsets-kaas = { $condition } That depends on timing, so one simulated r
 outcome-can-lose-offsets = { $count ->
     [one] 1 group
    *[other] { $count } groups
-} can lose offsets { $design ->
+} can have offsets { $loss ->
+    [erased] erased
+    [rewound] rewound
+   *[either] erased or rewound
+} { $design ->
     [proposal] with this design
-   *[kaas] on real kaas
+   *[kaas] on real kaas { $version }
 }: { $names }.
 outcome-moves-not-traced = If a coordinator has moved or restarted, its groups can lose offsets on real kaas.
 outcome-all-exposed = These groups can lose offsets: { $names }.
@@ -731,14 +735,22 @@ brief-own = ({ $amount } in { $group })
 brief-offsets-risk = { $count ->
     [one] 1 group
    *[other] { $count } groups
-} can lose offsets { $design ->
+} can have offsets { $loss ->
+    [erased] erased
+    [rewound] rewound
+   *[either] erased or rewound
+} { $design ->
     [proposal] with this design
-   *[kaas] on real kaas
+   *[kaas] on real kaas { $version }
 }.
 brief-not-lost = { $count ->
     [one] It
    *[other] They
 } lost none in this run. A loss needs a commit before the first JoinGroup.
+brief-not-lost-stale = { $count ->
+    [one] It
+   *[other] They
+} lost none in this run. A commit before the first JoinGroup would write back the coordinator's stale cache.
 outcome-why-startup = That pause was at the start, while the group's first consumers divided the partitions.
 outcome-why-repeated-kaas = { $names } kept members only in memory, so the consumers lost their partitions before they could commit, and the uncommitted records were read again.
 outcome-why-waited = { $wait ->
@@ -924,8 +936,11 @@ review-scope = { $changes ->
     [one] 1 broker
    *[other] { $brokers } brokers
 }.
-review-kaas-loses = In kaas, a move can lose offsets, and { $broken } of { $total } guarantees do not hold
-review-kaas-breaks = In kaas, { $broken } of { $total } guarantees do not hold
+review-kaas-loses = In kaas { $version }, a move can lose offsets, and { $broken } of { $total } guarantees do not hold
+review-kaas-breaks = In kaas { $version }, { $broken } of { $total } guarantees do not hold
+review-release-repairs = Unlike { $other }, kaas { $version } keeps the offsets if { $repaired }, but they are still { $loss } if { $left }
+review-remedy = “{ $name }” would keep the stored offsets in all these situations.
+review-remedy-drops = “{ $name }” would keep the stored offsets in all these situations, but not the new ones of a transaction.
 review-no-difference = No difference from kaas was found
 review-only-loss = With your design, { $loss }
 review-gain-but-loss = { $gain }, but { $loss }

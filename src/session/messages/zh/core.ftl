@@ -85,6 +85,10 @@ inspect-offsets-in-memory = 没有 Offset 文件。协调器停止后这些 Offs
 inspect-offsets-invalid = Offset 文件无效。kaas 将其视为空文件，下一次提交会覆盖它：{ $reason }
 inspect-offsets-unreadable = Offset 文件无效，修复或删除之前提交和获取都会失败：{ $reason }
 inspect-offsets-not-loaded = 协调器尚未加载该文件。在有消费者加入之前，OffsetFetch 返回 -1。
+inspect-offsets-stale-cache = { $broker } 的缓存中仍有该组的 Offset。如果该组迁回那里，先于第一个 JoinGroup 到达的提交会{ $loss ->
+    [erased] 抹掉缓存中没有的 Offset
+   *[rewound] 使其他分区的 Offset 回退
+}。
 inspect-offsets-fenced = 文件的 fence 比协调器的 assignment 更新，提交会以 NOT_COORDINATOR 失败。
 inspect-offsets-no-fence = 存储在共享卷上，没有 fence。使用旧 assignment 的 broker 可以覆盖该文件。
 inspect-offsets-fence = 存储在共享卷上，fence 为版本 { $version }、epoch { $epoch }。使用更旧 assignment 的 broker 无法覆盖该文件。

@@ -452,8 +452,12 @@ outcome-offsets-condition = 如果提交先于第一个 JoinGroup 到达新协�
 outcome-offsets-kaas = { $condition }这取决于时序，一次模拟无法排除。
 outcome-can-lose-offsets = { $design ->
     [proposal] 在这个设计下
-   *[kaas] 在真实的 kaas 上
-}，{ $count } 个组可能丢失 Offset：{ $names }。
+   *[kaas] 在真实的 kaas { $version } 上
+}，{ $count } 个组的 Offset 可能{ $loss ->
+    [erased] 被抹掉
+    [rewound] 被回退
+   *[either] 被抹掉或回退
+}：{ $names }。
 outcome-moves-not-traced = 在真实的 kaas 上，协调器迁移或重启过的组可能丢失 Offset。
 outcome-all-exposed = 以下组可能丢失 Offset：{ $names }。
 outcome-pod-leaves = 正在关闭的 Pod 还可能短暂离开 broker 集合，这会迁移本次运行中未迁移的组。
@@ -557,11 +561,16 @@ brief-pause = 期间 { $count } 个分区{ $owner ->
    *[varied] （最长）
 }
 brief-own = { $group }：{ $amount }
-brief-offsets-risk = { $count } 个组{ $design ->
+brief-offsets-risk = { $design ->
     [proposal] 在这个设计下
-   *[kaas] 在真实的 kaas 上
-}可能丢失 Offset。
+   *[kaas] 在真实的 kaas { $version } 上
+}，{ $count } 个组的 Offset 可能{ $loss ->
+    [erased] 被抹掉
+    [rewound] 被回退
+   *[either] 被抹掉或回退
+}。
 brief-not-lost = 这 { $count } 个组在本次运行中没有丢失。提交先于第一个 JoinGroup 到达时才会丢失。
+brief-not-lost-stale = 这 { $count } 个组在本次运行中没有丢失。先于第一个 JoinGroup 到达的提交会把协调器的过期缓存写回。
 outcome-why-startup = 这次暂停发生在启动时，当时该组的首批消费者正在分配分区。
 outcome-why-repeated-kaas = { $names } 只在内存中保存成员信息，消费者因此来不及提交就失去了分区，未提交的记录被再次读取。
 outcome-why-waited = { $wait ->
@@ -706,8 +715,11 @@ review-scope = { $changes ->
     [0] 现有的 kaas。
    *[other] 你的设计有 { $changes } 处改动。
 }在 { $groups } 个组和 { $brokers } 个 broker 上模拟。
-review-kaas-loses = 在 kaas 中，迁移可能丢失 Offset，{ $total } 项保证中有 { $broken } 项不成立
-review-kaas-breaks = 在 kaas 中，{ $total } 项保证中有 { $broken } 项不成立
+review-kaas-loses = 在 kaas { $version } 中，迁移可能丢失 Offset，{ $total } 项保证中有 { $broken } 项不成立
+review-kaas-breaks = 在 kaas { $version } 中，{ $total } 项保证中有 { $broken } 项不成立
+review-release-repairs = 与 { $other } 不同，如果{ $repaired }，kaas { $version } 能保住 Offset；但如果{ $left }，Offset 仍会{ $loss }
+review-remedy = “{ $name }”能在以下所有情况下保住已保存的 Offset。
+review-remedy-drops = “{ $name }”能在以下所有情况下保住已保存的 Offset，但保不住事务的新 Offset。
 review-no-difference = 没有发现与 kaas 的差别
 review-only-loss = 采用你的设计后，{ $loss }
 review-gain-but-loss = { $gain }，但{ $loss }

@@ -5,7 +5,8 @@ use std::sync::Arc;
 
 use orrery_analysis::offset_rows::{OffsetRow, memory_rows, offset_rows};
 use orrery_model::base::messages::Message;
-use orrery_model::kaas::cluster::GroupOffsets;
+use orrery_model::base::names::shown;
+use orrery_model::kaas::cluster::{Caches, Cluster, Committer, GroupOffsets};
 use orrery_model::kaas::offsets::Fence;
 use orrery_model::kafka::cluster as kafka;
 use orrery_model::protocol::Cluster as _;
@@ -19,6 +20,8 @@ use crate::keys;
 pub struct OffsetsDetail {
     /// Offsets by topic and partition.
     pub rows: BTreeMap<(Arc<str>, i32), OffsetRow>,
+    /// What brokers other than the coordinator have cached, by topic and partition.
+    pub cached: BTreeMap<(Arc<str>, i32), Vec<(Arc<str>, i64)>>,
     /// Where the offsets are stored.
     pub note: Option<Message>,
     /// Why they could be lost, unreadable or unwritable.
@@ -31,13 +34,37 @@ pub fn offsets(system: &System, group: &str) -> OffsetsDetail {
     match system {
         System::Kaas(cluster) => {
             let coordinator = cluster.coordinator(group);
-            kaas_offsets(
+            let mut detail = kaas_offsets(
                 &cluster.group_offsets(group, coordinator),
                 live_coordinator(system, group).is_some(),
                 cluster.design().version.behaviour().loads_on_use,
-            )
+            );
+            add_other_caches(&mut detail, cluster, group);
+            detail
         }
         System::Kafka(cluster) => kafka_offsets(cluster, group),
+    }
+}
+
+/// Adds the caches of former coordinators, and a warning for each that makes a move to its broker unsafe.
+fn add_other_caches(detail: &mut OffsetsDetail, cluster: &Cluster, group: &str) {
+    let mut others = cluster.live();
+    others.retain(|broker| Some(&**broker) != cluster.coordinator(group));
+    for broker in others {
+        let Some(cached) = cluster.group_offsets(group, Some(&broker)).memory else {
+            continue;
+        };
+        for at in cached {
+            let entry = detail.cached.entry((at.topic, at.partition)).or_default();
+            entry.extend(at.offset.map(|offset| (broker.clone(), offset)));
+        }
+        let takeover = [(group.into(), broker.clone())];
+        let losses = cluster.possible_losses(&takeover, Committer::Assigned, Caches::Empty);
+        detail.warnings.extend(losses.into_values().map(|loss| {
+            Message::new(keys::INSPECT_OFFSETS_STALE_CACHE)
+                .with("broker", shown(&broker))
+                .with("loss", <&str>::from(loss))
+        }));
     }
 }
 
@@ -72,6 +99,7 @@ fn kaas_offsets(
     }
     OffsetsDetail {
         rows,
+        cached: BTreeMap::new(),
         note,
         warnings,
     }
@@ -99,6 +127,6 @@ fn kafka_offsets(cluster: &kafka::Cluster, id: &str) -> OffsetsDetail {
     OffsetsDetail {
         rows: rows.unwrap_or_default(),
         note: Some(note),
-        warnings: Vec::new(),
+        ..OffsetsDetail::default()
     }
 }

@@ -46,10 +46,10 @@ sequence-end-txn = The transaction commits on { $broker }
 sequence-delete-group = { $group } is deleted on { $broker }
 sequence-last-write = { $broker } writes its memory over the whole file
 sequence-kept = Both offsets are kept
-sequence-refused-and-kept = The request is refused, and the file stays
+sequence-refused-and-kept = The request is refused, and the offsets are kept
 sequence-fetched = The response has the stored offsets
 sequence-deleted = The offsets are deleted
-sequence-dropped = The file is kept, and lacks the transaction's offset
+sequence-dropped = The transaction's offset is dropped
 sequence-erased = The offset of partition { $partition } is erased
 sequence-rewound = Partition { $partition } is rewound from { $due } to { $found }
 sequence-wrong-file = Partition { $partition } has { $found ->
@@ -102,26 +102,30 @@ situation-question = Stored offsets, if { $clause }
 situation-outcome = { $outcome ->
     [erased] erased
     [rewound] rewound
+    [dropped] dropped
    *[kept] kept
 }
 situation-condition = { $condition ->
     [assign] with assign()
     [lag] if a broker lags
-    [dropped] without the transaction's own
+    [dropped] if not yet stored
    *[either] with assign() or lag
 }
 situation-qualified = { $word } { $condition }
-situation-heading = What happens to stored offsets if:
+situation-heading = What happens to offsets if:
 situation-chosen = Your design: { $name }
 situation-real = Real brokers: failovers with a loss
 situation-real-runs = { $lost } of { $all }
 situation-real-details = The last row is from recorded runs of kaas 0.3.7, patched with each repair. Each run had seven groups of Java consumers, and deleted their coordinator's pod. These were plain failovers, without a transaction, which is why “Read after each move” passed them. With “Check who commits”, only the consumers that use assign() lost offsets.
-trade = Compared with kaas up to depth { $depth }, this design repairs { $repaired } of { $count } guarantees and breaks { $broken } that kaas keeps. Both break { $both }
-trade-of-kaas = kaas breaks { $both } of { $count } guarantees
+trade = Compared with kaas { $version } up to depth { $depth }, this design repairs { $repaired } of { $count } guarantees and breaks { $broken } that kaas keeps. Both break { $both }
+trade-of-kaas = kaas { $version } breaks { $both } of { $count } guarantees
 matrix-offsets = Committed offsets, with kaas' rules and with each proposed repair
 matrix-ownership = Coordinators, with kaas' rules and with variants of them
-matrix-offsets-summary = With kaas' rules, { $hold } of { $count } guarantees hold. Searched: { $depth } steps for one group with two partitions on two brokers ({ $states } states). An order ends at its first violation. Losses of stored offsets come from known orders, which can be longer.
-matrix-ownership-summary = With kaas' rules, { $hold } of { $count } guarantees hold. Searched: any number of steps for one group on up to two brokers, and { $depth } steps for this cluster ({ $states } states).
+matrix-offsets-summary = In kaas { $version }, { $hold } of { $count } guarantees hold{ $other ->
+    [none] {"."}
+   *[known] , and in { $release }, { $other }.
+} Searched: { $depth } steps for one group with two partitions on two brokers ({ $states } states). An order ends at its first violation. Losses of stored offsets come from known orders, which can be longer.
+matrix-ownership-summary = With kaas' rules, which are the same in both releases, { $hold } of { $count } guarantees hold. Searched: any number of steps for one group on up to two brokers, and { $depth } steps for this cluster ({ $states } states).
 matrix-guarantee = Guarantee
 matrix-states = States explored
 matrix-holds = holds
@@ -130,10 +134,10 @@ matrix-running = running
 matrix-not-run = not run
 matrix-stopped = stopped
 matrix-kaas = { $broken ->
-    [0] kaas keeps all { $count } guarantees within these bounds
-   *[other] kaas breaks { $broken } of { $count } guarantees
+    [0] kaas { $version } keeps all { $count } guarantees within these bounds
+   *[other] kaas { $version } breaks { $broken } of { $count } guarantees
 }
-matrix-trade = Your design repairs { $repaired } of the { $broken } guarantees that kaas breaks, and breaks { $more ->
+matrix-trade = Your design repairs { $repaired } of the { $broken } guarantees that kaas { $version } breaks, and breaks { $more ->
     [0] no other
     [one] 1 other
    *[other] { $more } others

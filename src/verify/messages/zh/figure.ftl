@@ -49,7 +49,7 @@ sequence-kept = 两个 Offset 都保住了
 sequence-refused-and-kept = 请求被拒绝，文件不变
 sequence-fetched = 响应包含已保存的 Offset
 sequence-deleted = Offset 已删除
-sequence-dropped = 文件保住了，但没有事务的 Offset
+sequence-dropped = 事务的 Offset 被丢弃
 sequence-erased = 分区 { $partition } 的 Offset 被抹掉
 sequence-rewound = 分区 { $partition } 从 { $due } 回退到 { $found }
 sequence-wrong-file = 分区 { $partition } 的 Offset 为 { $found ->
@@ -102,26 +102,30 @@ situation-question = 已保存的 Offset，如果{ $clause }
 situation-outcome = { $outcome ->
     [erased] 被抹掉
     [rewound] 被回退
+    [dropped] 被丢弃
    *[kept] 保住
 }
 situation-condition = { $condition ->
     [assign] 使用 assign() 时
     [lag] 某个 broker 滞后时
-    [dropped] 除事务自身的以外
+    [dropped] 仅事务的新 Offset
    *[either] 使用 assign() 或滞后时
 }
 situation-qualified = { $condition }{ $word }
-situation-heading = 已保存的 Offset 会怎样，如果：
+situation-heading = Offset 会怎样，如果：
 situation-chosen = 你的设计：{ $name }
 situation-real = 真实 broker：发生丢失的故障转移
 situation-real-runs = { $lost }/{ $all }
 situation-real-details = 最后一行来自打上各个修复补丁的 kaas 0.3.7 的运行记录，每次运行都删除七个 Java 消费者组的协调器 Pod。这些是不含事务的普通故障转移，所以“每次迁移后读取”能够通过。使用“校验提交者”时，只有使用 assign() 的消费者丢失了 Offset。
-trade = 在最多 { $depth } 个事件的顺序中与 kaas 相比，此设计修复了 { $count } 个不变式中的 { $repaired } 个，破坏了 kaas 满足的 { $broken } 个。两者都违反的有 { $both } 个
-trade-of-kaas = kaas 违反了 { $count } 个不变式中的 { $both } 个
+trade = 在最多 { $depth } 个事件的顺序中与 kaas { $version } 相比，此设计修复了 { $count } 个不变式中的 { $repaired } 个，破坏了 kaas 满足的 { $broken } 个。两者都违反的有 { $both } 个
+trade-of-kaas = kaas { $version } 违反了 { $count } 个不变式中的 { $both } 个
 matrix-offsets = 已提交的 Offset：kaas 的规则与各个修复提案
 matrix-ownership = 协调器：kaas 的规则及其变体
-matrix-offsets-summary = 在 kaas 的规则下，{ $count } 项保证中有 { $hold } 项成立。已搜索：两个 broker 上一个有两个分区的组，{ $depth } 步（{ $states } 个状态）。每种顺序在第一次违反时结束。已保存的 Offset 的丢失来自已知的事件顺序，它们可能更长。
-matrix-ownership-summary = 按 kaas 的规则，{ $count } 项保证中有 { $hold } 项成立。已搜索：一个组、至多两个 broker 时的任意步数，以及此集群的 { $depth } 步（{ $states } 个状态）。
+matrix-offsets-summary = 在 kaas { $version } 中，{ $count } 项保证中有 { $hold } 项成立{ $other ->
+    [none] 。
+   *[known] ，在 { $release } 中有 { $other } 项。
+}已搜索：两个 broker 上一个有两个分区的组，{ $depth } 步（{ $states } 个状态）。每种顺序在第一次违反时结束。已保存的 Offset 的丢失来自已知的事件顺序，它们可能更长。
+matrix-ownership-summary = 按 kaas 的规则（两个版本相同），{ $count } 项保证中有 { $hold } 项成立。已搜索：一个组、至多两个 broker 时的任意步数，以及此集群的 { $depth } 步（{ $states } 个状态）。
 matrix-guarantee = 保证
 matrix-states = 已探索的状态
 matrix-holds = 成立
@@ -130,10 +134,10 @@ matrix-running = 运行中
 matrix-not-run = 未运行
 matrix-stopped = 已停止
 matrix-kaas = { $broken ->
-    [0] 在此范围内，kaas 的 { $count } 条保证全部成立
-   *[other] kaas 违反了 { $count } 条保证中的 { $broken } 条
+    [0] 在此范围内，kaas { $version } 的 { $count } 条保证全部成立
+   *[other] kaas { $version } 违反了 { $count } 条保证中的 { $broken } 条
 }
-matrix-trade = kaas 违反 { $broken } 项保证，你的设计修复了其中 { $repaired } 项，另外违反 { $more } 项
+matrix-trade = kaas { $version } 违反 { $broken } 项保证，你的设计修复了其中 { $repaired } 项，另外违反 { $more } 项
 guarantee-fault = { $id ->
     [transaction-is-stored] 事务提交后，它的新 Offset 可能没有被保存
     [fetch-returns-stored-offsets] OffsetFetch 可能返回错误的 Offset

@@ -92,13 +92,14 @@ impl State {
     fn start(&mut self, action: DocumentAction) -> Result<Option<Job>, SessionError> {
         let is_blank = self.is_blank();
         let session = &mut self.session;
+        let version = session.design().version;
         match action {
             DocumentAction::Edit(edit) => return session.edit(&edit).map(Some),
             DocumentAction::Undo if session.can_undo() => return session.undo().map(Some),
             DocumentAction::Redo if session.can_redo() => return session.redo().map(Some),
             DocumentAction::Show(systems) if systems != session.systems() => {
                 return match u32::try_from(session.primary().scene().brokers.len()) {
-                    Ok(count) if is_blank => Session::blank(count, systems).map(Some),
+                    Ok(count) if is_blank => Session::blank(count, systems, version).map(Some),
                     _ => session.show(systems).map(Some),
                 };
             }
@@ -109,7 +110,7 @@ impl State {
                 session.clone_from(&latest)
             }
             DocumentAction::StartWithBrokers(count) => {
-                return Session::blank(count, session.systems()).map(Some);
+                return Session::blank(count, session.systems(), version).map(Some);
             }
             DocumentAction::DropLaterActions => return session.without_later_actions().map(Some),
             DocumentAction::Redesign(design) => return session.redesign(design).map(Some),

@@ -123,7 +123,14 @@ impl Format {
                 Screen::Report(report) => tables::entries(&report.entries()),
                 screen => tables::moves(&journal::of(&document, &screen, task).await?),
             },
-            Self::Svg => svg::image(&document.deck_title(), &screen::complete(task).await?)?,
+            Self::Svg => {
+                let release = document.release().filter(|_| route.view == View::Cluster);
+                svg::image(
+                    &document.deck_title(),
+                    release,
+                    &screen::complete(task).await?,
+                )?
+            }
         })
     }
 

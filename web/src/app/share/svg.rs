@@ -3,6 +3,7 @@
 use gloo::utils::document_element;
 use orrery_analysis::answer::{Answer, Tone, value};
 use orrery_figure::{Palette, Sheet};
+use orrery_model::protocol::version::Version;
 use web_sys::Element;
 
 use super::screen::Screen;
@@ -15,7 +16,8 @@ const MODES: &str = "main :is(.cluster-modes .pill.warn, .plan p.callout.warn)";
 const CAPTION: &str = "main .story-caption";
 
 /// Fails if the view has no figure. Before there is an answer, the image has this title.
-pub fn image(title: &str, screen: &Screen) -> Result<String, String> {
+/// `release` is that of the simulation, if the view shows one.
+pub fn image(title: &str, release: Option<Version>, screen: &Screen) -> Result<String, String> {
     let page = document_element();
     let palette = match page.get_attribute("data-theme").as_deref() {
         Some("dark") => Palette::Dark,
@@ -63,6 +65,9 @@ pub fn image(title: &str, screen: &Screen) -> Result<String, String> {
     }
     if dom::find("main .answer-notes").is_some() {
         told.notes.iter().for_each(|note| sheet.note(&tell(note)));
+    }
+    if let Some(version) = release {
+        sheet.release(version, locale());
     }
     Ok(sheet.finish())
 }

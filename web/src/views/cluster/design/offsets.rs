@@ -46,10 +46,10 @@ pub fn table(props: &ResultsProps, selected: &Outcome, on_open: &Callback<Option
                         </tr>
                     }
                 </tbody>
-                <tfoot><tr>
+                if table.has_real_runs() { <tfoot><tr>
                     <th scope="row"><button type="button" onclick={on_open.reform(|_| Some(Opened::RealRuns))}>{ tell(&real) }</button></th>
                     for (index, column) in columns { <td class={class(index)}>{ column.real_runs().as_ref().map_or("–".to_owned(), tell) }</td> }
-                </tr></tfoot>
+                </tr></tfoot> }
             </table>
         </section>
     }
@@ -64,7 +64,8 @@ pub fn events(props: &ResultsProps, selected: &Outcome, picture: &Same<Picture>)
             .any(|own| own.event == event && own.problem.is_none())
     };
     // The cluster plays the document's design beside kaas, and no other repair.
-    let is_playable = [props.view.document.design(), Default::default()].contains(&selected.design);
+    let design = props.view.document.design();
+    let is_playable = [design, design.released()].contains(&selected.design);
     html! {
         <section class="card design-figure">
             <div class="row">

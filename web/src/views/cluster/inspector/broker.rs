@@ -98,6 +98,8 @@ fn groups(props: &BrokerProps, broker: &SceneBroker) -> Html {
         .filter_map(group)
         .partition(|group| group.pinned);
     let stale: Vec<_> = broker.stale.iter().filter_map(group).collect();
+    let cached = (props.subject.system().kaas()).map(|kaas| kaas.stale_caches(&broker.id));
+    let cached = Vec::from_iter((cached.iter().flatten()).filter_map(|id| run.scene().group(id)));
     let hashed_title = match run.flavor() {
         Flavor::Kaas => keys::INSPECTOR_HASHED_GROUPS,
         Flavor::Kafka => keys::INSPECTOR_GROUPS,
@@ -106,6 +108,7 @@ fn groups(props: &BrokerProps, broker: &SceneBroker) -> Html {
         (keys::INSPECTOR_PINNED_GROUPS, pinned),
         (hashed_title, hashed),
         (keys::INSPECTOR_STALE_COPIES, stale),
+        (keys::INSPECTOR_STALE_CACHES, cached),
     ]
     .iter()
     .filter(|(_, groups)| !groups.is_empty())

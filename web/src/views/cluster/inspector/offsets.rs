@@ -1,5 +1,7 @@
 //! The group's committed and pending offsets.
 
+use std::sync::Arc;
+
 use orrery_model::base::messages::grouped;
 use orrery_session::view::inspect::{self, OffsetRow};
 use yew::prelude::*;
@@ -23,7 +25,7 @@ pub fn Offsets(subject: &Subject) -> Html {
                         <th scope="col">{ t(keys::PAIR_PARTITION) }</th>
                         <th scope="col" class="number">{ t(keys::INSPECTOR_COMMITTED) }</th>
                     </tr></thead>
-                    <tbody>for ((topic, partition), offset) in offsets.rows.iter().take(ROWS_MAX) { { row(topic, *partition, offset) } }</tbody>
+                    <tbody>for (key, offset) in offsets.rows.iter().take(ROWS_MAX) { { row(key, offset, offsets.cached.get(key).map_or(&[], Vec::as_slice)) } }</tbody>
                 </table>
             }
             { remainder(offsets.rows.len(), ROWS_MAX) }
@@ -34,14 +36,17 @@ pub fn Offsets(subject: &Subject) -> Html {
     }
 }
 
-fn row(topic: &str, partition: i32, row: &OffsetRow) -> Html {
+fn row((topic, partition): &(Arc<str>, i32), row: &OffsetRow, cached: &[(Arc<str>, i64)]) -> Html {
     html! {
         <tr>
-            <td>{ ui::name(topic) }if partition >= 0 { { format!("/{partition}") } }</td>
+            <td>{ ui::name(topic) }if *partition >= 0 { { format!("/{partition}") } }</td>
             <td class="number">
                 { row.committed.map_or_else(|| "–".to_owned(), number) }
                 for (producer, offset) in &row.pending {
                     <p class="hint">{ say(keys::INSPECTOR_PENDING).name("offset", &number(*offset)).name("producer", &producer.to_string()).text() }</p>
+                }
+                for (broker, offset) in cached {
+                    <p class="hint">{ say(keys::INSPECTOR_CACHED).name("offset", &number(*offset)).name("broker", broker).text() }</p>
                 }
             </td>
         </tr>

@@ -152,8 +152,9 @@ fn loss_link(props: &HeadlineProps) -> Html {
             on_action.emit(DocumentAction::Play);
         })
     });
-    let names = props.result.exposed.clone().unwrap_or_default();
-    html! { <LossLink label={t(keys::VERIFY_SHOW)} design={session.design()} {names} {on_play} /> }
+    let (names, loss) = props.result.exposed.clone().unzip();
+    let names = names.unwrap_or_default();
+    html! { <LossLink label={t(keys::VERIFY_SHOW)} design={session.design()} {names} {loss} {on_play} /> }
 }
 
 pub(super) fn link(label: String, on_click: &Callback<()>) -> Html {

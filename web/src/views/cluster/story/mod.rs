@@ -13,6 +13,7 @@ use std::sync::Arc;
 
 use orrery_analysis::overview::Diagnosed;
 use orrery_figure::cluster::ClusterState;
+use orrery_model::kaas::cluster::Loss;
 use orrery_session as session;
 use orrery_session::{Edit, Session};
 use orrery_verify::offsets::Names;
@@ -42,7 +43,7 @@ pub struct ActionResult {
     /// The commit with which a group at risk loses offsets, and its time.
     pub early_commit: Option<(u64, Edit)>,
     /// A group that can lose offsets, and the brokers of its move.
-    pub exposed: Option<Names>,
+    pub exposed: Option<(Names, Loss)>,
 }
 
 #[derive(PartialEq, Properties)]
