@@ -904,6 +904,10 @@ offsets: Search,
 remarks: Array<string>,
 /** Null unless a rule is changed. */
 againstKaas: AgainstKaas | null,
+/** The release of kaas that was searched. Like a scenario's, it is 0.3.7 unless one is given. */
+version: KaasVersion,
+/** The same for the other release. Null if a version is given. */
+otherVersion: Explored | null,
 /** Number of brokers. */
 brokers: number,
 /** Number of groups. */

@@ -1,14 +1,15 @@
 //! Exhaustive state exploration of a small cluster.
 
 use js_sys::Function;
+use orrery_analysis::answer::{sentence, then};
 use orrery_figure::review;
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::rules::Rules;
 use orrery_results::simulation::{AgainstKaas, Explored};
 use orrery_scenario as scenario;
 use orrery_scenario::overridden_rules;
-use orrery_session::TimedDesign;
 use orrery_session::review::Picture;
+use orrery_session::{TimedDesign, VERSION};
 use orrery_verify::counterexample::{Searched, Trade};
 use orrery_verify::explore::{Bounds, TwoSearches};
 use orrery_verify::keys;
@@ -24,6 +25,7 @@ use crate::rules::choose;
 
 /// Checks the guarantees under the rules of a scenario head, and then those in `rules`.
 /// `on_progress` gets the number of states so far. Changed rules are compared with kaas, which takes a second search.
+/// If neither the head nor `version` names a release, both are searched.
 /// It returns the JSON of `[result, svg]`. With `draws`, that is a figure of each counterexample.
 #[wasm_bindgen]
 #[expect(clippy::too_many_arguments, reason = "the options of the library")]
@@ -37,7 +39,9 @@ pub fn explore(
     draws: bool,
     on_progress: Option<Function>,
 ) -> Result<String, JsValue> {
-    let head = scenario::read_json(head).and_then(scenario::scenario_from_head);
+    let head = scenario::read_json(head).map_err(in_argument("head"))?;
+    let has_version = version.is_some() || head.get(VERSION).is_some();
+    let head = scenario::scenario_from_head(head);
     let start = TimedDesign {
         design: head.map_err(in_argument("head"))?.design(),
         ..TimedDesign::default()
@@ -59,38 +63,80 @@ pub fn explore(
         depth,
         states: STATES_MAX,
     };
-    let own = search(design, bounds, on_progress.as_ref())?;
-    let kaas = (!design.is_kaas()).then(|| search(design.released(), bounds, on_progress.as_ref()));
-    let kaas = kaas.transpose()?;
-    let trade = Trade::of(&own, kaas.as_ref().unwrap_or(&own));
-    let svg = draws.then(|| {
-        review::svg(
-            &trade.conclusion(design, depth),
-            &Vec::from_iter(
-                trade
-                    .sequences()
-                    .into_iter()
-                    .map(|(title, events)| Picture::Events(title, events)),
-            ),
-            locale(),
-        )
-    });
-    let against_kaas = kaas.is_some().then(|| AgainstKaas {
-        conclusion: trade.conclusion(design, depth).text_in(locale()),
-        repaired: trade.repaired(),
-        broken: trade.broken(),
-    });
-    let [offsets, ownership] = own.map(|searched| localized(searched.report));
-    let remarks = remarks.iter().map(|text| text.text_in(locale())).collect();
-    to_json(&(
+    let remarks = Vec::from_iter(remarks.iter().map(|text| text.text_in(locale())));
+    let release = |design| Release::search(design, bounds, on_progress.as_ref());
+    let own = release(design)?;
+    let other = chosen.in_version(design.version.other()).design;
+    let other = (!has_version).then(|| release(other)).transpose()?;
+    let svg = draws
+        .then(|| draw(&Vec::from_iter(other.iter().chain([&own])), depth))
+        .flatten();
+    let other_version = other.map(|other| Box::new(other.result(depth, remarks.clone())));
+    let result = Explored {
+        other_version,
+        ..own.result(depth, remarks)
+    };
+    to_json(&(result, svg))
+}
+
+/// The searches of a design in one release.
+struct Release {
+    design: Rules,
+    own: [Searched; 2],
+    /// `None` if the design has no change.
+    kaas: Option<[Searched; 2]>,
+}
+
+impl Release {
+    fn search(
+        design: Rules,
+        bounds: Bounds,
+        on_progress: Option<&Function>,
+    ) -> Result<Self, JsValue> {
+        let own = search(design, bounds, on_progress)?;
+        let kaas = (!design.is_kaas()).then(|| search(design.released(), bounds, on_progress));
+        let kaas = kaas.transpose()?;
+        Ok(Self { design, own, kaas })
+    }
+
+    /// The trade in the first `searches` of its searches.
+    fn trade(&self, searches: usize) -> Trade<'_> {
+        let kaas = self.kaas.as_ref().unwrap_or(&self.own);
+        Trade::of(self.own.iter().take(searches), kaas)
+    }
+
+    fn conclusion(&self, depth: u32) -> Message {
+        self.trade(self.own.len()).conclusion(self.design, depth)
+    }
+
+    fn result(self, depth: u32, remarks: Vec<String>) -> Explored {
+        let trade = self.trade(self.own.len());
+        let against_kaas = self.kaas.is_some().then(|| AgainstKaas {
+            conclusion: self.conclusion(depth).text_in(locale()),
+            repaired: trade.repaired(),
+            broken: trade.broken(),
+        });
+        let [offsets, ownership] = self.own.map(|searched| localized(searched.report));
         Explored {
             ownership,
             offsets,
             remarks,
             against_kaas,
-        },
-        svg,
-    ))
+            version: self.design.version,
+            other_version: None,
+        }
+    }
+}
+
+/// The counterexamples of each release. Those about ownership are the same in both, and are drawn once.
+fn draw(releases: &[&Release], depth: u32) -> Option<String> {
+    let conclusions = releases.iter().map(|own| sentence(own.conclusion(depth)));
+    let sequences = releases.iter().enumerate().flat_map(|(index, release)| {
+        let searches = if index == 0 { release.own.len() } else { 1 };
+        release.trade(searches).sequences()
+    });
+    let pictures = Vec::from_iter(sequences.map(|(title, events)| Picture::Events(title, events)));
+    Some(review::svg(&conclusions.reduce(then)?, &pictures, locale()))
 }
 
 /// The search for lost offsets, and that for ownership.

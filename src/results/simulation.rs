@@ -7,6 +7,7 @@ use orrery_analysis::ownership::impact::RunImpact;
 use orrery_content::RunbookEntry;
 use orrery_model::base::messages::Locale;
 use orrery_model::kaas::controller::Decision;
+use orrery_model::protocol::version::Version;
 use orrery_scenario::summary::RunSummary;
 use orrery_scenario::value::ForJavaScript;
 use orrery_verify::explore::Report;
@@ -112,6 +113,10 @@ pub struct Explored {
     pub remarks: Vec<String>,
     /// Null unless a rule is changed.
     pub against_kaas: Option<AgainstKaas>,
+    /// The release of kaas that was searched. Like a scenario's, it is 0.3.7 unless one is given.
+    pub version: Version,
+    /// The same for the other release. Null if a version is given.
+    pub other_version: Option<Box<Explored>>,
 }
 
 /// How changed rules compare with kaas.

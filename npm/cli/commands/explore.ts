@@ -20,7 +20,7 @@ export function exploreCommand(): Command {
     .summary(sentence("help-explore"))
     .description(sentence("help-explore-details"))
     .argument("[file]", sentence("help-explore-file"))
-    .addOption(versionOption())
+    .addOption(versionOption("help-explore-version"))
     .addOption(ruleOption())
     .option("--depth <n>", sentence("help-explore-depth"))
     .addOption(figureFormatOption())
@@ -38,9 +38,7 @@ async function explore(file: string | undefined, options: Options): Promise<void
     const settings = { depth, version: options.kaasVersion, rules };
     const [result, svg] = exploreWithProgress(head, settings, onProgress, options.format === "svg");
     if (svg) return print(svg);
-    const source = [file ?? [], options.kaasVersion ? `kaas ${options.kaasVersion}` : [], options.rule ?? []]
-      .flat()
-      .join(", ");
+    const source = [file ?? [], options.rule ?? []].flat().join(", ");
     await printResult(options, result, (all) => exploredDocument(result, source, all));
   } catch (error) {
     throw file === undefined ? error : inFile(error, file);

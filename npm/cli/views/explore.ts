@@ -3,48 +3,74 @@ import type { Explored, Search } from "../../types.d.ts";
 import { type Block, heading, items, line, steps, title } from "../document.ts";
 import { count } from "../words.js";
 
+type Verdict = Search["verdicts"][number];
+
+const verdictsOf = (release: Explored) => [...release.offsets.verdicts, ...release.verdicts];
+const isViolated = ({ steps, brokenAfter }: Verdict) => steps.length > 0 || brokenAfter !== null;
+
 /** `source` names the scenario and the rules of the command line. */
 export function exploredDocument(result: Explored, source: string, all: boolean): Block[] {
-  const searches = [
-    { subject: "offsets", search: result.offsets },
-    { subject: "ownership", search: result },
-  ];
-  const verdicts = searches.flatMap(({ search }) => search?.verdicts ?? []);
-  const violated = verdicts.filter((verdict) => verdict.steps.length > 0);
-  const holding = verdicts
-    .filter(({ steps, brokenAfter }) => steps.length === 0 && brokenAfter === null)
-    .map((verdict) => verdict.sentence);
-  const deeper = verdicts.flatMap(({ sentence: invariant, brokenAfter }) =>
-    brokenAfter === null ? [] : [heading(sentence("explore-deeper", { invariant, events: brokenAfter }), "error")],
-  );
-  const rules = source || sentence("explore-default-rules");
-  const { againstKaas } = result;
-  const traded = (key: string, ids: string[] = []) =>
-    verdicts
-      .filter(({ invariant }) => ids.includes(invariant))
-      .map((own) => sentence(key, { invariant: own.sentence }));
-  const counts = { violated: violated.length + deeper.length, count: verdicts.length, rules };
+  const releases = result.otherVersion ? [result.otherVersion, result] : [result];
+  const conclusion = releases.map(conclusionOf).reduce((first, second) => sentence("explore-both", { first, second }));
+  const holding = verdictsOf(result).filter((_, index) => releases.every((own) => !isViolated(verdictsOf(own)[index])));
   return [
-    title(
-      againstKaas
-        ? sentence("explore-compared", { conclusion: againstKaas.conclusion, rules })
-        : sentence("explore-title", counts),
-    ),
-    ...traded("explore-newly-broken", againstKaas?.broken).map((text) => line(text, "error")),
-    ...traded("explore-repaired", againstKaas?.repaired).map((text) => line(text, "ok")),
+    title(source ? sentence("explore-compared", { conclusion, rules: source }) : conclusion),
+    ...releases.flatMap(tradeLines),
+    ...releases.flatMap((release) => onlyKeptLines(release, releases)),
     ...result.remarks.map((remark) => line(remark, "warning")),
-    ...searches.flatMap(({ subject, search }) => (search ? [boundsLine(subject, search)] : [])),
-    ...violated.flatMap((verdict) => [
-      heading(sentence("explore-violated", { invariant: verdict.sentence }), "error"),
-      steps(verdict.steps),
-    ]),
-    ...deeper,
+    ...releases.map((release) => boundsLine("offsets", release.offsets, release.version)),
+    boundsLine("ownership", result, result.version),
+    ...verdictsOf(result).flatMap((_, index) => violations(releases, index)),
     heading(sentence("explore-holds"), "ok"),
-    ...items(holding, all),
+    ...items(
+      holding.map((verdict) => verdict.sentence),
+      all,
+    ),
   ];
 }
 
-function boundsLine(subject: string, { brokers, groups, levels, states }: Search): Block {
+function conclusionOf(release: Explored): string {
+  const verdicts = verdictsOf(release);
+  const counts = { version: release.version, violated: verdicts.filter(isViolated).length, count: verdicts.length };
+  return release.againstKaas?.conclusion ?? sentence("explore-title", counts);
+}
+
+/** What changed rules break and repair in one release. */
+function tradeLines(release: Explored): Block[] {
+  const traded = (key: string, ids: string[] = []) =>
+    verdictsOf(release)
+      .filter(({ invariant }) => ids.includes(invariant))
+      .map((own) => sentence(key, { version: release.version, invariant: own.sentence }));
+  return [
+    ...traded("explore-newly-broken", release.againstKaas?.broken).map((text) => line(text, "error")),
+    ...traded("explore-repaired", release.againstKaas?.repaired).map((text) => line(text, "ok")),
+  ];
+}
+
+/** What an unchanged release keeps and the other one violates. */
+function onlyKeptLines(release: Explored, releases: Explored[]): Block[] {
+  if (release.againstKaas) return [];
+  return verdictsOf(release)
+    .filter((own, index) => !isViolated(own) && releases.some((other) => isViolated(verdictsOf(other)[index])))
+    .map((own) => line(sentence("explore-only-kept", { version: release.version, invariant: own.sentence }), "ok"));
+}
+
+/** The counterexamples to one invariant. Releases that have the same one share it. */
+function violations(releases: Explored[], index: number): Block[] {
+  const violating = releases
+    .map((release) => ({ version: release.version, verdict: verdictsOf(release)[index] }))
+    .filter(({ verdict }) => isViolated(verdict));
+  const alike = Map.groupBy(violating, ({ verdict }) => JSON.stringify([verdict.steps, verdict.brokenAfter]));
+  return [...alike.values()].flatMap((same) => {
+    const { sentence: invariant, steps: events, brokenAfter } = same[0].verdict;
+    const version = same.length > 1 ? "both" : same[0].version;
+    return brokenAfter === null
+      ? [heading(sentence("explore-violated-in", { version, invariant }), "error"), steps(events)]
+      : [heading(sentence("explore-deeper", { version, invariant, events: brokenAfter }), "error")];
+  });
+}
+
+function boundsLine(subject: string, { brokers, groups, levels, states }: Search, version: string): Block {
   const depth = levels.length - 1;
-  return line(sentence("explore-bounds", { subject, states: count(states), depth, brokers, groups }));
+  return line(sentence("explore-bounds", { subject, version, states: count(states), depth, brokers, groups }));
 }

@@ -103,6 +103,18 @@ for (const [rules, message] of [
   });
 }
 
+test("explore searches both releases, unless an option or the scenario names one", () => {
+  const erases = (result) => result.offsets.verdicts[0].steps.length > 0;
+  const both = explore({}, { depth: 3 });
+  assert.deepEqual([both.version, erases(both)], ["0.3.7", true]);
+  assert.deepEqual([both.otherVersion.version, erases(both.otherVersion)], ["0.3.63", false]);
+  assert.deepEqual(explore({}, { depth: 3, version: "0.3.63" }), both.otherVersion);
+  assert.equal(explore({ version: "0.3.7" }, { depth: 1 }).otherVersion, null);
+  const { stdout } = cli(0, ["explore", "--depth", "3"]);
+  assert.match(stdout, /^kaas 0\.3\.63 violates 3 of 21 invariants\. kaas 0\.3\.7 violates 6/);
+  assert.match(stdout, /Violated in 0\.3\.7: A commit never erases[\s\S]*Violated in both releases: Two brokers/);
+});
+
 test("explore takes rules, and says which of them it cannot notice", () => {
   const isBroken = (rules) => explore({}, { depth: 3, rules }).offsets.verdicts[0].steps.length > 0;
   assert.deepEqual([isBroken({}), isBroken({ offsetsLoad: "if-uncached" })], [true, false]);

@@ -263,6 +263,7 @@ help-explore-details =
       kaas-orrery explore --depth 4
       kaas-orrery explore --rule offsetsLoad=after-move
 help-explore-file = scenario whose "rules" to use (default: the rules of kaas)
+help-explore-version = the release of kaas: 0.3.7 or 0.3.63 (default: the one that the scenario names, or else both)
 help-explore-depth = maximum number of events, 1 to 9 (default: 6)
 
 help-learn = work through on-call lessons
@@ -572,13 +573,14 @@ twin-difference = { $differs ->
 
 ## explore
 
-explore-title = { $violated } of { $count } invariants violated ({ $rules })
+explore-title = kaas { $version } violates { $violated } of { $count } invariants
+explore-both = { $first }. { $second }
 explore-compared = { $conclusion } ({ $rules })
-explore-repaired = Repaired up to this depth: { $invariant }
-explore-newly-broken = Only kaas keeps: { $invariant }
-explore-default-rules = the rules of kaas
+explore-repaired = Repaired in { $version }, up to this depth: { $invariant }
+explore-newly-broken = Only unchanged kaas { $version } keeps: { $invariant }
+explore-only-kept = Only { $version } keeps, up to this depth: { $invariant }
 explore-bounds = { $subject ->
-    [offsets] Offsets
+    [offsets] Offsets in { $version }
    *[ownership] Ownership
 }: checked { $states ->
     [one] 1 state
@@ -588,7 +590,14 @@ explore-bounds = { $subject ->
    *[other] { $groups } groups
 }, up to depth { $depth }.
 explore-holds = Invariants that hold in all these states
-explore-deeper = Violated after { $events } events, with one group on two brokers: { $invariant }
+explore-violated-in = Violated in { $version ->
+    [both] both releases
+   *[one] { $version }
+}: { $invariant }
+explore-deeper = Violated in { $version ->
+    [both] both releases
+   *[one] { $version }
+} after { $events } events, with one group on two brokers: { $invariant }
 
 ## learn
 

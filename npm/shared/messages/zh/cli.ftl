@@ -269,6 +269,7 @@ help-explore-details =
       kaas-orrery explore --depth 4
       kaas-orrery explore --rule offsetsLoad=after-move
 help-explore-file = 使用该场景的 "rules"（默认：kaas 的规则）
+help-explore-version = kaas 的版本：0.3.7 或 0.3.63（默认：场景中写明的版本，否则两个都搜索）
 help-explore-depth = 最大事件数，1 到 9（默认：6）
 
 help-learn = 学习值班课程
@@ -572,17 +573,25 @@ twin-difference = { $differs ->
 
 ## explore
 
-explore-title = { $count } 个不变式中有 { $violated } 个被违反（{ $rules }）
+explore-title = kaas { $version } 违反了 { $count } 个不变式中的 { $violated } 个
+explore-both = { $first }。{ $second }
 explore-compared = { $conclusion }（{ $rules }）
-explore-repaired = 在此深度内已修复：{ $invariant }
-explore-newly-broken = 只有 kaas 满足：{ $invariant }
-explore-default-rules = kaas 的规则
+explore-repaired = 在此深度内，{ $version } 中已修复：{ $invariant }
+explore-newly-broken = 只有未修改的 kaas { $version } 满足：{ $invariant }
+explore-only-kept = 在此深度内只有 { $version } 满足：{ $invariant }
 explore-bounds = { $subject ->
-    [offsets] Offset
+    [offsets] { $version } 的 Offset
    *[ownership] 归属
 }：已检查 { $brokers } 个 broker、{ $groups } 个消费者组的 { $states } 个状态，最大深度 { $depth }。
 explore-holds = 在所有这些状态下都成立的不变式
-explore-deeper = 在两个 broker、一个组时，经过 { $events } 个事件后被违反：{ $invariant }
+explore-violated-in = { $version ->
+    [both] 两个版本都
+   *[one] { $version }{ " " }
+}违反：{ $invariant }
+explore-deeper = 在两个 broker、一个组时，经过 { $events } 个事件后，{ $version ->
+    [both] 两个版本都
+   *[one] { $version }{ " " }
+}违反：{ $invariant }
 
 ## learn
 
