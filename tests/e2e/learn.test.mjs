@@ -138,5 +138,6 @@ test("the tour shows what the sweep keeps and drops, and ends with a loss of off
   const page = await openPage(t, { path: "/#lesson=tour&step=5" });
   for (const word of ["kept", "dropped"]) await page.locator(".present-room").getByText(word).first().waitFor();
   await goToStep(page, 7);
-  assert.match(await stepTitle(page).innerText(), /loses 2 of its offsets/);
+  assert.match(await stepTitle(page).innerText(), /^search returns to kaas-1, whose stale cache rewinds its offsets$/);
+  await page.locator(".present-room").getByText("292, was 503").first().waitFor();
 });

@@ -10,6 +10,8 @@ use orrery_analysis::ownership::commits;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Message, grouped};
 use orrery_model::base::names::shown;
+use orrery_model::kaas::rules::LOAD_OFFSETS;
+use orrery_model::protocol::event::Event;
 use orrery_model::sim::System;
 use orrery_session::Run;
 use orrery_session::view::inspect::Activity;
@@ -53,6 +55,8 @@ pub struct PartitionOffsets {
     pub stored: Option<i64>,
     /// The offsets of all commits so far, oldest first.
     pub history: Vec<i64>,
+    /// The offset that a client has committed last. The history also has those that a coordinator has loaded since.
+    last_commit: Option<i64>,
 }
 
 impl PartitionOffsets {
@@ -64,8 +68,13 @@ impl PartitionOffsets {
 
     /// Whether storage has an earlier offset than the last one that was committed.
     fn has_moved_back(&self) -> bool {
-        let both = self.stored.zip(self.history.last());
-        both.is_some_and(|(stored, last)| stored < *last)
+        let both = self.stored.zip(self.due());
+        both.is_some_and(|(stored, due)| stored < due)
+    }
+
+    /// The offset that storage should have.
+    fn due(&self) -> Option<i64> {
+        self.last_commit.max(self.history.last().copied())
     }
 }
 
@@ -113,12 +122,15 @@ pub fn of_group(run: &Run, group: &str) -> BTreeMap<(Arc<str>, i32), PartitionOf
 }
 
 fn history(run: &Run, group: &str) -> BTreeMap<(Arc<str>, i32), PartitionOffsets> {
+    let is_load = |event: &Event| event.rule.as_str() == LOAD_OFFSETS.id;
+    let by_clients = commits(run.events().iter().filter(|event| !is_load(event)), group);
     let rows = commits(run.events(), group)
         .into_iter()
         .map(|(partition, commits)| {
             let row = PartitionOffsets {
                 stored: commits.last().and_then(|last| last.offset),
                 history: commits.iter().filter_map(|commit| commit.offset).collect(),
+                last_commit: (by_clients.get(&partition)).and_then(|own| own.last()?.offset),
                 ..PartitionOffsets::default()
             };
             ((partition.topic, partition.partition), row)
@@ -300,7 +312,7 @@ fn draw_stored(
             None => Message::new(keys::OFFSETS_FIGURE_LOST),
             stored => Message::new(keys::OFFSETS_FIGURE_MOVED_BACK).with("stored", number(stored)),
         };
-        let text = text.with("offset", number(row.history.last().copied()));
+        let text = text.with("offset", number(row.due()));
         return cell(pen, area, pen.frame.say(text), Look::Lost, part);
     }
     let widest = pen
