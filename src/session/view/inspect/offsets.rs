@@ -15,13 +15,16 @@ use orrery_model::sim::System;
 use super::coordinator::live_coordinator;
 use crate::keys;
 
+/// A broker, and the offset that it has cached.
+pub type CachedOffset = (Arc<str>, i64);
+
 /// A group's offsets and the state of their storage.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OffsetsDetail {
     /// Offsets by topic and partition.
     pub rows: BTreeMap<(Arc<str>, i32), OffsetRow>,
     /// What brokers other than the coordinator have cached, by topic and partition.
-    pub cached: BTreeMap<(Arc<str>, i32), Vec<(Arc<str>, i64)>>,
+    pub cached: BTreeMap<(Arc<str>, i32), Vec<CachedOffset>>,
     /// Where the offsets are stored.
     pub note: Option<Message>,
     /// Why they could be lost, unreadable or unwritable.
