@@ -4,7 +4,7 @@ mod deployment;
 mod parts;
 mod rollout;
 
-use orrery_session::{Edit, TimedDesign};
+use orrery_session::Edit;
 use yew::prelude::*;
 
 use self::deployment::DeploymentView;
@@ -54,16 +54,17 @@ pub enum Report {
 }
 
 /// The simulation that a plan starts from: a snapshot as it was opened, or else the document at the same position under
-/// the rules and timers of kaas 0.3.7.
+/// the rules and timers of its release.
 pub async fn baseline(document: &Document, task: &Task) -> TaskResult<Document> {
     if let Some(reopened) = document.reopened() {
         let shown = reopened?.apply(DocumentAction::Show(document.systems()))?;
         return open::computed(shown, task).await;
     }
-    if document.timed_design() == TimedDesign::default() {
+    let design = document.timed_design();
+    if design == design.released() {
         return Ok(document.clone());
     }
-    let released = document.apply(DocumentAction::Redesign(TimedDesign::default()))?;
+    let released = document.apply(DocumentAction::Redesign(design.released()))?;
     let released = open::computed(released, task).await?;
     Ok(match document.is_at_end() {
         true => released,
