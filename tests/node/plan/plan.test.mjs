@@ -149,7 +149,7 @@ test("the verdict comes first in both languages, and unknown time is not shown a
   const path = recording(KILLED, "1-before");
   assert.match(
     restart(1, path).stdout,
-    /^Stop the consumers first\. All 6 groups can lose offsets if .*\n {2}A commit that .*\n\nCarry out the plan\n[\s\S]*\n\n {2}If the consumers keep running\n {2}Longest failover and rejoin +8 s\n/,
+    /^Stop the consumers first\. All 6 groups can lose offsets if .*\n {2}In kaas 0\.3\.7, a commit that .*\n\nCarry out the plan\n[\s\S]*\n\n {2}If the consumers keep running\n {2}Longest failover and rejoin +8 s\n/,
   );
   assert.deepEqual(
     numbered(restart(1, path).stdout).map((step) => step.split(" ", 3).join(" ")),
@@ -257,7 +257,7 @@ test("an outage is the headline, and moves and outages warn against a reset", ()
   for (const change of [together, [0, 1, 2].map((ordinal) => ({ down: `kaas-${ordinal}` }))]) {
     assert.match(plan(pinned, change).answer.conclusion, /6 of 6 groups cannot commit/);
   }
-  assert.match(said(plan(pinned, together)), /Offsets can be lost:.*reset before that join erases.*latest.*save/);
+  assert.match(said(plan(pinned, together)), /Offsets can be lost\..*reset before any member has joined erases.*save/);
   assert.match(said(plan(pinned, RESTART)), /before any member has joined erases/);
 });
 

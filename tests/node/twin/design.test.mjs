@@ -122,11 +122,12 @@ test("explore takes rules, and says which of them it cannot notice", () => {
 });
 
 test("a plan names groups that can lose offsets only if its design loses them", () => {
-  const stops = (offsetsLoad) =>
-    plan(files, { restart: "all" }, { rules: { offsetsLoad } }).answer.harms.some(({ kinds }) =>
-      kinds.includes("offsets-at-risk"),
-    );
-  assert.deepEqual(["on-join", "if-uncached", "after-move", "always"].map(stops), [true, true, false, false]);
+  const answer = (offsetsLoad, version) => plan(files, { restart: "all" }, { rules: { offsetsLoad }, version }).answer;
+  const atRisk = (...args) => answer(...args).harms.find(({ kinds }) => kinds.includes("offsets-at-risk")).facts[0];
+  for (const lossy of ["on-join", "if-uncached"]) assert.match(atRisk(lossy), /^\d\d groups can lose/);
+  // No repair keeps the offsets of this group's open transaction.
+  for (const repair of ["after-move", "always"]) assert.match(atRisk(repair), /^1 group can lose.*"parcel-archiver"/);
+  assert.match(answer("always", "0.3.63").conclusion, /^A proposal, not kaas 0\.3\.63/);
   const { limits } = plan(files, [{ rule: "offsetsLoad", variant: "after-move" }, { restart: "all" }]).answer;
   assert.match(limits.join("\n"), /only a commit before the first join was tried/);
 });

@@ -1262,7 +1262,7 @@ plan-order-best = No restart order needs fewer moves ({ $which ->
 
 plan-answer-go = Go: { $rest }
 plan-answer-accepted = { $rest }, apart from what is ignored
-plan-answer-proposal = A proposal, not kaas 0.3.7 ({ $rules }). { $rest }
+plan-answer-proposal = A proposal, not kaas { $version } ({ $rules }). { $rest }
 plan-proposal-limit = For the steps on a running cluster, make the plan without the changed rules.
 plan-answer-exposed = { verdict-groups } can lose offsets if consumers keep running: { $items }
 plan-answer-all-exposed = All { $count } groups can lose offsets if consumers keep running

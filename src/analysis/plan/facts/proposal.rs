@@ -2,6 +2,7 @@
 
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::version::Version;
 
 use crate::keys;
 use crate::plan::Change;
@@ -9,7 +10,10 @@ use crate::plan::Change;
 /// The designs that are in force at the start or after a step, except that of kaas.
 ///
 /// No running cluster has them, so such a plan decides nothing and has no steps.
-pub struct Proposal(Vec<Rules>);
+pub struct Proposal {
+    release: Version,
+    designs: Vec<Rules>,
+}
 
 impl Proposal {
     /// `None` if kaas' own rules apply throughout.
@@ -19,20 +23,22 @@ impl Proposal {
             _ => None,
         });
         let all = [start].into_iter().chain(later);
-        let changed = Vec::from_iter(all.filter(|design| !design.is_kaas()));
-        (!changed.is_empty()).then_some(Self(changed))
+        let designs = Vec::from_iter(all.filter(|design| !design.is_kaas()));
+        let release = start.version;
+        (!designs.is_empty()).then_some(Self { release, designs })
     }
 
     /// Whether a rule about offsets differs from kaas'.
     pub fn changes_offsets(&self) -> bool {
-        self.0.iter().any(|design| design.changes_offsets())
+        self.designs.iter().any(|design| design.changes_offsets())
     }
 
     /// Names the changed rules, and then says `rest`.
     pub fn before(&self, rest: Message) -> Message {
-        let changes = self.0.iter().flat_map(|design| design.changes());
+        let changes = self.designs.iter().flat_map(|design| design.changes());
         let rules = Vec::from_iter(changes.map(|(rule, variant)| format!("{rule}={variant}")));
         Message::new(keys::PLAN_ANSWER_PROPOSAL)
+            .with("version", self.release.as_str())
             .with("rules", rules.join(", "))
             .with("rest", vec![rest])
     }
