@@ -49,7 +49,7 @@ mod lines {
     pub const MOVED: Line = ("INFO", "kaas_broker::group_takeover", "consumer-group coordinator moved away; relinquishing in-memory state", &[GROUP_ID, ("from", "kaas-1"), ("to", "\"kaas-2\""), ("assignment_version", "8")]);
     pub const DROPPED: Line = ("WARN", MANAGER, "txn offset hook: group moved off this broker; dropping its staged offsets", &[GROUP_ID, ("producer_id", "7")]);
     pub const FORWARDED: Line = ("INFO", MARKERS, "marker watcher: forwarded markers for partitions that moved to their leader", &[("target", "kaas-2"), ("pid", "7")]);
-    pub const SET_ASIDE: Line = ("ERROR", MARKERS, "marker watcher: undecodable queue entry set aside as .bad; a transaction marker may be lost, and a partition's LSO with it", &[("file", "/data/__cluster/marker_queue/to-kaas-1/c-1f-7-0.json"), ("e", TORN)]);
+    pub const SET_ASIDE: Line = ("ERROR", MARKERS, "marker watcher: undecodable queue entry set aside as .bad; a transaction marker may be lost, and a partition's LSO with it", &[("file", "/data/__cluster/marker_queue/to-kaas-1/7-0.json"), ("e", TORN)]);
     pub const NO_HEARTBEATS: Line = ("WARN", "kaas::cluster", "controller heartbeat gRPC server exited", &[("err", "transport error")]);
 }
 use lines::*;
