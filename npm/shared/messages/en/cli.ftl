@@ -3,7 +3,7 @@
 ## Help. commander wraps long lines to the terminal. The details of a command end its help.
 
 help-program =
-    Shows which broker coordinates a consumer group in kaas 0.3.7 and Apache Kafka 4.4.0, and why. Only copy and guard reach a cluster: they read it through your kubectl or Kafka scripts, and guard runs the step that you give it. A volume's credentials are never opened. Results go to stdout, diagnostics to stderr. NO_COLOR turns colour off.
+    Shows which broker coordinates a consumer group in kaas (0.3.63 and 0.3.7) and Apache Kafka 4.4.0, and why. Only copy and guard reach a cluster: they read it through your kubectl or Kafka scripts, and guard runs the step that you give it. A volume's credentials are never opened. Results go to stdout, diagnostics to stderr. NO_COLOR turns colour off.
 
     Exit codes: 0 success, 1 failed check, 2 bad input, 3 simulation limit reached.
 help-title = { $title }:
@@ -137,7 +137,7 @@ help-twin-fail-on = with --rule: "worse" exits with 1 if anything is worse than 
 help-twin-details =
     Runs a scenario in both systems, counts the responses that clients receive, and marks each difference as by design or a defect. In Kafka, a dead broker is replaced after 9 seconds unless it is back by then.
 
-    With --rule, it compares kaas with that design instead, on the cluster of a scenario or of a volume snapshot. It simulates crashes, a rolling restart and scaling, searches for broken guarantees, and checks the upgrade itself. --all adds the costs and the counterexamples. These changes are proposals, which kaas 0.3.7 does not have:
+    With --rule, it compares kaas with that design instead, on the cluster of a scenario or of a volume snapshot. It simulates crashes, a rolling restart and scaling, searches for broken guarantees, and checks the upgrade itself. --all adds the costs and the counterexamples. These changes are proposals, except that kaas 0.3.63 comes close to offsetsLoad=if-uncached:
       offsetsLoad=if-uncached|after-move|always
       commitCheck=member
       failoverPin=fallback
@@ -273,7 +273,7 @@ help-learn-details =
     Exit codes: 0 success, 1 wrong answer, 2 bad input.
 
     Example:
-      kaas-orrery learn move-erases-offsets
+      kaas-orrery learn move-rewinds-offsets
 help-learn-lesson = a lesson's name; omit it to list the lessons
 help-learn-answer = the number of your answer
 

@@ -3,7 +3,7 @@
 ## Help. commander wraps long lines to the terminal. The details of a command end its help.
 
 help-program =
-    显示 kaas 0.3.7 和 Apache Kafka 4.4.0 中由哪个 broker 协调消费者组，以及原因。 只有 copy 和 guard 会访问集群： 它们通过你的 kubectl 或 Kafka 脚本读取集群， guard 还会运行你给出的步骤。 从不打开卷中的凭据。 结果写入 stdout，诊断信息写入 stderr。 设置 NO_COLOR 可关闭颜色。
+    显示 kaas（0.3.63 和 0.3.7）和 Apache Kafka 4.4.0 中由哪个 broker 协调消费者组，以及原因。 只有 copy 和 guard 会访问集群： 它们通过你的 kubectl 或 Kafka 脚本读取集群， guard 还会运行你给出的步骤。 从不打开卷中的凭据。 结果写入 stdout，诊断信息写入 stderr。 设置 NO_COLOR 可关闭颜色。
 
     退出码：0 成功，1 检查未通过，2 输入有误，3 达到模拟上限。
 help-title = { $title ->
@@ -143,7 +143,7 @@ help-twin-fail-on = 与 --rule 一起使用：若有任何方面比 kaas 差，"
 help-twin-details =
     在两个系统中运行场景，统计客户端收到的响应， 并标明每项差异是设计使然还是缺陷。 在 Kafka 中，宕机的 broker 若 9 秒内未恢复即被接替。
 
-    带 --rule 时，改为在场景或卷快照的集群上将该设计与 kaas 对比： 模拟崩溃、滚动重启和扩缩容，搜索被打破的保证，并检查升级过程本身。 --all 会附上代价和反例。 以下改动都是提案，kaas 0.3.7 中没有：
+    带 --rule 时，改为在场景或卷快照的集群上将该设计与 kaas 对比： 模拟崩溃、滚动重启和扩缩容，搜索被打破的保证，并检查升级过程本身。 --all 会附上代价和反例。 以下改动都是提案，只有 offsetsLoad=if-uncached 与 kaas 0.3.63 的做法接近：
       offsetsLoad=if-uncached|after-move|always
       commitCheck=member
       failoverPin=fallback
@@ -279,7 +279,7 @@ help-learn-details =
     退出码：0 成功，1 回答错误，2 输入有误。
 
     示例：
-      kaas-orrery learn move-erases-offsets
+      kaas-orrery learn move-rewinds-offsets
 help-learn-lesson = 课程名称；省略则列出所有课程
 help-learn-answer = 所选答案的编号
 
