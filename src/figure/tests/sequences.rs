@@ -23,6 +23,8 @@ pub fn sessions(seed: u64) -> Vec<(String, Session)> {
     let systems = random.one_of(&[Systems::Kaas, Systems::Kaas, Systems::Kafka, Systems::Both]);
     let (origin, start) = if seed % 6 == 5 {
         ("volume", volume())
+    } else if seed.is_multiple_of(2) {
+        ("0.3.7", Session::example_in(Version::V0_3_7).unwrap())
     } else {
         ("example", example())
     };

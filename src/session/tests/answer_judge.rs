@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use orrery_analysis::answer::Metric;
 use orrery_model::client;
+use orrery_model::protocol::version::Version;
 use orrery_model::sim::Simulation;
 use orrery_scenario::Flavor;
 use orrery_session::{Action, Outcome, Run, Session};
@@ -29,7 +30,7 @@ const OFFSETS: [&str; 4] = [
     "offsets are replicated",
 ];
 
-const RULES: [&str; 12] = [
+const RULES: [&str; 13] = [
     "costs say what they cover",
     "a number of records has its rate",
     "an outage that has not ended has no duration",
@@ -42,6 +43,7 @@ const RULES: [&str; 12] = [
     "it counts the brokers",
     "it counts the new groups",
     "a slide keeps the warning about offsets",
+    "0.3.63 has no warning without a stale cache",
 ];
 
 #[test]
@@ -229,9 +231,13 @@ fn rules(
             }
             Flavor::Kafka => texts.extend(sentences),
         }
-        if outcome.finished || run.flavor() == Flavor::Kafka {
-            let holds = texts.iter().any(|text| is_about_offsets(text));
-            rules.push(("a slide keeps the warning about offsets", holds));
+        let warns = texts.iter().any(|text| is_about_offsets(text));
+        let newer = (run.before().system().kaas().ok())
+            .filter(|kaas| kaas.design().version == Version::V0_3_63);
+        if newer.is_some_and(|kaas| !kaas.has_stale_offsets()) {
+            rules.push(("0.3.63 has no warning without a stale cache", !warns));
+        } else if newer.is_none() && (outcome.finished || run.flavor() == Flavor::Kafka) {
+            rules.push(("a slide keeps the warning about offsets", warns));
         }
     }
     rules
