@@ -48,7 +48,9 @@ test("a card says that its broker still caches the offsets of former groups", as
 
 test("one screen says what 0.3.63 repaired, how it still loses an offset, and what prevents that", async (t) => {
   const page = await openPage(t, { path: "/#cluster.panel=rules" });
-  await assertInViewport(page.getByRole("heading", { name: /^Unlike 0\.3\.7, kaas 0\.3\.63 keeps .* still rewound/ }));
+  await assertInViewport(
+    page.getByRole("heading", { name: /^Unlike 0\.3\.7, kaas 0\.3\.63 keeps .* still be rewound/ }),
+  );
   await assertInViewport(page.getByText(/^“Read at every request” would keep the stored offsets/));
   await assertInViewport(page.locator(".design-repairs"));
   await assertInViewport(page.locator(".design-figure .picture"));

@@ -92,8 +92,8 @@ fn the_review_of_0_3_63_says_what_it_repaired_what_is_left_and_what_prevents_tha
     let comparison = review.comparison();
     assert_eq!(
         comparison.conclusion.as_ref().unwrap().text(),
-        "Unlike 0.3.7, kaas 0.3.63 keeps the offsets if a commit arrives before the first join, \
-         but they are still rewound if the group returns to an earlier broker"
+        "Unlike 0.3.7, kaas 0.3.63 keeps the offsets if a commit precedes the join at a new broker, \
+         but they can still be rewound if the group returns to an earlier broker"
     );
     assert!(
         comparison.lead()[0]

@@ -578,7 +578,7 @@ explore-both = { $first }. { $second }
 explore-compared = { $conclusion } ({ $rules })
 explore-repaired = Repaired in { $version }, up to this depth: { $invariant }
 explore-newly-broken = Only unchanged kaas { $version } keeps: { $invariant }
-explore-only-kept = Only { $version } keeps, up to this depth: { $invariant }
+explore-only-kept = Holds only in { $version }, up to this depth: { $invariant }
 explore-bounds = { $subject ->
     [offsets] Offsets in { $version }
    *[ownership] Ownership

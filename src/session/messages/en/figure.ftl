@@ -90,7 +90,7 @@ phase-sentence = { $kind ->
     [sweep] The brokers drop their stale groups.
     [unswept] The brokers keep their stale groups.
     [restore] The new coordinators load their groups.
-    [loss] A commit erases offsets of { $group }.
+    [loss] A commit loses offsets of { $group }.
     [reconnect] The consumers find their new coordinator.
     [rejoin] The consumers join their groups again.
     [offsets] The consumers resume at their committed offsets.
@@ -938,7 +938,7 @@ review-scope = { $changes ->
 }.
 review-kaas-loses = In kaas { $version }, a move can lose offsets, and { $broken } of { $total } guarantees do not hold
 review-kaas-breaks = In kaas { $version }, { $broken } of { $total } guarantees do not hold
-review-release-repairs = Unlike { $other }, kaas { $version } keeps the offsets if { $repaired }, but they are still { $loss } if { $left }
+review-release-repairs = Unlike { $other }, kaas { $version } keeps the offsets if { $repaired }, but they can still be { $loss } if { $left }
 review-remedy = “{ $name }” would keep the stored offsets in all these situations.
 review-remedy-drops = “{ $name }” would keep the stored offsets in all these situations, but not the new ones of a transaction.
 review-no-difference = No difference from kaas was found

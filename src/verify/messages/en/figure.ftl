@@ -95,7 +95,7 @@ situation-clause = { $situation ->
     [both-accept] both brokers take commits during a move
     [transaction] a transaction ends at the new coordinator
     [moved-transaction] the group moves during a transaction
-   *[first-commit] a commit arrives before the first join
+   *[first-commit] a commit precedes the join at a new broker
 }
 situation-title = If { $clause }
 situation-question = Stored offsets, if { $clause }

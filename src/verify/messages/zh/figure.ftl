@@ -95,7 +95,7 @@ situation-clause = { $situation ->
     [both-accept] 迁移期间两个 broker 都接受提交
     [transaction] 事务在新协调器上结束
     [moved-transaction] 组在事务期间迁移
-   *[first-commit] 提交先于第一次加入到达
+   *[first-commit] 提交先于加入到达新的 broker
 }
 situation-title = 如果{ $clause }
 situation-question = 已保存的 Offset，如果{ $clause }
