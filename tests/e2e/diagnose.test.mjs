@@ -161,21 +161,28 @@ test("the version of a snapshot without image tags is chosen, and a reload and a
   const path = snapshot("messy");
   const field = (scope) => scope.getByRole("combobox", { name: "Version of kaas" });
   const counts = (...flags) => {
-    const { verdict } = JSON.parse(cli(1, "analyze", path, "--format", "json", ...flags));
-    return verdict.summary.match(/^\d+ errors, \d+ warnings/)[0];
+    const { totals } = JSON.parse(cli(1, "analyze", path, "--format", "json", ...flags));
+    return `${totals.errors} errors, ${totals.warnings} warnings`;
   };
   const [either, newer] = [counts(), counts("--kaas-version", "0.3.63")];
   assert.notEqual(either, newer);
+  async function assertCounts(scope, expected) {
+    await scope.getByRole("tab", { name: "Snapshot" }).waitFor();
+    if (!(await scope.locator(".answer-notes").count())) await button(scope, "Details").click();
+    await scope.getByText(expected).first().waitFor();
+  }
   await openFile(page, path);
-  await page.getByText(either).first().waitFor();
+  await assertCounts(page, either);
 
   await showTab(page, "Snapshot");
   await field(page).selectOption("0.3.63");
-  await page.getByText(newer).first().waitFor();
+  await page.getByText(either).waitFor({ state: "detached" });
+  await assertCounts(page, newer);
+  assert.equal(await page.getByRole("button", { name: /^Compare with messy/ }).count(), 0);
   await reload(page);
   const linked = await openPage(t, { path: `/${new URL(await copyLink(page)).hash}` });
   for (const scope of [page, linked]) {
-    await scope.getByText(newer).first().waitFor();
+    await assertCounts(scope, newer);
     await showTab(scope, "Snapshot");
     assert.equal(await field(scope).inputValue(), "0.3.63");
   }

@@ -36,7 +36,7 @@ impl Target {
             source,
             paths,
             ignore,
-            given_version: copies.last().and_then(|extras| extras.given_version),
+            given_version: copies.last().and_then(|extras| extras.named_version()),
             asks_for_namespace: false,
         }
     }

@@ -9,7 +9,7 @@ use super::copy::ClusterCopy;
 use super::groups::committed_since;
 use super::step::Step;
 use crate::answer::Remedy;
-use crate::detectors::kaas::names::{hidden_by_upgrade, upgrade_warning};
+use crate::detectors::kaas::names::upgrade_warning;
 use crate::detectors::kaas::transactions::staged_offsets;
 use crate::evidence::clock::{COMMIT_MS_MAX, Clock};
 use crate::ignore::{Ignore, Subject};
@@ -109,7 +109,7 @@ impl MoveWatch {
     /// Names the groups whose offsets the step hides if it is an upgrade. A step whose moves are known is none.
     pub fn upgrade_warning(&self, copy: &ClusterCopy, ignore: &Ignore) -> Option<Message> {
         let volume = copy.volume().filter(|_| self.moving.is_none())?;
-        let ids = hidden_by_upgrade(volume).map(|file| &*file.group_id);
+        let ids = volume.hidden_by_upgrade().map(|file| &*file.group_id);
         upgrade_warning(
             ids.filter(|id| {
                 !ignore.covers(&Subject::of_group(id, registry::UPGRADE_HIDES_OFFSETS))

@@ -62,16 +62,22 @@ impl Exposure {
     }
 }
 
-/// The groups whose staged offsets are dropped, because they or their open transaction change their coordinator.
+/// The groups whose staged offsets are dropped, because they or their open transaction change their coordinator,
+/// or because theirs is among the `stopped` brokers.
 pub(super) fn with_dropped_transactions<'s>(
     start: &'s PlanStart,
     views: [Option<&'s View>; 2],
+    stopped: &'s [Arc<str>],
 ) -> impl Iterator<Item = Arc<str>> {
     let moved = start.staged_offsets.iter().filter(move |(id, group)| {
         let [old, new] = views.map(|view| {
             view.map(|view| (view.transaction_owner(id).broker, view.coordinator(group)))
         });
+        let coordinator = old.and_then(|(_, coordinator)| coordinator);
         old != new
+            || stopped
+                .iter()
+                .any(|id| coordinator.is_some_and(|own| own == &**id))
     });
     moved.map(|(_, group)| group.as_str().into())
 }

@@ -177,14 +177,17 @@ impl PlanRun<'_> {
     fn step(&mut self, step: StepAction) -> Result<PlanStep, ModelError> {
         let before = self.cluster.reference().cloned();
         let stopped = step.failover(self.cluster.lease().0.as_deref());
-        let mut writers = self.cluster.live();
-        writers.retain(|id| !step.kills(id));
+        let mut ended = self.cluster.live();
+        let writers = Vec::from_iter(ended.iter().filter(|id| !step.kills(id)).cloned());
         step.apply(&mut self.cluster)?;
+        let live = self.cluster.live();
+        ended.retain(|id| !live.contains(id));
         let views = [
             before.as_deref(),
             self.cluster.reference().map(|view| &**view),
         ];
-        (self.dropped).extend(with_dropped_transactions(self.classes.groups.start, views));
+        let start = self.classes.groups.start;
+        (self.dropped).extend(with_dropped_transactions(start, views, &ended));
         let moved = self.moved_since(before.as_deref());
         let at_risk = self
             .exposure

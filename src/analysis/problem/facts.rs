@@ -154,7 +154,7 @@ impl Facts {
             ("broker", self.broker.as_deref()),
             ("home", self.home.as_deref()),
             ("coordinator", self.coordinator.as_deref()),
-            ("which", self.marker.map(<&str>::from)),
+            ("which", Some(self.marker.map_or("any", <&str>::from))),
             ("partition", partition.as_deref()),
         ];
         let known = |(name, value): (_, Option<&str>)| Some((name, value?.to_owned()));

@@ -138,7 +138,7 @@ fn the_headline_is_the_worst_problem_and_the_summary_has_the_counts() {
         (
             analyze(&volume("messy")).verdict,
             "No coordinator for 2 groups",
-            "22 errors, 32 warnings. ",
+            "23 errors, 31 warnings. ",
         ),
         (
             analyze(&volume("mid-rollout")).verdict,

@@ -205,7 +205,7 @@ fn a_marker_is_a_fault_only_if_it_was_set_aside() {
     assert_answer(
         &[FORWARDED, SET_ASIDE],
         found,
-        "marker-refused",
+        "marker-set-aside",
         "read_committed",
         "new marker",
     );

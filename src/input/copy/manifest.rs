@@ -29,7 +29,7 @@ pub(crate) struct Manifest {
     parts: Vec<Part>,
     pods: Option<BTreeMap<String, Pod>>,
     #[serde(rename = "kaasVersion")]
-    given_version: Option<Version>,
+    recorded_version: Option<Version>,
     rollout: Option<Rollout>,
     #[serde(default)]
     healthz: BTreeMap<String, Healthz>,
@@ -207,7 +207,8 @@ impl Manifest {
             source: self.source.clone().checked(),
             time: times.max_by_key(|time| time.unix_ms()),
             pods: self.pods.clone(),
-            given_version: self.given_version,
+            recorded_version: self.recorded_version,
+            given_version: None,
             rollout: self.rollout.clone().map(|rollout| Rollout {
                 ready_replicas: u32_of(ready_pods.count()),
                 ..rollout

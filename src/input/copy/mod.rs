@@ -37,7 +37,9 @@ pub struct Extras {
     pub time: Option<WallTime>,
     /// The pods of kaas by broker id; `None` if they were not read.
     pub pods: Option<BTreeMap<String, Pod>>,
-    /// The release of kaas that the user has named, for the brokers whose images do not.
+    /// The release of kaas that was given to `copy`.
+    pub recorded_version: Option<Version>,
+    /// The release of kaas that the user has named since.
     pub given_version: Option<Version>,
     /// The `StatefulSet` of kaas; `None` if it was not read.
     pub rollout: Option<Rollout>,
@@ -74,6 +76,12 @@ pub struct Extras {
 }
 
 impl Extras {
+    /// The release of the brokers whose images do not show one. One option cannot describe both sides of an upgrade, so the recorded one wins.
+    #[must_use]
+    pub fn named_version(&self) -> Option<Version> {
+        self.recorded_version.or(self.given_version)
+    }
+
     /// A topic that is created again gets a new id. A broker before 2.8 has only the zero id.
     #[must_use]
     pub fn topic_id(&self, name: &str) -> Option<&str> {

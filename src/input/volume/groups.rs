@@ -30,9 +30,15 @@ impl Volume {
         let names = BTreeSet::from_iter(unusual.iter().map(|file| file.name().to_owned()));
         for mut file in unusual {
             let name = file.name().to_owned();
+            let pinned = |id: &String| [&name, id].map(|id| pins.contains(id.as_str()));
             let (id, is_ambiguous) = match (file.unescaped(), known) {
-                (Some(id), Some(ESCAPING)) => (Some(id), false),
-                (Some(id), None) => match [&name, &id].map(|id| pins.contains(id.as_str())) {
+                // A pinned group without a file of its own has written this one before the upgrade.
+                (Some(id), Some(ESCAPING)) => {
+                    let is_old = pinned(&id) == [true, false]
+                        && !names.contains(&*ESCAPING.file_stem(&name));
+                    (Some(id).filter(|_| !is_old), false)
+                }
+                (Some(id), None) => match pinned(&id) {
                     [false, true] if !names.contains(&id) => (Some(id), false),
                     [true, false] => (None, false),
                     _ => (None, true),
@@ -57,13 +63,19 @@ impl Volume {
         }
     }
 
-    /// The same snapshot, with the release that the user names for the brokers whose images do not.
+    /// The same snapshot, with the release that the user names for the brokers of which it records none.
     #[must_use]
     pub fn in_version(&self, extras: &Extras, version: Version) -> (Self, Extras) {
         let (mut volume, mut extras) = (self.clone(), extras.clone());
         extras.given_version = Some(version);
         volume.identify(&extras);
         (volume, extras)
+    }
+
+    /// The offsets files that brokers read now, and would not find after an upgrade.
+    pub fn hidden_by_upgrade(&self) -> impl Iterator<Item = &GroupFile> {
+        let files = self.groups.iter().chain(&self.nested_groups);
+        files.filter(|file| file.later_path().is_some())
     }
 
     /// The offsets file that a coordinator opens for this group, or may open.
@@ -111,10 +123,11 @@ impl GroupFile {
         self.is_ambiguous.then(|| self.unescaped()).flatten()
     }
 
-    /// Where the newest release looks for the offsets of its group, unless that is this file.
+    /// Where the newest release looks for the offsets of its group, unless that is or may be this file.
     #[must_use]
     pub fn later_path(&self) -> Option<String> {
-        let is_escaped = self.has_one_reading() || self.name() != self.group_id;
+        let is_escaped =
+            self.has_one_reading() || self.is_ambiguous || self.name() != self.group_id;
         ESCAPING
             .offsets_path(&self.group_id)
             .filter(|_| !is_escaped)

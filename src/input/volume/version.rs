@@ -33,7 +33,7 @@ impl RunningVersion {
     pub(super) fn of(volume: &Volume, extras: &Extras) -> Self {
         let of_tag = |tag: Option<&str>| {
             let own = tag.and_then(Tag::parse).map_or(Self::Unknown, Self::of_tag);
-            match (own.known(), extras.given_version) {
+            match (own.known(), extras.named_version()) {
                 (None, Some(given)) => Self::Known(given),
                 _ => own,
             }

@@ -15,7 +15,7 @@ const compared = (exit, ...names) => cli(exit, ["diff", ...names.map(archive), "
 async function problems(name) {
   const { kaasVersion, findings } = analyze(await read(name));
   const found = findings.filter(({ severity }) => severity !== "info");
-  return [kaasVersion, ...found.map(({ code, group }) => [code, group ?? []].flat().join(" "))];
+  return [kaasVersion, ...found.map(({ code, groups }) => [code, ...groups].join(" "))];
 }
 
 test("each snapshot has its release, and only the fault that was caused", async () => {
@@ -42,18 +42,24 @@ test("the plan stops the group that the next restart rewound, and the comparison
 });
 
 test("two snapshots around a move of running consumers leave a rewind open", () => {
-  const { stdout } = compared(3, "first-before", "first-after");
+  const { stdout } = compared(2, "first-before", "first-after");
   assert.match(stdout, /^Cannot tell: offsets may have been lost/);
   assert.match(stdout, /for repeated records/);
 });
 
 test("an upgrade loses the offsets under an old name, and a renamed file keeps them", async () => {
   const lost = async (later) => {
-    const { answer } = diff(await read("upgrade-before"), await read(later));
-    return JSON.stringify(answer).includes("offset-lost");
+    const { lostOffsets } = diff(await read("upgrade-before"), await read(later));
+    return [...new Set(lostOffsets.map(({ groupId }) => groupId))];
   };
-  assert.deepEqual([await lost("upgrade-after"), await lost("upgrade-resumed")], [true, false]);
+  assert.deepEqual(await lost("upgrade-after"), ["50%off", "a%left"]);
+  // This group has skipped records, and committed under its new name since.
+  assert.deepEqual(await lost("upgrade-resumed"), ["a%left"]);
   assert.match(compared(1, "upgrade-before", "upgrade-after").stdout, /ln "\$1" "\$2"/);
+});
+
+test("a marker that was set aside has steps although its outcome is unknown", () => {
+  assert.match(cli([0, 1], ["analyze", archive("marker")]).stdout, /and commit or abort as the marker does/);
 });
 
 test("the brokers' logs name the damaged file and the marker", () => {

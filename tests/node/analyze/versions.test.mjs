@@ -48,7 +48,7 @@ test("a damaged offsets file needs a restart only where it can be cached as empt
   for (const tags of [OLD, undefined]) assert.match(steps(judged({ tags, ...DAMAGED })), /delete pod/);
   for (const text of ["{", `\uFEFF${offsets()}`]) {
     const report = judged({ tags: NEW, ...DAMAGED, stored: { billing: text } });
-    assert.match(report.answer.reason, /stalls with errors 14 and 15/);
+    assert.match(report.answer.reason, /stalls with COORDINATOR_LOAD_IN_PROGRESS/);
     assert.doesNotMatch(steps(report) + finding(report, "offsets-file-refused").advice, /delete pod|Restart|Stop the/);
   }
   assert.match(steps(judged({ tags: NEW, ...DAMAGED, stored: { billing: '{"orders/0":5}' } })), /delete pod/);
@@ -96,6 +96,31 @@ test("an upgrade hides the offsets of some ids, and the printed command brings t
   assert.deepEqual(readdirSync(join(env.KAAS_CLUSTER_DIR, "__consumer_offsets")), ["50%25off.json"]);
   assert.match(analyzed(0, "after.tar.gz"), /Healthy/);
   assert.notEqual(run(), 0);
+});
+
+test("an old name counts unless the release is known, and a name that may be escaped is never renamed", () => {
+  const old = { stored: { "50%off": offsets() } };
+  for (const tags of [undefined, "0.3.50", [OLD, NEW, NEW]]) {
+    const report = judged({ tags, ...old });
+    assert.deepEqual(codes(report), ["offsets-under-old-name"]);
+    assert.match(JSON.stringify(report.answer), /all brokers stay on kaas 0\.3\.7.*Once all brokers run kaas 0\.3\.63/);
+    assert.equal(diff(volume({ tags: OLD, ...old }), volume({ tags, ...old })).gate.exitCode, 1);
+    assert.deepEqual(codes(judged({ tags, stored: { "team%2Fa": offsets() } })), []);
+  }
+  const literal = judged({ tags: NEW, pins: { "a%2Fb": "kaas-1" }, stored: { "a%2Fb": offsets() } });
+  assert.deepEqual(finding(literal, "offsets-under-old-name").groups, ["a%2Fb"]);
+});
+
+test("one version for both sides of a comparison does not hide an upgrade", () => {
+  const at = (tags, kaasVersion, search) =>
+    volume({ tags, kaasVersion, stored: { "50%off": offsets(), search: offsets(search) } });
+  const recorded = diff(at("latest", "0.3.7"), at("latest", "0.3.63"), { version: "0.3.63" });
+  assert.equal(recorded.lostOffsets.length, 2);
+  for (const version of ["0.3.7", "0.3.63"]) {
+    const { gate, answer } = diff(at("latest@sha256:0a", version), at("latest@sha256:0b", version, 600));
+    assert.notEqual(gate.exitCode, 0);
+    assert.match(JSON.stringify(answer), /If this upgrades kaas from 0\.3\.7, it hides/);
+  }
 });
 
 test("a comparison follows an escaped file whose group only one snapshot shows", () => {

@@ -18,8 +18,8 @@ test("a restart risks every group that moves, for the reason of its release", ()
     plan(volume({ tags, pins, stored }), { restart: "all" }),
   );
   assert.match(old.answer.reason, /erases/);
-  assert.match(current.answer.reason, /rewinds .* every group that moves/);
-  assert.doesNotMatch(JSON.stringify(current.answer), /erase|0\.3\.7/);
+  assert.match(current.answer.reason, /rewinds or erases .* every group that moves/);
+  assert.doesNotMatch(JSON.stringify(current.answer), /before any member has joined|0\.3\.7/);
   assert.match(unknown.answer.limits.join(), /depends on the version/);
   for (const one of [old, current, unknown]) assert.deepEqual(stopped(one), Object.keys(stored).sort());
 });
@@ -37,6 +37,9 @@ test("the only broker of 0.3.63 restarts while its consumers run", () => {
     plan(volume({ tags, brokers: 1, stored }), { restart: "all" }).answer.steps.map(({ action }) => action);
   assert.match(actions(OLD).join(), /Stop the consumers/);
   assert.doesNotMatch(actions(NEW).join(), /consumers|assign\(\)/);
+  const open = slot({ state: "Ongoing", ongoingSinceMs: NOW_MS - 1000, groups: ["ledger"] });
+  const files = volume({ tags: NEW, brokers: 1, stored: { ledger: offsets(), search: offsets() }, files: open });
+  assert.deepEqual(stopped(plan(files, { restart: "all" })), ["ledger"]);
 });
 
 test("a damaged file stalls its group in 0.3.63", () => {
@@ -59,7 +62,7 @@ test("guard waits for the groups that the plan names, also for that of an open t
   const restarted = brokers.find((id) => id !== coordinator);
   for (const [tags, harm] of [
     [OLD, "erase"],
-    [NEW, "rewind"],
+    [NEW, "rewind or erase"],
   ]) {
     const files = volume({ tags, pins: { ...pins, ledger: coordinator }, stored, files: open });
     const planned = plan(files, { restart: [restarted] });

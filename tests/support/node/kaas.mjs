@@ -18,7 +18,7 @@ export function offsets(offset = 500) {
  * The files of a snapshot. `tags` has the image tag of all pods or of each, `pins` the broker of each pinned group,
  * `stored` the text of each offsets file by its name, and `files` further texts by path.
  */
-export function volume({ tags, brokers = 3, dead = [], pins = {}, stored = {}, files = {} }) {
+export function volume({ tags, kaasVersion, brokers = 3, dead = [], pins = {}, stored = {}, files = {} }) {
   const ids = Array.from({ length: brokers }, (_, index) => `kaas-${index}`);
   const generatedAt = new Date(WRITTEN_MS).toISOString();
   const assignment = {
@@ -37,6 +37,7 @@ export function volume({ tags, brokers = 3, dead = [], pins = {}, stored = {}, f
   });
   const manifest = {
     format: 1,
+    kaasVersion,
     source: { system: "kaas", release: "prod", stateDirectory: "/data/__cluster" },
     parts: [{ name: "volume", startedAt: NOW, endedAt: NOW, outcome: "complete" }],
     pods: Object.fromEntries(ids.map((id, index) => [id, pod(id, index)])),

@@ -69,7 +69,7 @@ diagnose-no-file = This snapshot has no readable offsets file for the group.
 
 diagnose-settings = Analysis settings
 diagnose-version-either = Unknown: problems of both count
-diagnose-version-of-image = The images of the pods show the version, so this snapshot is judged as kaas { $version }.
+diagnose-version-of-image = This snapshot records its version, and is judged as kaas { $version }.
 diagnose-time = Snapshot time
 diagnose-time-hint = When the snapshot was taken, such as 2026-09-07T03:15:00Z. It decides which transactions have timed out.
 diagnose-time-error = Enter a date, a time with seconds and a time zone, as in the example.

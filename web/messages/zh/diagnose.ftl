@@ -66,7 +66,7 @@ diagnose-no-file = 此快照中没有该组可读取的 Offset 文件。
 
 diagnose-settings = 分析设置
 diagnose-version-either = 未知：两个版本的问题都计算在内
-diagnose-version-of-image = Pod 的镜像表明了版本，因此该快照按 kaas { $version } 判断。
+diagnose-version-of-image = 此快照记录了版本，按 kaas { $version } 判断。
 diagnose-time = 快照时间
 diagnose-time-hint = 获取快照的时间，例如 2026-09-07T03:15:00Z。用于判断哪些事务已超时。
 diagnose-time-error = 请按示例输入日期、精确到秒的时间和时区。

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::copy::{BrokerSettings, Extras};
+use orrery_input::volume::Volume;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
 
@@ -10,7 +11,7 @@ use super::change;
 use crate::evidence::settings::cuts_retention;
 use crate::ignore::Field;
 use crate::problem::{Problem, Standing};
-use crate::wording::listed;
+use crate::wording::{listed, listed_groups};
 use crate::{keys, registry};
 
 /// Their defaults are the version of the broker.
@@ -99,7 +100,8 @@ pub fn of_kafka(
         .collect()
 }
 
-pub fn of_kaas([old, new]: [&Extras; 2]) -> impl Iterator<Item = Problem> {
+/// The changed images. One version that the user has named for both sides does not show whether they are an upgrade.
+pub fn of_kaas([old, new]: [&Extras; 2], after: &Volume) -> impl Iterator<Item = Problem> {
     let pods = new.pods.iter().flatten().filter_map(|(id, pod)| {
         let versions = (
             old.pods.as_ref()?.get(id)?.version.as_ref()?,
@@ -107,7 +109,19 @@ pub fn of_kaas([old, new]: [&Extras; 2]) -> impl Iterator<Item = Problem> {
         );
         (versions.0 != versions.1).then_some((versions, id))
     });
-    grouped(pods).into_iter().map(|((was, version), ids)| {
+    let images = grouped(pods);
+    let is_doubtful = !images.is_empty()
+        && new.named_version().is_some()
+        && new.named_version() == old.named_version();
+    let files = after.hidden_by_upgrade().chain(&after.hidden_groups);
+    let ids = BTreeSet::from_iter(files.filter(|_| is_doubtful).map(|file| &*file.group_id));
+    let hidden = listed_groups(&ids).map(|items| {
+        let kind = registry::UPGRADE_HIDES_OFFSETS;
+        Problem::of(kind, Standing::Unknown, keys::UPGRADE_WARNING)
+            .with("items", items)
+            .about_each(Field::Group, ids)
+    });
+    let changed = images.into_iter().map(|((was, version), ids)| {
         Problem::of(
             registry::VERSION_CHANGED,
             Standing::Changed,
@@ -116,5 +130,6 @@ pub fn of_kaas([old, new]: [&Extras; 2]) -> impl Iterator<Item = Problem> {
         .with("items", listed(ids))
         .with("before", &**was)
         .with("after", &**version)
-    })
+    });
+    changed.chain(hidden)
 }

@@ -224,7 +224,7 @@ impl Regressions {
             ))
             .chain(interruptions::down_together(&history.interruptions))
             .chain(unstable_controller(inputs.pair, inputs.extras))
-            .chain(identity::of_kaas(inputs.extras))
+            .chain(identity::of_kaas(inputs.extras, after))
             .chain(differing::problems(
                 differences::volumes::between(inputs.pair, inputs.extras),
                 |_| false,

@@ -58,7 +58,15 @@ impl NameChecker {
         for file in &volume.nested_groups {
             found.push(Problem::new(GROUP_IN_SUBDIRECTORY, &file.path).with_group(&file.group_id));
         }
-        found.extend(hidden_by_upgrade(volume).map(|file| renamed(UPGRADE_HIDES_OFFSETS, file)));
+        let upgrade = match volume.version.known() {
+            Some(_) => UPGRADE_HIDES_OFFSETS,
+            None => OFFSETS_UNDER_OLD_NAME,
+        };
+        found.extend(
+            volume
+                .hidden_by_upgrade()
+                .map(|file| renamed(upgrade, file)),
+        );
         found.extend(volume.hidden_groups.iter().map(|file| {
             match volume.file_of(&file.group_id).is_some() {
                 false => renamed(OFFSETS_UNDER_OLD_NAME, file),
@@ -68,12 +76,6 @@ impl NameChecker {
         found.extend(volume.strays.iter().filter_map(check_stray));
         found
     }
-}
-
-/// The offsets files that brokers read now, and would not find after an upgrade.
-pub(crate) fn hidden_by_upgrade(volume: &Volume) -> impl Iterator<Item = &GroupFile> {
-    let files = volume.groups.iter().chain(&volume.nested_groups);
-    files.filter(|file| file.later_path().is_some())
 }
 
 /// Names these groups before a step that may be an upgrade.

@@ -6,6 +6,7 @@
 //!    leader: an election can move the group to a broker that has just crashed, and the failover moves it back.
 //! 3. A group that first appeared after the step began may be deleted again. That is a loss only if the group returns.
 //! 4. An offsets file that kaas cannot load is a loss if an earlier snapshot had offsets in it.
+//! 5. So is a file that an upgrade has hidden, if its group has other offsets under the new name.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -54,6 +55,8 @@ struct GroupOffsets {
     is_omitted: bool,
     /// True if the group first appeared after the step began, and has been deleted since.
     is_gone: bool,
+    /// Whether the last snapshot has its offsets in a file that an upgrade of kaas would hide.
+    has_old_name: bool,
 }
 
 struct PartitionOffset {
@@ -112,6 +115,7 @@ impl OffsetHistory {
         let files = volume.groups.iter().chain(&volume.nested_groups);
         let ids = Vec::from_iter(files.filter_map(|file| self.group_of(file)));
         self.add(ids.into_iter(), |id, _| reader.read(id));
+        self.add_old_names(volume);
         let groups = self
             .groups
             .iter()
@@ -120,6 +124,20 @@ impl OffsetHistory {
             (volume, extras),
             groups.map(|(id, record)| (id, record.has_committed)),
         );
+    }
+
+    fn add_old_names(&mut self, volume: &Volume) {
+        let hidden = volume.hidden_groups.iter().map(|file| (file, true));
+        for (file, is_hidden) in hidden.chain(volume.hidden_by_upgrade().map(|file| (file, false)))
+        {
+            let Some(record) = self.groups.get_mut(file.group_id.as_str()) else {
+                continue;
+            };
+            if is_hidden && record.has_old_name && record.has_committed {
+                record.lose_all();
+            }
+            record.has_old_name = !is_hidden;
+        }
     }
 
     pub(crate) fn add_tables(&mut self, (tables, extras): (&Tables, &Extras)) {

@@ -524,7 +524,7 @@ finding-marker-empty = This transaction marker is empty, so { $broker } { $kaas 
 finding-marker-empty-advice = { step-confirm-empty } { step-check-stuck }
 finding-marker-for-down-broker = The { $which } marker of transaction "{ $transaction }" for { $items } is queued for { $broker }, which is { $health }. { $state ->
     [prepared] The transaction is still prepared, so its coordinator retries with the current leader.
-   *[complete] { $broker } drops it unless it leads the partition when it reads the queue. The marker is not sent again.
+   *[complete] { $broker } drops it unless it leads the partition when it reads the queue. The marker is not sent again, except by kaas 0.3.67 and later.
 }
 finding-marker-for-down-broker-advice = { step-save-marker } { step-check-stuck } { step-write-marker }
 finding-marker-for-unknown-broker = The { $which } marker of transaction "{ $transaction }" for { $items } is queued for "{ $broker }", which is not in the broker list. { $state ->
@@ -587,7 +587,7 @@ finding-offsets-by-position-advice =
     .action = Find out what wrote the file.
     .note = The next commit restores the normal format.
 finding-offsets-file-refused = kaas cannot load the offsets of group "{ $group }": { $reason }{ $kaas ->
-    [new] {" "}Unless its coordinator has cached them, the group stalls with errors 14 and 15, and skips nothing.
+    [new] {" "}Unless its coordinator has cached them, the group stalls with COORDINATOR_LOAD_IN_PROGRESS, and skips nothing.
    *[other] {""}
 }
 finding-offsets-file-refused-advice = { step-stop-consumers } { step-save-file } { step-repair-offsets } { step-stop-exposed } { step-restart-coordinator } { plan-do-start-consumers } { step-check-result }
@@ -595,9 +595,12 @@ finding-offsets-file-without-offsets = The offsets file of group "{ $group }" co
 finding-offsets-file-without-offsets-advice = No action is needed unless the group should have offsets.
 finding-offsets-in-old-shape = The offsets file of group "{ $group }" has an old format that kaas loads as empty. At risk: { $items }.
 finding-offsets-in-old-shape-advice = { step-stop-consumers } { step-save-file } { step-wrap-offsets } { step-stop-exposed } { step-restart-coordinator } { plan-do-start-consumers } { step-check-result }
-finding-offsets-under-old-name = kaas does not find the offsets of group "{ $group }". Their file has the name that 0.3.7 gave it, and this release looks for { $target }.
+finding-offsets-under-old-name = { $kaas ->
+    [new] kaas does not find the offsets of group "{ $group }".
+   *[either] A broker of kaas 0.3.63 does not find the offsets of group "{ $group }".
+} Their file has the name that 0.3.7 gave it, and 0.3.63 looks for { $target }.
 finding-offsets-under-old-name-advice = { step-stop-hidden } { step-rename-offsets } { plan-do-start-consumers } { step-check-result }
-finding-replaced-offsets-file = kaas ignores this file of 0.3.7, because group "{ $group }" now commits to { $target }.
+finding-replaced-offsets-file = kaas ignores this file of 0.3.7, because group "{ $group }" now commits to { $target }. Unless its offsets were restored, it has started from auto.offset.reset.
 finding-offsets-unknown-field = The offsets file of group "{ $group }" has fields that kaas ignores: { $items }.
 finding-offsets-unknown-field-advice = No action is needed. The next commit drops them.
 finding-offsets-white-space = The offsets file of group "{ $group }" was edited: it contains whitespace, which brokers do not write.
@@ -770,10 +773,16 @@ step-remove-byte-order-mark = Remove the byte order mark.
 advice-byte-order-mark = { step-stop-consumers } { step-save-file } { step-remove-byte-order-mark } { step-stop-exposed } { step-restart-coordinator } { plan-do-start-consumers } { step-check-result }
 step-wrap-offsets = Wrap the file's content in {"{"}"offsets":…{"}"}.
 step-stop-hidden =
-    .condition = Skip all of these steps if "{ $group }" was deleted on purpose.
+    .condition = Skip all of these steps if { $kaas ->
+        [new] {""}
+       *[either] all brokers stay on kaas 0.3.7, or if{" "}
+    }"{ $group }" was deleted on purpose.
     .action = Stop the consumers of "{ $group }".
 step-rename-offsets =
-    .action = Give the file its new name.
+    .action = { $kaas ->
+        [new] Give the file its new name.
+       *[either] Once all brokers run kaas 0.3.63 or later, give the file its new name.
+    }
     .note = This fails if the group has committed under that name meanwhile. It may then have skipped records, so restore its offsets from an earlier snapshot.
 step-stop-for-upgrade =
     .condition = Skip all of these steps unless you are about to upgrade from kaas 0.3.7.
@@ -879,7 +888,7 @@ verdict-worst = { $problem ->
     [below-min-isr] Commits fail on offsets partitions below min.insync.replicas{ $affected }
     [no-coordinator] No coordinator for { $groups }
     [fenced] Every commit fails for { $groups }
-    [hidden-offsets] kaas does not find the offsets of { $groups }
+    [hidden-offsets] kaas 0.3.63 does not find the offsets of { $groups }
     [upgrade] An upgrade of kaas would hide the offsets of { $groups }
     [bad-offsets] kaas cannot load the offsets of { $groups }
     [conflicting-pins] Conflicting pins can interrupt { $groups }
@@ -1001,8 +1010,8 @@ version-later = The brokers run kaas { $version }, which is judged as 0.3.63.
 version-open = This depends on the version of kaas, so problems of both 0.3.7 and 0.3.63 count. { $state ->
     [between] The brokers run { $version }, which may behave like either.
     [mixed] The brokers run different versions.
-    [later] The files show only that it is later than 0.3.7. Give it with --kaas-version, or in the page's Snapshot tab.
-   *[unknown] Give the version with --kaas-version, or in the page's Snapshot tab.
+    [later] The files show only that it is later than 0.3.7. Give it with --kaas-version, or in the page under Diagnose > Snapshot.
+   *[unknown] Give the version with --kaas-version, or in the page under Diagnose > Snapshot.
 }
 verdict-no-assignment = Coordinators are unknown without a valid assignment.json.
 verdict-time = State as of { $time }. A failure in the minute before may not show yet.
@@ -1317,11 +1326,11 @@ plan-reason-served = Every group has a coordinator after each step{ $count ->
 }
 plan-reason-loss = { $kaas ->
     [old] A commit that reaches a new coordinator before any member has joined erases the group's other offsets.
-    [new] A new coordinator rewinds offsets if its cache is stale, or if the old one writes once more.{ $state ->
-        [all] {" "}A snapshot rules out neither, so this is every group that moves.
+    [new] In kaas 0.3.63, a move rewinds or erases offsets if the new coordinator has a stale cache, or if the old one still takes a commit.{ $state ->
+        [all] {" "}A snapshot cannot rule that out, so every group that moves is at risk.
        *[some] {""}
     }
-   *[either] In kaas 0.3.7, a commit that reaches a new coordinator before any member has joined erases the group's other offsets. In 0.3.63, a stale cache can rewind them.
+   *[either] In kaas 0.3.7, a commit that reaches a new coordinator before any member has joined erases the group's other offsets. In 0.3.63, a stale cache can rewind or erase them.
 }
 plan-reason-transactions = An open transaction also loses its offsets when a coordinator changes.
 upgrade-warning = If this upgrades kaas from 0.3.7, it hides the offsets of { $items }. Follow the steps of upgrade-hides-offsets in the analysis of a snapshot.

@@ -1229,7 +1229,6 @@ guard-one-broker = If the step stops the broker { $exec ->
 }.
 guard-stop-consumers = Stop the consumers of these groups, because a move can { $kaas ->
     [old] erase
-    [new] rewind
    *[either] rewind or erase
 } their offsets: { $items }. { $why ->
     [chart] The chart is not known to be the installed version, so it may replace every pod.{" "}

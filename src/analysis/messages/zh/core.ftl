@@ -502,7 +502,7 @@ finding-marker-for-down-broker = 事务 "{ $transaction }" 发往 { $items } 的
    *[gone] 不在列表中
 }）。{ $state ->
     [prepared] 事务仍处于准备状态，其协调器会向当前 leader 重试。
-   *[complete] { $broker } 读取队列时若不是该分区的 leader，就会丢弃它。该标记不会重发。
+   *[complete] { $broker } 读取队列时若不是该分区的 leader，就会丢弃它。除 kaas 0.3.67 及更高版本外，该标记不会重发。
 }
 finding-marker-for-down-broker-advice = { step-save-marker }{ step-check-stuck }{ step-write-marker }
 finding-marker-for-unknown-broker = 事务 "{ $transaction }" 发往 { $items } 的 { $which } 标记在等待不在 broker 列表中的 "{ $broker }"。{ $state ->
@@ -565,7 +565,7 @@ finding-offsets-by-position-advice =
     .action = 查明是什么写入了该文件。
     .note = 下次提交会恢复正常格式。
 finding-offsets-file-refused = kaas 无法加载消费者组 "{ $group }" 的 Offset：{ $reason }{ $kaas ->
-    [new] 除非其协调器已有缓存，否则该组会因错误 14 和 15 而停滞，但不会跳过记录。
+    [new] 除非其协调器已有缓存，否则该组会因 COORDINATOR_LOAD_IN_PROGRESS 而停滞，但不会跳过记录。
    *[other] {""}
 }
 finding-offsets-file-refused-advice = { step-stop-consumers }{ step-save-file }{ step-repair-offsets }{ step-stop-exposed }{ step-restart-coordinator }{ plan-do-start-consumers }{ step-check-result }
@@ -573,9 +573,12 @@ finding-offsets-file-without-offsets = 消费者组 "{ $group }" 的 Offset 文�
 finding-offsets-file-without-offsets-advice = 除非该组本应有 Offset，否则无需处理。
 finding-offsets-in-old-shape = 消费者组 "{ $group }" 的 Offset 文件是旧格式，kaas 会将其加载为空。可能丢失：{ $items }。
 finding-offsets-in-old-shape-advice = { step-stop-consumers }{ step-save-file }{ step-wrap-offsets }{ step-stop-exposed }{ step-restart-coordinator }{ plan-do-start-consumers }{ step-check-result }
-finding-offsets-under-old-name = kaas 找不到消费者组 "{ $group }" 的 Offset。其文件仍是 0.3.7 所用的名称，而此版本查找的是 { $target }。
+finding-offsets-under-old-name = { $kaas ->
+    [new] kaas 找不到消费者组 "{ $group }" 的 Offset。
+   *[either] kaas 0.3.63 的 broker 找不到消费者组 "{ $group }" 的 Offset。
+}其文件仍是 0.3.7 所用的名称，而 0.3.63 查找的是 { $target }。
 finding-offsets-under-old-name-advice = { step-stop-hidden }{ step-rename-offsets }{ plan-do-start-consumers }{ step-check-result }
-finding-replaced-offsets-file = kaas 会忽略这个 0.3.7 的文件，因为消费者组 "{ $group }" 现在提交到 { $target }。
+finding-replaced-offsets-file = kaas 会忽略这个 0.3.7 的文件，因为消费者组 "{ $group }" 现在提交到 { $target }。除非其 Offset 已被恢复，否则它是从 auto.offset.reset 开始的。
 finding-offsets-unknown-field = 消费者组 "{ $group }" 的 Offset 文件含有 kaas 会忽略的字段：{ $items }。
 finding-offsets-unknown-field-advice = 无需处理。下次提交会丢弃它们。
 finding-offsets-white-space = 消费者组 "{ $group }" 的 Offset 文件被编辑过：其中含有 broker 不会写入的空白字符。
@@ -745,10 +748,16 @@ step-remove-byte-order-mark = 删除字节顺序标记。
 advice-byte-order-mark = { step-stop-consumers }{ step-save-file }{ step-remove-byte-order-mark }{ step-stop-exposed }{ step-restart-coordinator }{ plan-do-start-consumers }{ step-check-result }
 step-wrap-offsets = 把文件内容包进 {"{"}"offsets":…{"}"}。
 step-stop-hidden =
-    .condition = 如果 "{ $group }" 是有意删除的，请跳过所有这些步骤。
+    .condition = 如果{ $kaas ->
+        [new] {" "}
+       *[either] 所有 broker 都继续运行 kaas 0.3.7，或者{" "}
+    }"{ $group }" 是有意删除的，请跳过所有这些步骤。
     .action = 停止 "{ $group }" 的消费者。
 step-rename-offsets =
-    .action = 把该文件改为新名称。
+    .action = { $kaas ->
+        [new] 把该文件改为新名称。
+       *[either] 所有 broker 都运行 kaas 0.3.63 或更高版本之后，把该文件改为新名称。
+    }
     .note = 如果该组在此期间已用该名称提交，此命令会失败。这时它可能已跳过记录，请从较早的快照恢复其 Offset。
 step-stop-for-upgrade =
     .condition = 除非即将从 kaas 0.3.7 升级，否则请跳过所有这些步骤。
@@ -848,7 +857,7 @@ verdict-worst = { $problem ->
     [ignored-assignment] broker 忽略 assignment.json，消费者组无法故障转移
     [old-assignment] assignment.json 比 broker 正在使用的分配更旧
     [fenced] { $groups }的提交全部失败
-    [hidden-offsets] kaas 找不到 { $groups }的 Offset
+    [hidden-offsets] kaas 0.3.63 找不到 { $groups }的 Offset
     [upgrade] 升级 kaas 会使 { $groups }的 Offset 不可见
     [bad-offsets] kaas 无法加载 { $groups }的 Offset
     [conflicting-pins] 相互冲突的固定条目可能中断 { $groups }
@@ -952,8 +961,8 @@ version-later = broker 运行的是 kaas { $version }，按 0.3.63 判断。
 version-open = 这取决于 kaas 的版本，因此 0.3.7 和 0.3.63 的问题都计算在内。{ $state ->
     [between] broker 运行的是 { $version }，其行为可能与其中任何一个相同。
     [mixed] 各 broker 运行的版本不同。
-    [later] 文件只表明版本晚于 0.3.7。请用 --kaas-version 或在页面的“快照”标签页中提供版本。
-   *[unknown] 请用 --kaas-version 或在页面的“快照”标签页中提供版本。
+    [later] 文件只表明版本晚于 0.3.7。请用 --kaas-version 或在页面的“诊断”>“快照”中提供版本。
+   *[unknown] 请用 --kaas-version 或在页面的“诊断”>“快照”中提供版本。
 }
 verdict-no-assignment = 没有有效的 assignment.json，无法确定协调器。
 verdict-time = 状态截至 { $time }。此前一分钟内的故障可能尚未显现。
@@ -1127,11 +1136,11 @@ plan-reason-served = 每一步之后，每个消费者组都有协调器{ $count
 }
 plan-reason-loss = { $kaas ->
     [old] 在任何成员加入之前到达新协调器的提交，会抹掉该组的其他 Offset。
-    [new] 如果新协调器的缓存已过期，或旧协调器又写入一次，Offset 就会回退。{ $state ->
+    [new] 在 kaas 0.3.63 中，如果新协调器的缓存已过期，或旧协调器又写入一次，Offset 就会被回退或抹掉。{ $state ->
         [all] 快照无法排除这两种情况，因此每个迁移的组都有此风险。
        *[some] {""}
     }
-   *[either] 在 kaas 0.3.7 中，在任何成员加入之前到达新协调器的提交，会抹掉该组的其他 Offset。在 0.3.63 中，过期缓存可能使它们回退。
+   *[either] 在 kaas 0.3.7 中，在任何成员加入之前到达新协调器的提交，会抹掉该组的其他 Offset。在 0.3.63 中，过期缓存可能回退或抹掉它们。
 }
 plan-reason-transactions = 协调器变更时，未结束的事务也会丢失其 Offset。
 upgrade-warning = 如果这是从 kaas 0.3.7 升级，{ $items } 的 Offset 将不可见。请按快照分析中 upgrade-hides-offsets 的步骤操作。

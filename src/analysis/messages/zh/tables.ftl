@@ -1014,7 +1014,6 @@ guard-one-broker = 如果该步骤停止了{ $exec ->
 }。
 guard-stop-consumers = 请停止以下组的消费者，因为迁移可能{ $kaas ->
     [old] 抹掉
-    [new] 回退
    *[either] 回退或抹掉
 }其 Offset：{ $items }。{ $why ->
     [chart] 无法确认该 chart 就是已安装的版本，因此它可能替换所有 Pod。

@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 
 use orrery_analysis::volume::report::analyze;
 use orrery_analysis::volume::{File, Severity, Volume};
+use orrery_model::protocol::version::Version;
 use orrery_testing::{golden, read, tests};
 use serde_json::{Value, json};
 
@@ -125,7 +126,9 @@ fn messy_volume_has_all_expected_findings_and_no_extra_errors() {
             .unwrap();
         line.split('|').nth(2).unwrap().trim().to_owned()
     };
-    let report = analyze(&snapshot("messy"));
+    // The list describes this release.
+    let (messy, _) = snapshot("messy").in_version(&Default::default(), Version::V0_3_7);
+    let report = analyze(&messy);
     let found: BTreeSet<&str> = report.findings.iter().map(row_of).collect();
     let all: Vec<String> = (1..=9)
         .map(|number| format!("A{number}"))

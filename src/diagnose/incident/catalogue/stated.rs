@@ -293,7 +293,7 @@ const DAMAGED_MARKER: Case = Case {
         keys::STATED_DAMAGED_MARKER_TITLE,
         keys::STATED_DAMAGED_MARKER_REPAIR,
     ]),
-    entry: Some("marker-refused"),
+    entry: Some("marker-set-aside"),
     ..case(
         Cause::UnstableOffsets,
         keys::STATED_DAMAGED_MARKER,

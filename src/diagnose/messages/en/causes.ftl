@@ -111,7 +111,7 @@ member-churn-advice-unreleased = Static members do not help against crashes: a r
 
 coordinator-moved-title = The coordinator moved to another broker
 coordinator-moved-repair = Check why the coordinator moved
-coordinator-moved-explanation = A broker stopped, crashed or returned, and another one now coordinates the group. Commits fail until the consumers find it. Kafka keeps the members and the committed offsets. On kaas all consumers get `UNKNOWN_MEMBER_ID` and rejoin, and a commit that arrives before the first JoinGroup can lose the offsets of the other partitions. kaas 0.3.7 erases them. kaas 0.3.63 rewinds or erases them only if the new coordinator has a stale cache, because it has served the group since it started.
+coordinator-moved-explanation = A broker stopped, crashed or returned, and another one now coordinates the group. Commits fail until the consumers find it. Kafka keeps the members and the committed offsets. On kaas all consumers get `UNKNOWN_MEMBER_ID` and rejoin, and a commit that arrives before the first JoinGroup can lose the offsets of the other partitions. kaas 0.3.7 erases them. kaas 0.3.63 rewinds or erases them if the new coordinator has a stale cache, because it has served the group since it started.
 coordinator-moved-confirmation = The previous coordinator's log shows why it stopped. { $java ->
     [no] { $library ->
         [librdkafka] With `debug=cgrp`, the consumer's log names both brokers in `changing coordinator`.

@@ -111,7 +111,7 @@ member-churn-advice-unreleased = 静态成员无法应对崩溃：旧会话过�
 
 coordinator-moved-title = 协调器迁移到了另一个 broker
 coordinator-moved-repair = 检查协调器迁移的原因
-coordinator-moved-explanation = 某个 broker 停止、崩溃或恢复，该组改由另一个 broker 协调。消费者找到它之前，提交会失败。Kafka 会保留成员和已提交的 Offset。在 kaas 上，所有消费者都会收到 `UNKNOWN_MEMBER_ID` 并重新加入，而先于第一个 JoinGroup 到达的提交可能使其他分区的 Offset 丢失。kaas 0.3.7 会抹掉它们。kaas 0.3.63 只在新协调器启动后服务过该组、因而持有过期缓存时，才会回退或抹掉它们。
+coordinator-moved-explanation = 某个 broker 停止、崩溃或恢复，该组改由另一个 broker 协调。消费者找到它之前，提交会失败。Kafka 会保留成员和已提交的 Offset。在 kaas 上，所有消费者都会收到 `UNKNOWN_MEMBER_ID` 并重新加入，而先于第一个 JoinGroup 到达的提交可能使其他分区的 Offset 丢失。kaas 0.3.7 会抹掉它们。如果新协调器启动后服务过该组、因而持有过期缓存，kaas 0.3.63 会回退或抹掉它们。
 coordinator-moved-confirmation = 原协调器的日志会显示它为何停止。{ $java ->
     [no] { $library ->
         [librdkafka] 设置 `debug=cgrp` 后，消费者日志中的 `changing coordinator` 会给出两个 broker。

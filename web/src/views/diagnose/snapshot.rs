@@ -84,7 +84,7 @@ pub fn Snapshot(
     }
 }
 
-/// Offers the releases, unless the images of the pods decide.
+/// Offers the releases, unless the snapshot records one.
 fn version_field(volume: &Same<OpenedVolume>, opener: &Opener) -> Html {
     let (label, given) = (t(keys::CLUSTER_KAAS_VERSION), volume.extras.given_version);
     if let Some(known) = volume

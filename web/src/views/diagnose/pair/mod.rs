@@ -147,7 +147,7 @@ pub async fn hold(document: &Document, task: &Task) -> TaskResult<Option<Answer>
 
 /// Offers to compare a copy with the one that was open before it, if both are of one cluster.
 pub fn offer(copy: &OpenedCopy, opener: &Opener) -> Option<Html> {
-    let other = autosave::previous_copy()?;
+    let other = autosave::previous_copy().filter(|other| other.files() != copy.files())?;
     other.before(copy).ok()?.is_of_one_cluster().then_some(())?;
     let label = say(keys::PAIR_OFFER).name("name", &other.label()).text();
     let (opener, copy) = (opener.clone(), copy.clone());
