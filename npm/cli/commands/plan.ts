@@ -89,7 +89,7 @@ async function runPlan(paths: string[], steps: Step[], options: Options): Promis
   const failOn = parseConditions(options.failOn);
   const ignore = await readIgnored(options);
   const volume = await readCluster(paths, (path) => loadVolume(path, redact));
-  const flavor = volume.tables && "kafka";
+  const flavor = volume.tables && ("kafka" as const);
   const active = await loadActive(options.active, volume.files);
 
   progress("plan-progress");
