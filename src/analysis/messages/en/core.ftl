@@ -539,7 +539,7 @@ finding-marker-refused = { $broker } cannot parse this transaction marker{ $kaas
 } { $reason }
 finding-marker-refused-advice = { step-keep-marker } { step-check-stuck }
 finding-marker-set-aside = A broker could not parse this transaction marker, and has set it aside. It is never applied or sent again.
-finding-marker-set-aside-advice = { step-keep-marker } { step-check-stuck } { step-delete-marker }
+finding-marker-set-aside-advice = { step-keep-marker } { step-check-stuck } { step-write-marker } { step-delete-marker }
 finding-marker-superseded = A queued marker of transaction "{ $transaction }" has producer epoch { $epoch }; the current epoch is { $present }.
 finding-marker-superseded-advice = If a second snapshot still has the file, look for marker watcher errors in the log of { $broker }.
 finding-metadata-without-offset = Group "{ $group }" has metadata but no offset for { $items }.

@@ -517,7 +517,7 @@ finding-marker-refused = { $broker } 无法解析该事务标记{ $kaas ->
 }{ $reason }
 finding-marker-refused-advice = { step-keep-marker }{ step-check-stuck }
 finding-marker-set-aside = 某个 broker 无法解析该事务标记，已将它搁置。它永远不会被应用或重发。
-finding-marker-set-aside-advice = { step-keep-marker }{ step-check-stuck }{ step-delete-marker }
+finding-marker-set-aside-advice = { step-keep-marker }{ step-check-stuck }{ step-write-marker }{ step-delete-marker }
 finding-marker-superseded = 事务 "{ $transaction }" 的排队标记的生产者 epoch 为 { $epoch }，而当前 epoch 为 { $present }。
 finding-marker-superseded-advice = 如果第二份快照中该文件仍在，请在 { $broker } 的日志中查找 marker watcher 错误。
 finding-metadata-without-offset = 消费者组 "{ $group }" 的 { $items } 有元数据但没有 Offset。
