@@ -539,7 +539,8 @@ bars-resumed = 已恢复
 bars-not-interrupted = 未迁移；消费者保留分区
 bars-not-simulated = 未迁移；未模拟消费者
 bars-moved-not-simulated = 已迁移；未模拟消费者
-timeline-brief = （{ $time }）
+# Full-width brackets would take the room of a tick.
+timeline-brief = ({ $time })
 timeline-break = （略去 { $time }）
 timeline-compressed = （{ $time }，已压缩）
 timeline-preview = 预览
