@@ -36,7 +36,7 @@ impl Volume {
                 (Some(id), Some(ESCAPING)) => {
                     let is_old = pinned(&id) == [true, false]
                         && !names.contains(&*ESCAPING.file_stem(&name));
-                    (Some(id).filter(|_| !is_old), false)
+                    ((!is_old).then_some(id), false)
                 }
                 (Some(id), None) => match pinned(&id) {
                     [false, true] if !names.contains(&id) => (Some(id), false),
