@@ -470,7 +470,7 @@ diff-answer-unserved = { $count ->
     [one] 1 group is
    *[other] { $count } groups are
 } left without a running coordinator
-diff-reason-lost = Without an offset, a consumer starts from auto.offset.reset, and skips or repeats records.
+diff-reason-lost = If its coordinator reports no offset, a consumer starts from auto.offset.reset, and skips or repeats records.
 diff-reason-moved = Between the snapshots, "{ $group }" moved from { $from } to { $to }{ $count ->
     [0] {""}
    *[other] , and { $count } more of these groups moved too

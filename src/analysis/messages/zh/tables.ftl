@@ -334,7 +334,7 @@ diff-answer-none-known = 比较不完整：没有已知的消费者组
 diff-answer-none-common = 两侧没有相同的消费者组
 diff-offsets-only = 有快照只包含 Offset 文件，因此未比较 broker 和协调器。
 diff-answer-unserved = { $count } 个消费者组没有运行中的协调器
-diff-reason-lost = 没有 Offset 时，消费者会从 auto.offset.reset 开始，跳过或重复消费记录。
+diff-reason-lost = 如果协调器报告没有 Offset，消费者会从 auto.offset.reset 开始，跳过或重复消费记录。
 diff-reason-moved = 在两份快照之间，"{ $group }" 从 { $from } 迁移到了 { $to }{ $count ->
     [0] {""}
    *[other] ，其中另有 { $count } 个组也发生了迁移
