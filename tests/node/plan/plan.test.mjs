@@ -142,7 +142,10 @@ test("a condition names the groups that it concerns", () => {
   const file = readdirSync(copy, { recursive: true }).find((name) => name.endsWith("billing.json"));
   mkdirSync(join(copy, file, "../team"));
   copyFileSync(join(copy, file), join(copy, file, "../team/app.json"));
-  assert.match(restart(1, copy).stdout, /^Stop the consumers first\. 1 group can lose unstored commits.*: "team\/app"/);
+  const old = restart(1, copy, "--kaas-version", "0.3.7").stdout;
+  assert.match(old, /^Stop the consumers first\. 1 group can lose unstored commits.*: "team\/app"/);
+  // 0.3.63 would not find this file.
+  assert.match(restart(2, copy).stdout, /depends on the version of kaas/);
 });
 
 test("the verdict comes first in both languages, and unknown time is not shown as zero", () => {
