@@ -297,7 +297,7 @@ impl<'a> Snapshots<'a> {
     pub fn has_trouble(&self) -> bool {
         self.error.is_some()
             || self.tables.as_ref().is_some_and(|tables| {
-                !tables.failures.is_empty() || tables.replaced_topic.is_some()
+                !tables.failures.is_empty() || !tables.replaced_topics.is_empty()
             })
             || !self.problems.is_empty()
             || !self.compared.is_empty()

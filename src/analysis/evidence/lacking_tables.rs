@@ -14,7 +14,8 @@ pub fn unchecked(tables: &Tables) -> Vec<Unchecked> {
     use GroupData::{Members, Offsets, Owners, State, Streams};
 
     let mut all = unread_parts(tables);
-    all.extend(tables.replaced_topic.clone().map(Unchecked::ReplacedTopic));
+    let replaced = tables.replaced_topics.clone().into_iter();
+    all.extend(replaced.map(|(name, at)| Unchecked::ReplacedTopic(name, at)));
     match &tables.offsets_topic {
         None => all.push(Unchecked::Topic),
         Some(topic) if topic.min_isr.is_none() => all.push(Unchecked::MinIsr(topic.at.clone())),

@@ -1,11 +1,13 @@
 //! The reasons why a check could not run.
 
 use std::mem::discriminant;
+use std::sync::Arc;
 
 use orrery_input::tables::{Location, TableError};
 use orrery_input::volume::Gap;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
+use orrery_model::base::names::shown;
 
 use crate::keys;
 use crate::registry::Severity;
@@ -31,8 +33,8 @@ pub enum Unchecked {
     UnreadLine(TableError),
     /// More lines are unread than are named.
     MoreUnreadLines { count: u32 },
-    /// An earlier description of `__consumer_offsets` differs from the one that is used.
-    ReplacedTopic(Location),
+    /// An earlier description of this topic differs from the one that is used.
+    ReplacedTopic(Arc<str>, Location),
     /// The description of `__consumer_offsets` lacks `min.insync.replicas`.
     MinIsr(Location),
     /// No table describes `__consumer_offsets`.
@@ -95,7 +97,7 @@ impl Unchecked {
     #[must_use]
     pub const fn location_mut(&mut self) -> Option<&mut Location> {
         match self {
-            Self::FailedCommand(at) | Self::ReplacedTopic(at) | Self::MinIsr(at) => Some(at),
+            Self::FailedCommand(at) | Self::ReplacedTopic(_, at) | Self::MinIsr(at) => Some(at),
             Self::UnreadLine(error) => Some(&mut error.at),
             _ => None,
         }
@@ -133,7 +135,9 @@ impl Unchecked {
             Self::MoreUnreadLines { count } => {
                 Message::new(keys::TABLES_MORE_UNREAD).with("count", *count)
             }
-            Self::ReplacedTopic(at) => at.describe(keys::TABLES_REPLACED_TOPIC.into()),
+            Self::ReplacedTopic(name, at) => {
+                at.describe(Message::new(keys::TABLES_REPLACED_TOPIC).with("topic", shown(name)))
+            }
             Self::MinIsr(at) => at.describe(keys::TABLES_NEEDS_MIN_ISR.into()),
             Self::Topic => keys::TABLES_NEEDS_TOPIC.into(),
             Self::GroupList => keys::TABLES_NEEDS_LIST.into(),

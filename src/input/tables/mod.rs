@@ -74,8 +74,8 @@ pub struct Tables {
     pub groups: BTreeMap<String, Group>,
     /// Whether an unfiltered `--list` or `--all-groups` shows that there are no other groups.
     pub has_all_groups: bool,
-    /// An earlier description of the topic that differs from the one that is used.
-    pub replaced_topic: Option<Location>,
+    /// For each topic, an earlier description that differs from the one that is used.
+    pub replaced_topics: BTreeMap<Arc<str>, Location>,
     /// Where a tool reported that its command failed.
     pub failures: Vec<Location>,
     /// The parts of tables that are cut off or not understood, and were skipped.

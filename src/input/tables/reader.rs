@@ -5,6 +5,7 @@ mod topics;
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use orrery_model::base::cast::{u64_of, usize_of};
 use orrery_model::base::limits::{TABLE_LINES_MAX, within};
@@ -76,6 +77,7 @@ pub(super) fn read(
         invocation: None,
         early_error: None,
         topic: None,
+        earlier_topic: None,
         kcat_topic: None,
         table: None,
         last_unquoted: 0,
@@ -134,6 +136,8 @@ struct Reader<'t, 'a> {
     early_error: Option<Location>,
     /// The description of the offsets topic whose partitions are still being read.
     topic: Option<OffsetsTopic>,
+    /// The earlier description of another topic that is being described again.
+    earlier_topic: Option<(Arc<str>, OffsetsTopic)>,
     /// The topic whose partitions kcat is listing.
     kcat_topic: Option<String>,
     table: Option<Table>,

@@ -169,9 +169,16 @@ impl Tables {
         copy.offsets_topic
             .iter_mut()
             .for_each(|topic| names.topic(topic));
+        for (topic, at) in std::mem::take(&mut copy.replaced_topics) {
+            let name = match &*topic {
+                OFFSETS_TOPIC => topic,
+                other => names.of("topic", other).into(),
+            };
+            copy.replaced_topics.insert(name, at);
+        }
         for at in copy
-            .replaced_topic
-            .iter_mut()
+            .replaced_topics
+            .values_mut()
             .chain(&mut copy.failures)
             .chain(copy.unread.iter_mut().map(|error| &mut error.at))
             .chain(&mut copy.skipped)

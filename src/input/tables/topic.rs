@@ -163,13 +163,14 @@ impl OffsetsTopic {
         })
     }
 
-    /// Adds a row. It `may_replace` another if it is from a later, filtered description.
+    /// Adds a row. It `may_replace` another if it is from a later, filtered description, and then returns the place of that
+    /// row if it differs.
     pub(super) fn add(
         &mut self,
         fields: &Fields<'_>,
         at: &Location,
         may_replace: bool,
-    ) -> Result<(), Message> {
+    ) -> Result<Option<Location>, Message> {
         let row = OffsetsPartition::parse(fields, at, self.min_isr)?;
         within_limit(fields, row.index)?;
         // A line that is cut inside its ISR would otherwise look under-replicated.
@@ -184,6 +185,10 @@ impl OffsetsTopic {
             roles => self.roles.insert(row.index, roles),
         };
         let exists = self.count.is_none_or(|count| row.index < count.get());
+        let replaced = self
+            .partition(row.index)
+            .filter(|old| !old.has_state_of(&row))
+            .map(|old| old.at.clone());
         match self.position(row.index) {
             Ok(position) if may_replace => drop(self.partitions.splice(position..=position, [row])),
             Err(position) if exists => self.partitions.insert(position, row),
@@ -192,7 +197,7 @@ impl OffsetsTopic {
                 return Err(excess.with("partition", row.index));
             }
         }
-        Ok(())
+        Ok(replaced)
     }
 
     /// Whether the cluster reports eligible leader replicas.
@@ -247,20 +252,31 @@ impl OffsetsTopic {
     }
 
     pub(super) fn has_state_of(&self, other: &Self) -> bool {
-        let are_both_known = self.min_isr.is_some() && other.min_isr.is_some();
-        let state = |row: &OffsetsPartition| OffsetsPartition {
-            at: Location::default(),
-            min_isr: row.min_isr.filter(|_| are_both_known),
-            ..row.clone()
-        };
-        self.partitions
-            .iter()
-            .map(state)
-            .eq(other.partitions.iter().map(state))
+        let (own, others) = (&self.partitions, &other.partitions);
+        own.len() == others.len()
+            && own
+                .iter()
+                .zip(others)
+                .all(|(one, other)| one.has_state_of(other))
     }
 }
 
 impl OffsetsPartition {
+    /// Tools list the ISR in different orders, and not all of them show the settings.
+    fn has_state_of(&self, other: &Self) -> bool {
+        let state = |row: &Self| OffsetsPartition {
+            at: Location::default(),
+            min_isr: row
+                .min_isr
+                .filter(|_| self.min_isr.and(other.min_isr).is_some()),
+            isr: Vec::from_iter(std::collections::BTreeSet::from_iter(
+                row.isr.iter().copied(),
+            )),
+            ..row.clone()
+        };
+        state(self) == state(other)
+    }
+
     pub(super) fn parse(
         fields: &Fields<'_>,
         at: &Location,

@@ -153,7 +153,7 @@ tables-needs-state = The state or size of { $count ->
     [one] 1 group
    *[other] { $count } groups
 } is unknown. Add the output of kafka-consumer-groups --describe --all-groups --state.
-tables-replaced-topic = __consumer_offsets is described more than once with different results, and only the last description was used. Give only the current one.
+tables-replaced-topic = { $topic } is described more than once with different results, and only the last description was used. Give only the current one.
 tables-needs-members = The tables show members but no owned partition for: { $items }. Add the output of kafka-consumer-groups --describe --all-groups --members.
 tables-needs-offsets = The partitions of { $count ->
     [one] 1 group

@@ -103,7 +103,7 @@ tables-skipped = 已跳过表格之外的文本（共 { $count } 行）
 tables-needs-topic = 未检查 __consumer_offsets 的 leader 和同步副本。请添加 kafka-topics --describe --topic __consumer_offsets 的输出。
 tables-needs-list = 集群中可能还有输入未列出的消费者组。请补充 kafka-consumer-groups --list --state 的输出。
 tables-needs-state = { $count } 个消费者组的状态或成员数未知。请补充 kafka-consumer-groups --describe --all-groups --state 的输出。
-tables-replaced-topic = __consumer_offsets 有多份内容不同的描述，只使用了最后一份。请只提供当前的那份。
+tables-replaced-topic = { $topic } 被描述了不止一次且结果不同，只使用了最后一次描述。请只提供当前的那一份。
 tables-needs-members = 以下消费者组有成员，但表格中没有其分区：{ $items }。请补充 kafka-consumer-groups --describe --all-groups --members 的输出。
 tables-needs-offsets = 未检查 { $count } 个消费者组的分区。请补充 kafka-consumer-groups --describe --all-groups 的输出。
 

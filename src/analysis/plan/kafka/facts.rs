@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
+use orrery_model::base::names::shown;
 
 use super::availability::FailureSeverity;
 use super::steps::Step;
@@ -36,11 +37,9 @@ impl KafkaPlanner<'_> {
                 .for_each(|at| at.file = HIDDEN.into());
             Lack::new(check.message())
         };
-        let replaced = self
-            .tables
-            .replaced_topic
-            .as_ref()
-            .map(|_| Lack::new(keys::TABLES_REPLACED_TOPIC));
+        let replaced = self.tables.replaced_topics.keys().next().map(|name| {
+            Lack::new(Message::new(keys::TABLES_REPLACED_TOPIC).with("topic", shown(name)))
+        });
         let unread = Vec::from_iter(unread_parts(self.tables).into_iter().map(lack));
         let min_isr = self
             .tables

@@ -8,7 +8,7 @@ use crate::keys;
 use crate::tables::kcat::{Metadata, as_described};
 use crate::tables::lines::Command;
 use crate::tables::topic::Fields;
-use crate::tables::{OffsetsPartition, OffsetsTopic, TableError};
+use crate::tables::{Location, OffsetsPartition, OffsetsTopic, TableError};
 
 impl Reader<'_, '_> {
     pub(super) fn read_topic(&mut self, fields: &Fields<'_>) -> Result<(), TableError> {
@@ -19,13 +19,20 @@ impl Reader<'_, '_> {
             self.end_topic()?;
         }
         let result = if self.lists_under_replicated {
-            self.read_listed(name, fields)
+            self.read_listed(name, fields).map(|()| None)
         } else if name != OFFSETS_TOPIC {
             // A paste may quote any part of other topics.
             let result = self.read_other_topic(name, fields, is_header);
-            if self.has_all_topics { result } else { Ok(()) }
+            if self.has_all_topics {
+                result
+            } else {
+                Ok(result.unwrap_or_default())
+            }
         } else if is_header {
-            OffsetsTopic::new(fields, &self.at).map(|topic| self.topic = Some(topic))
+            OffsetsTopic::new(fields, &self.at).map(|topic| {
+                self.topic = Some(topic);
+                None
+            })
         } else if let Some(topic) = &mut self.topic {
             topic.add(fields, &self.at, false)
         } else {
@@ -34,30 +41,37 @@ impl Reader<'_, '_> {
                 .get_or_insert_with(|| OffsetsTopic::without_header(&self.at))
                 .add(fields, &self.at, true)
         };
-        if let Err(reason) = result {
-            self.skip(reason);
+        match result {
+            Ok(replaced) => self
+                .tables
+                .replaced_topics
+                .extend(replaced.map(|at| (name.into(), at))),
+            Err(reason) => self.skip(reason),
         }
         Ok(())
     }
 
+    /// Returns the place of a different row that this one replaces.
     fn read_other_topic(
         &mut self,
         name: &str,
         fields: &Fields<'_>,
         is_header: bool,
-    ) -> Result<(), Message> {
+    ) -> Result<Option<Location>, Message> {
         if is_header {
             self.tables
                 .topics
                 .insert(name.to_owned(), fields.number("PartitionCount")?);
-            self.extras
+            let earlier = self
+                .extras
                 .topics
                 .insert(name.into(), OffsetsTopic::new(fields, &self.at)?);
-            return Ok(());
+            self.earlier_topic = earlier.map(|topic| (name.into(), topic));
+            return Ok(None);
         }
         match self.extras.topics.get_mut(name) {
             Some(topic) => topic.add(fields, &self.at, topic.is_complete()),
-            None => self.read_listed(name, fields),
+            None => self.read_listed(name, fields).map(|()| None),
         }
     }
 
@@ -102,6 +116,14 @@ impl Reader<'_, '_> {
     }
 
     pub(super) fn end_topic(&mut self) -> Result<(), TableError> {
+        if let Some((name, earlier)) = self.earlier_topic.take()
+            && let Some(later) = self.extras.topics.get_mut(&name)
+        {
+            let replaced = reconcile(earlier, later);
+            self.tables
+                .replaced_topics
+                .extend(replaced.map(|at| (name, at)));
+        }
         let Some(mut topic) = self.topic.take() else {
             return Ok(());
         };
@@ -110,13 +132,23 @@ impl Reader<'_, '_> {
             if ids.is_some_and(|(one, other)| one != other) {
                 return Err(topic.at.error(Message::new(keys::TABLES_OTHER_CLUSTER)));
             }
-            if !earlier.has_state_of(&topic) {
-                self.tables.replaced_topic = Some(earlier.at);
-            } else if topic.min_isr.is_none() {
-                topic = earlier;
-            }
+            let replaced = reconcile(earlier, &mut topic);
+            self.tables
+                .replaced_topics
+                .extend(replaced.map(|at| (OFFSETS_TOPIC.into(), at)));
         }
         self.tables.offsets_topic = Some(topic);
         Ok(())
     }
+}
+
+/// Returns the place of the earlier description if the two differ. If they agree, the one with the topic's settings is kept.
+fn reconcile(earlier: OffsetsTopic, later: &mut OffsetsTopic) -> Option<Location> {
+    if !earlier.has_state_of(later) {
+        return Some(earlier.at);
+    }
+    if later.min_isr.is_none() {
+        *later = earlier;
+    }
+    None
 }
