@@ -198,8 +198,18 @@ export async function loadScenario(file: string): Promise<ScenarioContext & { te
 export async function loadSnapshot(file: string, text: string): Promise<VolumeFile[]> {
   const directory = scenarios.snapshotOf(text);
   const snapshot = directory === undefined ? [] : (await loadVolume(join(dirname(file), directory))).files;
-  if (isLong(text)) warn(sentence("playing", { file }));
+  if (isLong(text) && isValid(text)) warn(sentence("playing", { file }));
   return snapshot;
+}
+
+function isValid(text: string): boolean {
+  try {
+    scenarios.refuseWrong(text);
+    return true;
+  } catch {
+    // The run reports what is wrong.
+    return false;
+  }
 }
 
 function isLong(text: string): boolean {

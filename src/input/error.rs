@@ -15,6 +15,8 @@ pub(super) const OTHER_TABLE: &str = "table of lag";
 pub(super) const QUOTED_TABLE: &str = "table within JSON";
 pub(super) const SHORTENED: &str = "shortened JSON";
 pub(super) const WRAPPED: &str = "wrapped JSON";
+pub(super) const RICH_TEXT: &str = "RTF";
+pub(super) const PDF: &str = "PDF";
 
 /// The unsupported format of too many archives, or levels of them, in an archive.
 const NESTED: &str = "nested archives";
@@ -85,9 +87,10 @@ impl InputError {
             Self::Unsupported { format: WRAPPED } => Message::new(keys::INPUT_WRAPPED),
             Self::Unsupported { format: LONG_ZSTD } => no_archive(keys::INPUT_LONG_WINDOW.into()),
             Self::Unsupported { format: NESTED } => no_archive(keys::INPUT_NESTED.into()),
-            Self::Unsupported { format } => {
-                no_archive(Message::new(keys::INPUT_UNSUPPORTED).with("format", *format))
-            }
+            Self::Unsupported {
+                format: format @ (RICH_TEXT | PDF),
+            } => Message::new(keys::INPUT_REFUSED).with("reason", vec![unsupported(format)]),
+            Self::Unsupported { format } => no_archive(unsupported(format)),
             Self::Reencoded => no_archive(Message::new(keys::INPUT_REENCODED)),
             Self::Encoding { line } => Message::new(keys::INPUT_ENCODING).with("line", *line),
             Self::NoVolume => Message::new(keys::VOLUME_NO_VOLUME),
@@ -121,6 +124,15 @@ impl InputError {
         let problem = Problem::Broken { at };
         Self::Unread { problem }
     }
+}
+
+/// Says how to make a file of this format readable.
+pub(super) fn unsupported(format: &'static str) -> Message {
+    let key = match format {
+        RICH_TEXT | PDF => keys::INPUT_NOT_PLAIN,
+        _ => keys::INPUT_UNSUPPORTED,
+    };
+    Message::new(key).with("format", format)
 }
 
 fn no_archive(reason: Message) -> Message {

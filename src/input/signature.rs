@@ -1,6 +1,7 @@
 //! Tells archives, compressed data and text apart by their first bytes.
 
 use super::archive::is_tar;
+use super::error::{PDF, RICH_TEXT};
 use encoding_rs::{Encoding, UTF_8};
 
 use super::text::notices_length;
@@ -44,6 +45,8 @@ impl Signature {
             [0x04, 0x22, 0x4d, 0x18, ..] => Self::Unsupported("lz4"),
             [b'7', b'z', 0xbc, 0xaf, ..] => Self::Unsupported("7z"),
             [b'R', b'a', b'r', b'!', 0x1a, ..] => Self::Unsupported("rar"),
+            _ if data.starts_with(br"{\rtf") => Self::Unsupported(RICH_TEXT),
+            _ if data.starts_with(b"%PDF-") => Self::Unsupported(PDF),
             _ if is_reencoded_binary(data) => Self::Reencoded,
             _ if Encoding::for_bom(data).is_none() && is_binary(data) => Self::Binary,
             _ => Self::Text,

@@ -75,7 +75,8 @@ async function run(paths: string[], options: Options): Promise<void> {
   }
 
   const { failed, stopped, invalid } = counts;
-  if (!record && format === "text") print(`${scenarios.total(files.length - invalid, failed + stopped)}\n`);
+  if (!record && format === "text" && invalid < files.length)
+    print(`${scenarios.total(files.length - invalid, failed + stopped)}\n`);
   if (invalid > 0) process.exitCode = ExitCode.badInput;
   else if (stopped > 0) process.exitCode = ExitCode.limitReached;
   else if (failed > 0) process.exitCode = ExitCode.checkFailed;

@@ -110,7 +110,11 @@ impl Ignore {
     pub fn parse(texts: impl IntoIterator<Item = impl AsRef<str>>) -> Result<Self, Message> {
         let mut all = Self::default();
         for text in texts {
-            let text = text.as_ref().trim_start_matches('\u{feff}');
+            let text = text
+                .as_ref()
+                .trim_start_matches('\u{feff}')
+                .replace("\r\n", "\n")
+                .replace('\r', "\n");
             for (number, line) in (1_u32..).zip(text.lines().map(str::trim)) {
                 if line.is_empty() || line.starts_with('#') {
                     continue;

@@ -13,7 +13,7 @@ use super::context::{Checked, Context, field};
 use super::escapes_volume;
 use super::head::consumer_heartbeat;
 use super::messages::{name_taken, no_client, no_partition, same_node};
-use crate::check::problems::{need, out_of_range};
+use crate::check::problems::need;
 use crate::error::Path;
 use crate::keys;
 use crate::syntax;
@@ -180,8 +180,11 @@ impl Context {
         }
         let count = u64_of(self.clients.len());
         if count > CLIENTS_MAX {
-            let allowed = 0..=CLIENTS_MAX.into();
-            return fail(out_of_range(keys::SCENARIO_COUNT, count.into(), &allowed));
+            return fail(
+                Message::new(keys::SCENARIO_CONSUMERS)
+                    .with("count", count)
+                    .with("limit", CLIENTS_MAX),
+            );
         }
         Ok(())
     }

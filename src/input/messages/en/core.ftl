@@ -11,6 +11,8 @@ volume-foreign = { $path }: not a kaas volume. { $reason } Expected an archive f
 volume-other-table = { $path }: this table of lag is from a tool whose output is not read. Use kafka-consumer-groups --describe --all-groups, or rpk group describe.
 input-unknown = Supported formats are .tar, .tar.gz, .tar.zst and .zip.
 input-unsupported = The { $format } format is not supported. Unpack it first, or use .tar, .tar.gz, .tar.zst or .zip.
+input-not-plain = It is a formatted document ({ $format }), and not plain text. Save its text as plain text, or redirect the output of the tool to a file.
+input-refused = { $path }: not read. { $reason }
 input-long-window = Its zstd window is above the limit of 128 MiB. Compress it without --long, or unpack it with zstd -d --long=31.
 input-nested = It holds more than 8 archives, or more than one level of them. Unpack it first.
 input-quoted-table = { $path }: this table stands in JSON strings, as in Ansible's stdout_lines. Save the tool's plain output instead.

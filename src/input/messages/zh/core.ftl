@@ -11,6 +11,8 @@ volume-foreign = { $path }：不是 kaas 卷。{ $reason }需要 kaas-orrery cop
 volume-other-table = { $path }：这张积压表来自不受支持的工具。请使用 kafka-consumer-groups --describe --all-groups 或 rpk group describe。
 input-unknown = 支持的格式为 .tar、.tar.gz、.tar.zst 和 .zip。
 input-unsupported = 不支持 { $format } 格式。请先解压，或使用 .tar、.tar.gz、.tar.zst 或 .zip。
+input-not-plain = 这是带格式的文档（{ $format }），不是纯文本。请把其中的文字另存为纯文本，或者把工具的输出重定向到文件。
+input-refused = { $path }：未读取。{ $reason }
 input-long-window = 其 zstd 窗口超过 128 MiB 的上限。请不带 --long 重新压缩，或先用 zstd -d --long=31 解压。
 input-nested = 其中的归档超过 8 个，或嵌套超过一层。请先解包。
 input-quoted-table = { $path }：这张表位于 JSON 字符串中，例如 Ansible 的 stdout_lines。请改为保存该工具的原始输出。

@@ -68,7 +68,7 @@ impl<'a> Parser<'a> {
         self.white_space();
         match self.peek() {
             None => Ok(()),
-            Some(_) => Err(self.error_here(keys::JSON_TRAILING_CHARACTERS)),
+            Some(_) => Err(self.error_between_tokens(keys::JSON_TRAILING_CHARACTERS)),
         }
     }
 
@@ -172,12 +172,12 @@ impl<'a> Parser<'a> {
     /// The name of a member and its colon; `None` if the name cannot be held as text.
     fn name(&mut self) -> Result<Option<String>, SyntaxError> {
         if self.peek() != Some(b'"') {
-            return Err(self.error_here(keys::JSON_EXPECTED_NAME));
+            return Err(self.error_between_tokens(keys::JSON_EXPECTED_NAME));
         }
         let name = self.string()?;
         self.white_space();
         if self.peek() != Some(b':') {
-            return Err(self.error_here(keys::JSON_EXPECTED_COLON));
+            return Err(self.error_between_tokens(keys::JSON_EXPECTED_COLON));
         }
         self.bump();
         Ok(name)
@@ -203,7 +203,7 @@ impl<'a> Parser<'a> {
                 }
                 Ok(false)
             }
-            _ => Err(self.error_here(otherwise)),
+            _ => Err(self.error_between_tokens(otherwise)),
         }
     }
 
@@ -497,11 +497,21 @@ impl<'a> Parser<'a> {
         }
     }
 
+    fn error_between_tokens(&self, key: Key) -> SyntaxError {
+        match ["//", "/*", "#"]
+            .iter()
+            .any(|start| self.rest().starts_with(start))
+        {
+            true => self.failure(Message::new(keys::JSON_COMMENT)),
+            false => self.error_here(key),
+        }
+    }
+
     fn unexpected_value(&self) -> SyntaxError {
         if self.next == 0 && self.rest().starts_with('\u{feff}') {
             return self.failure(Message::new(keys::JSON_BYTE_ORDER_MARK));
         }
-        self.error_here(keys::JSON_EXPECTED_VALUE)
+        self.error_between_tokens(keys::JSON_EXPECTED_VALUE)
     }
 }
 
@@ -641,6 +651,9 @@ mod tests {
                 2,
             ),
             ("[1,]", "JSON does not allow a trailing comma.", "$", 1, 3),
+            ("// a\n[]", "JSON does not allow comments.", "$", 1, 1),
+            ("[1 /* a */]", "JSON does not allow comments.", "$", 1, 4),
+            ("[] # a", "JSON does not allow comments.", "$", 1, 4),
             (
                 "{} x",
                 "Expected the end of the text after its one JSON value, found \"x\".",

@@ -21,6 +21,7 @@ json-expected-colon = Expected ":" after a member name, found { $found ->
        *[other] "{ $found }"
     }.
 json-trailing-comma = JSON does not allow a trailing comma.
+json-comment = JSON does not allow comments.
 json-trailing-characters = Expected the end of the text after its one JSON value, found { $found ->
         [quote] a double quote
        *[other] "{ $found }"

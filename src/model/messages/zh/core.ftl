@@ -21,6 +21,7 @@ json-expected-colon = 成员名之后应为 ":"，却是{ $found ->
        *[other] “{ $found }”
     }。
 json-trailing-comma = 结尾前多了一个逗号；删去它或补上一个值。
+json-comment = JSON 不允许注释。
 json-trailing-characters = 唯一的 JSON 值之后文本应当结束，却是{ $found ->
         [quote] 双引号
        *[other] “{ $found }”

@@ -23,6 +23,7 @@ scenario-form = { $value } is not { $kind ->
 scenario-length = The number of characters is { $value }; it must be at { $side } { $limit }.
 scenario-range = { $value } is out of range; it must be at { $side } { $limit }.
 scenario-count = The number of elements is { $value }; it must be at { $side } { $limit }.
+scenario-consumers = The steps up to here start { $count } consumers, and the limit is { $limit }.
 scenario-twice = { $value } is listed twice.
 # shared
 scenario-field-missing = The field "{ $field }" is missing.

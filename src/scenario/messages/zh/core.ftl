@@ -33,6 +33,7 @@ scenario-count = 元素数为 { $value }；必须{ $side ->
     [least] 至少
    *[most] 至多
 } { $limit }。
+scenario-consumers = 到这里为止的步骤共启动了 { $count } 个消费者，而上限是 { $limit }。
 scenario-twice = { $value } 出现了两次；集合中每个元素只列一次。
 scenario-field-missing = 缺少字段 "{ $field }"。
 scenario-field-unknown = 未知字段 { $field }；此处可用：{ $known }。
