@@ -73,7 +73,10 @@ test("findings are searched, grouped, stepped through and exported", async (t) =
   );
   const repairs = ["## Give the groups a coordinator", "## Either move the groups to running brokers"];
   assert.deepEqual(headings.slice(1, 3), repairs);
+  const firstOther = page.locator(".answer-steps > li", { hasText: "Take a second snapshot" });
+  assert.equal(await firstOther.count(), 0);
   await button(page, "Steps for the other problems").click();
+  await assertInViewport(firstOther.and(page.locator('[value="9"]:focus')));
   assert.equal(headings.length, REPORT.findings.length + (await page.locator("h2.answer-label").count()));
 });
 

@@ -26,16 +26,34 @@ test("a log beside two snapshots does not hide their loss, and a file that is no
   await drop(page, [join(tests, "../web/examples/consumer.log")]);
   await drop(page, [strayFile()]);
   await page
-    .getByText(/^Nothing about Kafka or kaas was recognized in .?notes\.txt/)
+    .getByText(/^Not used: .?notes\.txt/)
     .first()
     .waitFor();
 });
+
+for (const [name, files, shown] of [
+  ["a snapshot", [BEFORE], ".report-answer"],
+  ["a log", [LOG], ".report-answer"],
+  ["tables", [path("advice/written/topic-pasted-from-two-tools.txt")], ".report-answer"],
+  ["assignment.json", [path("advice/written/forms/pinned/assignment.json")], ".report-answer"],
+  ["a scenario", [path("advice/written/forms/scenario.json")], ".story"],
+]) {
+  test(`${name} is used beside a stray file, which is named`, async (t) => {
+    const page = await openPage(t);
+    await drop(page, [...files, strayFile()]);
+    await page
+      .getByText(/^Not used: .?notes\.txt.?\./)
+      .first()
+      .waitFor();
+    await page.locator(shown).first().waitFor();
+  });
+}
 
 test("two snapshots are compared beside a stray file", async (t) => {
   const page = await openPage(t);
   await drop(page, [BEFORE, strayFile(), ERASED]);
   await page
-    .getByText(/recognized in .?notes\.txt/)
+    .getByText(/^Not used: .?notes\.txt/)
     .first()
     .waitFor();
   assert.match(await answer(page), /billing.*lost/);

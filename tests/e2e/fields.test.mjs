@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { tests } from "../support/node/project.mjs";
 import { installTools } from "../support/node/tools.mjs";
 import { drop, temporaryFolder } from "./support/documents.mjs";
-import { assertAccessible, button, clipboard, copyLink, openPage, showView } from "./support/page.mjs";
+import { assertAccessible, button, choose, clipboard, copyLink, openPage, showView } from "./support/page.mjs";
 
 const sample = (path) => join(tests, "cases", path);
 const field = (page, name) => page.getByRole("textbox", { name, exact: true });
@@ -93,4 +93,21 @@ test("without a copy, Plan shows how to make one of either system", async (t) =>
   await showView(page, "Plan");
   await field(page, "Broker address").fill("b:9092");
   assert.equal(await commands.first().textContent(), "kaas-orrery copy --bootstrap-server b:9092 -o .");
+});
+
+test("entered values outlast a second snapshot, and lose a space at their end", async (t) => {
+  const page = await openPage(t);
+  await drop(page, sample("judge/kaas/before.tar.gz"));
+  await showView(page, "Plan");
+  await field(page, "Helm release").fill("entered ");
+  await page.getByText("--release entered ").first().waitFor();
+  await showView(page, "Diagnose");
+  const chooser = page.waitForEvent("filechooser");
+  await choose(page, "Compare", "With another snapshot: archive or files…");
+  await (await chooser).setFiles(sample("judge/kaas/erased.tar.gz"));
+  await page
+    .getByRole("heading", { name: /billing/ })
+    .first()
+    .waitFor();
+  assert.equal(await field(page, "Helm release").inputValue(), "entered ");
 });

@@ -25,7 +25,7 @@ open-unknown-fields = This page ignored fields from a newer version: { $fields }
 ## Storage
 
 open-restored = Your last cluster was restored. Select its title to open an example.
-open-not-read = Nothing about Kafka or kaas was recognized in { $files }.
+open-not-read = Not used: { $files }. Open a file by itself to see why.
 open-tables-added = The pasted table was added to { $name }.
 open-tables-replaced = The pasted table has replaced { $name }, which describes the same groups or partitions. That is still under Recent in the title menu.
 open-secrets-omitted = Credentials and ACL files were left out, and are neither stored nor shared: { $files }.

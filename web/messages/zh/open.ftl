@@ -25,7 +25,7 @@ open-unknown-fields = 本页面忽略了来自更新版本的字段：{ $fields 
 ## Storage
 
 open-restored = 已恢复上次的集群。示例位于集群标题的菜单中。
-open-not-read = 在 { $files } 中没有识别出与 Kafka 或 kaas 有关的内容。
+open-not-read = 未使用：{ $files }。单独打开某个文件即可看到原因。
 open-tables-added = 粘贴的表已添加到 { $name }。
 open-tables-replaced = 粘贴的表已替换 { $name }，因为两者描述相同的消费者组或分区。后者仍在标题菜单的“最近打开”中。
 open-secrets-omitted = 已略去凭据和 ACL 文件，它们不会被保存或分享：{ $files }。

@@ -76,8 +76,14 @@ impl Logs {
 
     /// Keeps these logs, and returns the current document with the route that shows them.
     pub fn show(self) -> Loaded {
-        let known = Self::shown().map_or(usize::MAX, |logs| logs.investigation.files.len());
-        let added = self.investigation.files.iter().skip(known);
+        let known = Self::shown().map_or(0, |logs| logs.investigation.files.len());
+        // If no file was recognized, the answer says so.
+        let added = self
+            .investigation
+            .files
+            .iter()
+            .skip(known)
+            .filter(|_| self.is_recognized());
         let notice = not_read(&Vec::from_iter(
             added
                 .filter(|file| file.kind == FileKind::Unknown)

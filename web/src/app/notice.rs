@@ -86,7 +86,7 @@ pub fn NoticeBar() -> Html {
     }
 }
 
-/// Names the files that were left out because nothing in them was recognized.
+/// Names the files that were left out.
 pub fn not_read(files: &[String]) -> Option<String> {
     (!files.is_empty()).then(|| {
         say(keys::OPEN_NOT_READ)

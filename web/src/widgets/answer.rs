@@ -4,8 +4,10 @@ use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
 use orrery_analysis::answer::{Amount, Answer, Costs, Step, Tone, Urgency};
+use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
-use web_sys::Element;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 
@@ -77,6 +79,11 @@ pub fn answer(
             controls.unwrap_or(&|_| None),
         )
     });
+    let first_other = answer
+        .steps
+        .iter()
+        .filter(|step| !step.is_detail)
+        .position(|step| step.is_deferred);
     let is_long = answer.harms.len() > FEW_HARMS;
     let figure = html! { <div class="stack answer-figure" aria-live="off">{ figure }</div> };
     html! {
@@ -101,7 +108,7 @@ pub fn answer(
             { harms(answer) }
             if !answer.costs.is_avoidable { { costs(&answer.costs) } }
             if !is_long { { figure } }
-            if answer.steps.iter().any(|step| step.is_deferred) { <Repairs {urgent} {all} /> } else { { all } }
+            if let Some(first_other) = first_other { <Repairs {urgent} {all} {first_other} /> } else { { all } }
             if answer.costs.is_avoidable { { costs(&answer.costs) } }
             if !answer.limits.is_empty() {
                 <p class="answer-limits">for limit in &answer.limits { <span>{ text(answer, limit) }</span>{ " " } }if !answer.can_erase_offsets { { link } }</p>
@@ -119,17 +126,45 @@ pub fn answer(
 struct RepairsProps {
     urgent: Html,
     all: Html,
+    /// The position among all of the first step that is not urgent.
+    first_other: usize,
 }
 
-/// The steps for the most urgent problem. A button adds the others, whose numbers continue.
+/// The steps for the most urgent problem. A button adds the others, whose numbers continue, and moves the focus to the first of them.
 #[component]
-fn Repairs(RepairsProps { urgent, all }: &RepairsProps) -> Html {
+fn Repairs(
+    RepairsProps {
+        urgent,
+        all,
+        first_other,
+    }: &RepairsProps,
+) -> Html {
     let (is_open, onclick) = use_fold(false, Callback::noop());
+    let list = use_node_ref();
+    use_effect_with(
+        (is_open, list.clone(), *first_other),
+        |(is_open, list, first_other)| {
+            let steps = list
+                .cast::<Element>()
+                .filter(|_| *is_open)
+                .and_then(|list| list.query_selector_all(".answer-steps > li").ok());
+            let first = steps.and_then(|steps| {
+                steps
+                    .item(u32_of(*first_other))?
+                    .dyn_into::<HtmlElement>()
+                    .ok()
+            });
+            if let Some(first) = first {
+                first.set_tab_index(-1);
+                _ = first.focus();
+            }
+        },
+    );
     html! {
-        <>
+        <div ref={list} class="answer-repairs">
             { if is_open { all.clone() } else { urgent.clone() } }
             <button type="button" class="fold-title answer-others" aria-expanded={is_open.to_string()} {onclick}>{ ui::icon("chevr") }{ t(keys::COMMON_OTHER_REPAIRS) }</button>
-        </>
+        </div>
     }
 }
 

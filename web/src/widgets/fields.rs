@@ -5,6 +5,7 @@ use std::rc::Rc;
 use orrery_analysis::answer::{Command, Entered, Fields, Target, Variable};
 use yew::prelude::*;
 
+use crate::app::copy::OpenedCopy;
 use crate::app::messages::{keys, locale, t, tell};
 use crate::platform::dom;
 use crate::widgets::fold::disclosure;
@@ -16,28 +17,47 @@ struct Values {
     on_input: Callback<(Variable, String)>,
 }
 
+/// What the commands on screen are for.
+#[derive(Clone, PartialEq)]
+pub struct OpenInput {
+    pub document: u32,
+    pub snapshots: Vec<OpenedCopy>,
+    /// The incident of any logs on screen.
+    pub incident: Option<u32>,
+}
+
+impl OpenInput {
+    /// A snapshot that is compared with an open one is of its cluster. Other input may be of another.
+    fn continues(&self, earlier: &Self) -> bool {
+        let has_earlier = self
+            .snapshots
+            .iter()
+            .any(|own| earlier.snapshots.contains(own));
+        self.incident == earlier.incident && (self.document == earlier.document || has_earlier)
+    }
+}
+
 #[derive(PartialEq, Properties)]
 pub struct FieldValuesProps {
-    /// The id of the open document, and the incident of any logs on screen. Other input may be of another cluster.
-    pub input: (u32, Option<u32>),
+    pub input: OpenInput,
     pub children: Html,
 }
 
 /// Shares the entered values among all commands within it.
 #[component]
 pub fn FieldValues(props: &FieldValuesProps) -> Html {
-    let state = use_state(|| (props.input, Rc::<Entered>::default()));
-    let entered = if state.0 == props.input {
+    let state = use_state(|| (props.input.clone(), Rc::<Entered>::default()));
+    let entered = if props.input.continues(&state.0) {
         state.1.clone()
     } else {
         Rc::default()
     };
     let on_input = use_callback(
-        (props.input, entered.clone(), state.setter()),
+        (props.input.clone(), entered.clone(), state.setter()),
         |(variable, value), (input, entered, state)| {
             let mut next = Entered::clone(entered);
             next.insert(variable, value);
-            state.set((*input, Rc::new(next)));
+            state.set((input.clone(), Rc::new(next)));
         },
     );
     html! { <ContextProvider<Values> context={Values { entered, on_input }}>{ props.children.clone() }</ContextProvider<Values>> }

@@ -3,6 +3,7 @@
 use js_sys::Uint8Array;
 use orrery_analysis::volume::File;
 use orrery_input as input;
+use orrery_input::copy::is_manifest;
 use orrery_input::detect::{self, Format};
 use orrery_input::policy::is_secret;
 use orrery_input::{InputError, Opened};
@@ -81,6 +82,28 @@ impl Input {
             name.clear();
         }
         Ok(input)
+    }
+
+    /// Those of several files that it was not read from. A folder may hold anything, so its files do not count.
+    pub fn unused(&self, items: &[Item]) -> Vec<String> {
+        let is_unused = |path: &String| match self {
+            Self::Scenario(_) => false,
+            Self::Tables(opened) => opened
+                .tables
+                .files
+                .iter()
+                .all(|file| file.path.split('/').next() != Some(path)),
+            Self::Volume { files, .. } => files
+                .iter()
+                .any(|file| file.path == *path && !detect::may_belong_to_volume(file)),
+        };
+        let loose = items
+            .iter()
+            .filter(|item| items.len() > 1 && !item.is_folder())
+            .map(Item::path);
+        loose
+            .filter(|path| !path.contains('/') && !is_manifest(path) && is_unused(path))
+            .collect()
     }
 
     fn of_tables(opened: Opened, name: &str) -> TaskResult<Self> {

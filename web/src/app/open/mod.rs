@@ -159,7 +159,7 @@ async fn load_items(items: Vec<Item>, task: &Task) -> TaskResult<Loaded> {
     if let Some(loaded) = pair::open(&items, task).await? {
         return Ok(loaded);
     }
-    match Input::of_items(items, task).await {
+    match Input::of_items(items.clone(), task).await {
         // An archive or a UTF-16 file shows that it holds logs only when it is decoded.
         Err(TaskError::Failed(reason)) if !selection.has_volume() => {
             match selection.read(task).await {
@@ -167,7 +167,13 @@ async fn load_items(items: Vec<Item>, task: &Task) -> TaskResult<Loaded> {
                 _ => Err(reason.into()),
             }
         }
-        input => load_input(input?, task).await,
+        input => {
+            let input = input?;
+            let notice = notice::not_read(&input.unused(&items));
+            let loaded = load_input(input, task).await?;
+            let notice = loaded.notice.clone().or(notice);
+            Ok(loaded.with_notice(notice))
+        }
     }
 }
 

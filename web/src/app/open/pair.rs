@@ -16,17 +16,27 @@ use crate::platform::files::Item;
 /// More items than this are not searched for a pair, because each would be read twice.
 const ITEMS_MAX: usize = 5;
 
-/// `None` unless the items are two snapshots, and at most a few stray files.
+/// `None` unless the items are two snapshots, one archive or folder, or a scenario, and at most a few stray files.
 pub async fn open(items: &[Item], task: &Task) -> TaskResult<Option<Loaded>> {
     let is_part = |item: &Item| item.path().contains('/') || is_at_top(&item.path(), false);
     if !(2..=ITEMS_MAX).contains(&items.len()) || items.iter().any(is_part) {
         return Ok(None);
     }
     let (mut snapshots, mut strays, mut errors) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut scenarios, mut is_packed) = (Vec::new(), false);
     for item in items {
-        match read_whole(item, task).await {
-            Ok(Some(snapshot)) => snapshots.push(snapshot),
-            Ok(None) => strays.push(item.path()),
+        let is_whole = item.is_folder() || is_archive_name(&item.path());
+        match read_whole(item, is_whole, task).await {
+            Ok(Whole::Snapshot(snapshot)) => {
+                snapshots.push(snapshot);
+                is_packed |= is_whole;
+            }
+            Ok(other) => {
+                if let Whole::Scenario(text) = other {
+                    scenarios.push((item.path(), text));
+                }
+                strays.push(item.path());
+            }
             Err(error) => errors.push(error),
         }
     }
@@ -35,6 +45,15 @@ pub async fn open(items: &[Item], task: &Task) -> TaskResult<Option<Loaded>> {
         ([one, other], None) if !one.before(other)?.is_one_set() => Ok(Some(
             Loaded::new(ordered(one.clone(), other.clone())?).with_notice(not_read(&strays)),
         )),
+        ([one], None) if is_packed => Ok(Some(
+            Loaded::new(one.clone().open(None)?).with_notice(not_read(&strays)),
+        )),
+        ([], None) if let [(path, text)] = &*scenarios => {
+            strays.retain(|stray| stray != path);
+            let loaded = super::scenario(text, task).await?;
+            let notice = loaded.notice.clone().or(not_read(&strays));
+            Ok(Some(loaded.with_notice(notice)))
+        }
         ([_], Some(error)) if errors.is_empty() => Err(error),
         _ => Ok(None),
     }
@@ -55,7 +74,11 @@ pub fn ordered(one: OpenedCopy, other: OpenedCopy) -> TaskResult<Open> {
 }
 
 async fn read(items: Vec<Item>, task: &Task) -> TaskResult<OpenedCopy> {
-    match Input::of_items(items, task).await? {
+    snapshot(Input::of_items(items, task).await?, task).await
+}
+
+async fn snapshot(input: Input, task: &Task) -> TaskResult<OpenedCopy> {
+    match input {
         Input::Volume { name, files } => OpenedVolume::read(name, files, task)
             .await
             .map(OpenedCopy::Volume),
@@ -64,16 +87,29 @@ async fn read(items: Vec<Item>, task: &Task) -> TaskResult<OpenedCopy> {
     }
 }
 
-/// `None` unless the item has tables, a volume or a backup of its offsets. Of the files that cannot
-/// be read, only an archive is an error.
-async fn read_whole(item: &Item, task: &Task) -> TaskResult<Option<OpenedCopy>> {
-    let is_archive = is_archive_name(&item.path());
-    match read(vec![item.clone()], task).await {
-        Ok(OpenedCopy::Volume(opened)) if opened.volume.assignment.is_none() => {
-            let is_backup = opened.volume.is_offsets_only() && (item.is_folder() || is_archive);
-            Ok(is_backup.then_some(OpenedCopy::Volume(opened)))
+/// What one item is by itself.
+enum Whole {
+    /// Tables, a volume or a backup of its offsets.
+    Snapshot(OpenedCopy),
+    Scenario(String),
+    Other,
+}
+
+/// Of the files that cannot be read, only an archive is an error.
+async fn read_whole(item: &Item, is_packed: bool, task: &Task) -> TaskResult<Whole> {
+    let read = match Input::of_items(vec![item.clone()], task).await {
+        Ok(Input::Scenario(text)) => return Ok(Whole::Scenario(text)),
+        Ok(input) => snapshot(input, task).await,
+        Err(error) => Err(error),
+    };
+    match read {
+        Ok(OpenedCopy::Volume(opened))
+            if opened.volume.assignment.is_none()
+                && !(is_packed && opened.volume.is_offsets_only()) =>
+        {
+            Ok(Whole::Other)
         }
-        Err(TaskError::Failed(_)) if !is_archive => Ok(None),
-        other => other.map(Some),
+        Err(TaskError::Failed(_)) if !is_archive_name(&item.path()) => Ok(Whole::Other),
+        other => other.map(Whole::Snapshot),
     }
 }
