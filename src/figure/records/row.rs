@@ -240,7 +240,7 @@ impl RecordRow<'_> {
         canvas.y += self.pen.px(LANE + GAP_AFTER_EARLIER_READER);
     }
 
-    /// Labels the last range of records that was repeated, will be repeated, or was skipped.
+    /// Labels the last range of records that was repeated, will be repeated, or was skipped, and counts the earlier ones.
     fn faults(&self, canvas: &mut Canvas) {
         let warning = (Colour::WARNING, Colour::WARNING_LINE);
         let error = (Colour::ERROR, Colour::ERROR_LINE);
@@ -251,12 +251,14 @@ impl RecordRow<'_> {
             (self.records.skipped(), keys::RECORDS_SKIPPED, error),
         ] {
             if let Some(range) = ranges.last().filter(|range| canvas.is_in_view(range)) {
-                let text = self
-                    .text(
-                        canvas,
-                        Message::new(key).with("count", range.end - range.start),
-                    )
-                    .bold();
+                let mut label = Message::new(key).with("count", range.end - range.start);
+                if ranges.len() > 1 {
+                    let total: u64 = ranges.iter().map(|own| own.end - own.start).sum();
+                    label = Message::new(keys::RECORDS_IN_ALL)
+                        .with("last", vec![label])
+                        .with("count", total);
+                }
+                let text = self.text(canvas, label).bold();
                 let middle = canvas.x(range.start).midpoint(canvas.x(range.end));
                 let x = self.within(middle - text.width() / 2, text.width());
                 canvas.figure.add(text.colour(ink).at(x, canvas.y));

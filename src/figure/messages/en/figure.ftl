@@ -425,6 +425,7 @@ records-none = This group's records are not simulated: its consumers have no pro
 records-processed = { $consumer } processed up to { $offset }
 records-again = { $count } about to be repeated
 records-twice = { $count } processed twice
+records-in-all = { $last } here, { $count } in all
 records-skipped = { $count } skipped
 records-reader = { $consumer }
 records-position = { $consumer }, position { $offset }

@@ -405,6 +405,7 @@ records-none = 该组的记录未经模拟：它的消费者没有 producedPerSe
 records-processed = { $consumer } 处理到 { $offset }
 records-again = { $count } 条即将重复处理
 records-twice = { $count } 条处理了两次
+records-in-all = 此处 { $last }，共 { $count } 条
 records-skipped = 跳过 { $count } 条
 records-reader = { $consumer }
 records-position = { $consumer }，位置 { $offset }
