@@ -188,7 +188,7 @@ timer: string,
 };
 
 /** The root cause of an incident. Up to `DuplicateMemberId`, the commonest come first. */
-export type CauseId = "poll-timeout" | "session-timeout" | "member-churn" | "coordinator-moved" | "coordinator-unavailable" | "rebalance-timeout" | "coordinator-loading" | "metadata-changed" | "offsets-expired" | "duplicate-instance-id" | "protocol-mismatch" | "not-authorized" | "invalid-session-timeout" | "conflicting-settings" | "sync-timeout" | "group-full" | "duplicate-member-id" | "offset-out-of-range" | "offsets-deleted" | "unstable-offsets" | "unclean-shutdown" | "commit-during-rebalance" | "rebalance-loop" | "poison-record" | "processing-stalled" | "topic-missing" | "broker-unreachable" | "assignor-failed" | "group-id-shared" | "producer-fenced";
+export type CauseId = "poll-timeout" | "session-timeout" | "member-churn" | "coordinator-moved" | "coordinator-unavailable" | "rebalance-timeout" | "coordinator-loading" | "metadata-changed" | "offsets-expired" | "duplicate-instance-id" | "protocol-mismatch" | "not-authorized" | "invalid-session-timeout" | "conflicting-settings" | "sync-timeout" | "group-full" | "duplicate-member-id" | "offset-out-of-range" | "offsets-deleted" | "unstable-offsets" | "unclean-shutdown" | "commit-during-rebalance" | "rebalance-loop" | "poison-record" | "processing-stalled" | "topic-missing" | "broker-unreachable" | "assignor-failed" | "group-id-shared" | "producer-fenced" | "record-skipped" | "missing-codec" | "commit-too-large";
 
 /** A checkable statement. Serializes as `Claim` of the npm package. */
 export type Claim = {
@@ -2056,11 +2056,9 @@ recordsAtRisk: number | null,
 unconsumedMs: number,
 };
 
-/** One cause or symptom. Its texts mark code with backticks. */
+/** One cause, symptom or task. Its texts mark code with backticks. */
 export type RunbookEntry = {
-/** Whether even the first result has only some words of the question. */
-isGuess: boolean,
-/** The id of a cause or an alert, or the name of a lesson or an error. */
+/** The id of a cause or an alert, or the name of a problem, a lesson or an error. */
 id: string,
 /** A one-line title. */
 title: string,
@@ -2070,12 +2068,14 @@ systems: string,
 errors: Array<string>,
 /** What happens. */
 explanation: string,
-/** What to do. */
-remedies: Array<string>,
 /** How to confirm it. */
 checks: Array<string>,
+/** What to do. Where systems, clients or cases differ, each has its own heading and numbers. */
+steps: Array<AnswerStep>,
 /** The name of a lesson that demonstrates it. */
 lesson: string | null,
+/** Whether even the first result has only some words of the question. */
+isGuess: boolean,
 };
 
 /** The results of a search so far. */

@@ -4,7 +4,7 @@ use orrery_content as content;
 use orrery_content::{Chapter, Check, Evidence};
 use orrery_model::base::doc::{as_section, section};
 use orrery_model::base::messages::Locale;
-use orrery_results::simulation::FoundEntry;
+use orrery_results::runbook::RunbookEntry;
 use wasm_bindgen::prelude::*;
 
 use crate::convert::to_js;
@@ -72,8 +72,25 @@ pub fn runbook(query: &str, language: &str) -> Result<JsValue, JsValue> {
     let found = content::search_runbook(query, locale);
     let (entries, is_guess) = (found.entries.into_iter(), found.is_guess);
     to_js(&Vec::from_iter(
-        entries.map(|entry| FoundEntry { entry, is_guess }),
+        entries.map(|entry| RunbookEntry::new(entry, is_guess, locale)),
     ))
+}
+
+/// Lays out the entry with this id among those of a query, alone or as one section among others.
+#[wasm_bindgen(js_name = runbookEntry)]
+#[must_use]
+pub fn runbook_entry(query: &str, id: &str, is_section: bool) -> Blocks {
+    let entry = content::runbook(query, locale())
+        .into_iter()
+        .find(|entry| entry.id == id);
+    let blocks = entry
+        .map(|entry| entry.blocks(locale()))
+        .unwrap_or_default();
+    Blocks::of(if is_section {
+        as_section(blocks)
+    } else {
+        blocks
+    })
 }
 
 /// Simulates a lesson and returns the index of its correct answer.

@@ -6,7 +6,7 @@
 use std::error::Error;
 use std::sync::LazyLock;
 
-use orrery_analysis::registry;
+use orrery_analysis::registry::{self, Kind};
 use orrery_model::base::messages::Locale;
 use orrery_scenario as scenario;
 use orrery_scenario::{Outcome, ParseOptions, Playback, Scenario, ScenarioError, Step};
@@ -15,6 +15,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use super::runbook::paragraphs;
+use super::runbook::remedies;
 use super::{Translated, load, unpacked};
 
 /// Returns all lessons by name. [`course`](super::course()) has the order in which to take them.
@@ -57,7 +58,7 @@ pub struct Lesson {
     pub symptom: Translated,
     /// The root cause.
     pub cause: Translated,
-    /// What to do, and whether the problem can recur.
+    /// What to do. A file has it only if the lesson has no steps.
     #[serde(default)]
     pub remedy: Translated,
     /// The declared problem whose steps are the `remedy`.
@@ -89,6 +90,25 @@ pub struct Answer {
 }
 
 impl Lesson {
+    /// The id of its entry in the runbook.
+    #[must_use]
+    pub fn entry(&self) -> &str {
+        self.explains.as_ref().unwrap_or(&self.name)
+    }
+
+    /// The steps of its `repair`, or those that the runbook has for it.
+    pub(crate) fn steps(
+        &self,
+        only: Option<orrery_scenario::Flavor>,
+    ) -> Vec<orrery_analysis::answer::Step> {
+        let problem = registry::harms().find(|one| Some(one.name) == self.repair.as_deref());
+        let own = || remedies::of_lesson(&self.name).map(|remedy| remedy.steps(only));
+        problem
+            .map(Kind::step_templates)
+            .or_else(own)
+            .unwrap_or_default()
+    }
+
     /// Runs the scenario and returns the index of the correct answer, if any is correct.
     ///
     /// # Errors
@@ -192,16 +212,15 @@ impl Lesson {
     /// It is not JSON of that shape.
     pub fn parse(text: &str) -> Result<Self, Box<dyn Error>> {
         let mut lesson: Self = serde_json::from_str(text)?;
-        if let Some(name) = &lesson.repair {
-            let problem = registry::harms().find(|one| one.name == name);
-            let steps = problem
-                .ok_or("`repair` is no declared problem")?
-                .step_templates();
+        let steps = lesson.steps(None);
+        if !steps.is_empty() {
             let text = |locale| paragraphs(&steps, locale).join(" ");
             lesson.remedy = Translated {
                 en: text(Locale::English),
                 zh: text(Locale::Chinese),
             };
+        } else if lesson.repair.is_some() {
+            return Err("`repair` is no declared problem".into());
         }
         for answer in &mut lesson.answers {
             answer.scenario = lesson.scenario.clone();

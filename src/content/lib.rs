@@ -32,7 +32,7 @@ pub use drill::{Drill, DrillStatus, LabDrill, Observation};
 pub use drill::{DrillAction, DrillOutcome, KaasCause, KaasDrill};
 pub use evidence::{BrokerSet, Check, Evidence, InvariantCheck, MovementCheck, SearchOutcome};
 pub use lesson::{Answer, Lesson, lesson, lessons};
-pub use runbook::{RunbookEntry, RunbookMatches, runbook, search_runbook};
+pub use runbook::{RunbookEntry, RunbookMatches, Scope, runbook, search_runbook};
 pub use scenarios::bundled_scenario;
 
 /// A text in every supported locale.

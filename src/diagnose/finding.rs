@@ -224,6 +224,10 @@ impl<'a> Finding<'a> {
 
     /// The topic, partition and offset of the record that fails, if all lines that name one agree.
     pub fn failed_record(&self) -> Option<(&'a str, u32, u64)> {
+        // A record that was skipped holds nothing up.
+        if self.cause == Cause::RecordSkipped {
+            return None;
+        }
         let record = |entry: &Entry<'a>| {
             let apart = || {
                 Some((

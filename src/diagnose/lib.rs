@@ -53,6 +53,7 @@ pub mod keys {
 pub use self::answer::Section;
 pub use self::inputs::Inputs;
 pub use self::investigation::{DiagnosedCause, Investigation};
+pub use self::mask::without_secrets;
 pub use self::report::{
     Confidence, Diagnosis, FileKind, FileSummary, Line, Options, Remark, Report, Role, Status,
     TimelineEntry,

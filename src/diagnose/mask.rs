@@ -38,6 +38,12 @@ const EXPRESSIONS: [&str; 17] = [
     r"()(?:-----BEGIN .*|\beyJ[\w-]{8,}[\w.-]*|\b(?:[sr]k_(?:live|test)_|gh[opsur]_|github_pat_|glpat-|xox[abpr]-|AIza)[\w-]{8,}|hooks\.slack\.com/\S+|\b(?:AKIA|ASIA)[0-9A-Z]{16}\b|[A-Za-z0-9+/]{24,}[0-9+][A-Za-z0-9+/]{15,}=*)",
 ];
 
+/// A line without its secrets and the contents of records. It is empty if it cannot be masked.
+#[must_use]
+pub fn without_secrets(line: &str) -> String {
+    masked_part(line).unwrap_or_default()
+}
+
 /// Masks each part of these lengths, and the rest, by itself. `None` if the line cannot be masked.
 pub(super) fn masked(line: &str, parts: &[usize]) -> Option<String> {
     match parts.first().and_then(|end| line.split_at_checked(*end)) {

@@ -31,6 +31,8 @@ pub(crate) enum Unexplained {
     GaveUp,
     Generation,
     KaasOffsets,
+    /// A consumer subscribed, and never found its coordinator.
+    NeverJoined,
     NoRecovery,
     Repeated,
     Restarts,
@@ -98,6 +100,7 @@ impl RemarkKind {
                 Unexplained::Ended | Unexplained::GaveUp => keys::UNEXPLAINED_GAVE_UP,
                 Unexplained::Generation => keys::UNEXPLAINED_GENERATION,
                 Unexplained::KaasOffsets => keys::UNEXPLAINED_KAAS_OFFSETS,
+                Unexplained::NeverJoined => keys::UNEXPLAINED_NEVER_JOINED,
                 Unexplained::NoRecovery => keys::UNEXPLAINED_NO_RECOVERY,
                 Unexplained::Repeated => keys::UNEXPLAINED_REPEATED,
                 Unexplained::Restarts => keys::UNEXPLAINED_RESTARTS,

@@ -176,7 +176,7 @@ impl Answer {
             harms: answer.harms.iter().map(harm).collect(),
             worse: answer.worse,
             costs: costs(&answer.costs, locale),
-            steps: steps(&answer, locale),
+            steps: steps(&answer.steps, &answer.target, locale),
             variables: variables(&answer.steps, &answer.target).as_ref().map(text),
             limits: answer.limits.iter().map(text).collect(),
             notes: answer.notes.iter().map(text).collect(),
@@ -198,10 +198,14 @@ impl Answer {
     }
 }
 
-fn steps(answer: &source::Answer, locale: Locale) -> Vec<AnswerStep> {
+pub(crate) fn steps(
+    steps: &[source::Step],
+    target: &source::Target,
+    locale: Locale,
+) -> Vec<AnswerStep> {
     let joined = |parts: &[Message]| Some(parts.iter().cloned().reduce(then)?.text_in(locale));
     let mut all = Vec::new();
-    for section in sections(&answer.steps) {
+    for section in sections(steps) {
         all.extend(section.steps.into_iter().map(|(number, step)| {
             AnswerStep {
                 number,
@@ -213,7 +217,7 @@ fn steps(answer: &source::Answer, locale: Locale) -> Vec<AnswerStep> {
                 command: step
                     .command
                     .as_ref()
-                    .map(|command| command.localized(&answer.target, locale)),
+                    .map(|command| command.localized(target, locale)),
                 is_alternative: step.is_alternative,
                 groups: step.groups.clone(),
             }

@@ -13,6 +13,7 @@ pub mod explain;
 mod layout;
 pub mod plan;
 pub mod review;
+pub mod runbook;
 pub mod simulation;
 mod snapshot;
 

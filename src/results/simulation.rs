@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use orrery_analysis::deployment;
 use orrery_analysis::ownership::impact::RunImpact;
-use orrery_content::RunbookEntry;
 use orrery_model::base::messages::Locale;
 use orrery_model::kaas::controller::Decision;
 use orrery_model::protocol::version::Version;
@@ -128,15 +127,4 @@ pub struct AgainstKaas {
     pub repaired: Vec<&'static str>,
     /// The ids of those that only kaas keeps.
     pub broken: Vec<&'static str>,
-}
-
-/// One cause or symptom. Its texts mark code with backticks.
-#[derive(Clone, Debug, Serialize, TS)]
-#[serde(rename_all = "camelCase")]
-#[ts(rename = "RunbookEntry")]
-pub struct FoundEntry {
-    #[serde(flatten)]
-    pub entry: RunbookEntry,
-    /// Whether even the first result has only some words of the question.
-    pub is_guess: bool,
 }

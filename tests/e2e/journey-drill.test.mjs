@@ -3,7 +3,15 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { assertNoHorizontalScroll, PHONE } from "./support/drawer.mjs";
-import { assertAccessible, assertInViewport, button, openPage } from "./support/page.mjs";
+import { assertAccessible, assertInViewport, button, copyLink, openPage, showView } from "./support/page.mjs";
+
+const SOLUTIONS = [
+  { cause: "offset-lost", fix: "stop-consumers,restore-offsets,start-consumers" },
+  { cause: "entry-names-dead-broker", fix: "stop-consumers,new-assignment,start-consumers" },
+  { cause: "broker-not-ready", fix: "stop-consumers,delete-pod,start-consumers" },
+  { cause: "offsets-file-refused", fix: "put-file-back" },
+  { cause: "kaas-no-current-controller", fix: "repair-api" },
+];
 
 const showTab = (page, name) => page.getByRole("tab", { name, exact: true }).click();
 
@@ -41,20 +49,85 @@ test("a drill is solved after a wrong cause and a wrong fix, and Back returns to
   await page.getByRole("group", { name: "Name the cause" }).waitFor();
 });
 
-test("on a phone, the runbook finds an error without putting it in the URL", async (t) => {
+test("on a phone, the runbook finds an error, and its URL has none of the secrets beside it", async (t) => {
   const page = await openPage(t, { path: "/#view=learn&learn.tab=runbook", context: PHONE });
-  await page.getByLabel("Symptom, error message or log line").fill("Heartbeat failed: UNRELEASED_INSTANCE_ID");
+  await page
+    .getByLabel("Symptom, error message or log line")
+    .fill("Heartbeat failed: UNRELEASED_INSTANCE_ID password=hunter2");
   await assertInViewport(page.getByRole("heading", { name: "Two consumers use the same group.instance.id" }));
   await page.getByText("once the old session has expired").waitFor();
-  assert.doesNotMatch(page.url(), /UNRELEASED/);
+  assert.match(page.url(), /UNRELEASED/);
+  assert.doesNotMatch(
+    await page.evaluate(() => JSON.stringify([localStorage, history.state, location.href])),
+    /hunter2/,
+  );
   assert.equal(await page.getByText("Only a guess").count(), 0);
   await page.getByLabel("Symptom, error message or log line").fill("compress avro schemas in the producer topic");
   await assertInViewport(page.getByText("Only a guess"));
   await assertNoHorizontalScroll(page);
   await assertAccessible(page);
   await showTab(page, "Drills");
-  await showTab(page, "Consumer logs");
-  await assertNoHorizontalScroll(page);
+  for (const name of ["Groups", "Consumer logs"]) {
+    await showTab(page, name);
+    await assertNoHorizontalScroll(page);
+    const edges = await page
+      .locator(".drill td")
+      .evaluateAll((cells) => cells.map((cell) => cell.getBoundingClientRect().right));
+    assert.ok(edges.length > 0 && Math.max(...edges) <= PHONE.viewport.width, name);
+  }
+  await assertAccessible(page);
+});
+
+test("an entry has numbered steps with fields, and survives Back and its link", async (t) => {
+  const page = await openPage(t, { path: "/#view=learn&learn.tab=runbook" });
+  const [query, title] = ["committed offsets stopped advancing", "No coordinator"];
+  const assertShown = async () => {
+    await page.getByRole("heading", { name: title, exact: true }).waitFor();
+    assert.equal(await page.getByRole("searchbox").inputValue(), query);
+  };
+  await page.getByRole("searchbox").pressSequentially(query);
+  await page.getByRole("button", { name: /^Broker not Ready/ }).press("Enter");
+  await page.getByLabel("Helm release").first().fill("prod");
+  await page.getByLabel("Broker id").first().fill("kaas-1");
+  await page.locator(".step[data-number='1']").getByText("kubectl describe pod prod-kaas-1").waitFor();
+  await page.locator("li:has(> .step-warning + .step)").getByRole("button", { name: /Copy/ }).first().waitFor();
+  await assertAccessible(page);
+  await button(page, "Open the lesson").click();
+  await page.locator(".present-title").waitFor();
+  await page.goBack();
+  await page.getByRole("button", { name: /^No coordinator/ }).click();
+  await assertShown();
+  const link = await copyLink(page);
+  await page.reload();
+  await assertShown();
+  await showView(page, "Cluster");
+  const other = await copyLink(page);
+  await page.goto(link);
+  await assertShown();
+  await page.goto(other);
+  await showView(page, "Learn");
+  assert.notEqual(await page.getByRole("searchbox").inputValue(), query);
+});
+
+test("solved drills are kept, and the last one ends the path", async (t) => {
+  const page = await openPage(t, { path: "/#view=learn" });
+  const home = page.url();
+  for (let seed = 1; seed <= 5; seed++) {
+    const { cause } = SOLUTIONS[seed - 1];
+    await page.goto(
+      `${home}&learn.tab=drills&learn.flavor=kaas&learn.drill=${seed}&learn.cause=${cause}&learn.fix=${SOLUTIONS[seed - 1].fix}`,
+    );
+    await page.getByRole("heading", { name: `Drill ${seed} of 5 Solved` }).waitFor();
+    await (seed < 5
+      ? button(page, `Continue with drill ${seed + 1}`)
+      : page.getByText("which ends the path")
+    ).waitFor();
+  }
+  await page.getByRole("button", { name: "Cause a new assignment" }).click();
+  await page.getByText(/^Solved: /).waitFor({ state: "detached" });
+  await page.goto(home);
+  await page.reload();
+  await page.getByText("5 of 5 drills solved").waitFor();
 });
 
 test("the chart of a ten-day outage shows who consumed before it", async (t) => {
@@ -79,9 +152,9 @@ test("deleting a frozen broker's pod gets a warning, unless the consumers are st
   for (const name of ["Delete the pod", "Stop the consumers", "Delete the pod", "Start all", "Run these actions"])
     await press(name);
   await warning.waitFor({ state: "detached" });
-  await assertInViewport(page.getByText(/^Solved/));
+  await assertInViewport(page.getByText(/^Solved:/));
   await page.getByText("Delete the pod of kaas-1.").waitFor();
   await assertAccessible(page);
   await page.reload();
-  await page.getByText(/^Solved/).waitFor();
+  await page.getByText(/^Solved:/).waitFor();
 });

@@ -24,9 +24,12 @@ fn a_cause_links_an_existing_lesson_unless_none_fits() {
             [
                 "assignor-failed",
                 "broker-unreachable",
+                "commit-too-large",
+                "missing-codec",
                 "not-authorized",
                 "producer-fenced",
                 "protocol-mismatch",
+                "record-skipped",
                 "topic-missing",
                 "unstable-offsets"
             ]

@@ -97,7 +97,8 @@ fn every_rule_has_a_description() {
 fn every_message_of_every_crate_is_found_by_its_id() {
     use Catalogue::*;
     let catalogues = [
-        Core, Tables, Deployment, Rules, Causes, Findings, Diagnose, Figure, Replay, Errors, Alerts,
+        Core, Tables, Deployment, Rules, Causes, Findings, Diagnose, Figure, Replay, Errors,
+        Alerts, Remedies,
     ];
     for catalogue in catalogues {
         for id in variables_by_id("en", &format!("{catalogue:?}").to_lowercase()).keys() {

@@ -1,8 +1,9 @@
 import { Command } from "commander";
 
+import { core } from "../../lib/core.js";
 import { language, sentence } from "../../lib/messages.js";
 import type { RunbookEntry } from "../../types.d.ts";
-import { apart, type Block, commands, heading, items, line, omitted, title } from "../document.ts";
+import { type Block, commands, heading, items, omitted, readAll, title } from "../document.ts";
 import { orrery } from "../library.ts";
 import { ExitCode, type OutputOptions, printResult } from "../output.ts";
 import { allOption, formatOption } from "../usage.ts";
@@ -20,12 +21,13 @@ export function runbookCommand(): Command {
 }
 
 async function runbook(words: string[], options: OutputOptions): Promise<void> {
-  const entries = orrery.runbook(words.join(" "), { lang: options.format === "json" ? "en" : language() });
+  const query = words.join(" ");
+  const entries = orrery.runbook(query, { lang: options.format === "json" ? "en" : language() });
   if (entries.length === 0) process.exitCode = ExitCode.checkFailed;
   const isWhole = options.all || options.format === "md";
   const isBrief = entries.length > 0 && !isAnswer(entries) && !isWhole;
   const document = words.length === 0 ? index : isBrief ? briefMatches : matches;
-  await printResult(options, { entries }, () => document(entries));
+  await printResult(options, { entries }, () => document(entries, query));
 }
 
 function index(entries: RunbookEntry[]): Block[] {
@@ -43,16 +45,10 @@ function briefMatches(entries: RunbookEntry[]): Block[] {
   ];
 }
 
-function* matches(entries: RunbookEntry[]): Generator<Block> {
+function* matches(entries: RunbookEntry[], query: string): Generator<Block> {
   if (!isAnswer(entries)) yield conclusion(entries);
   for (const entry of entries) {
-    yield (isAnswer(entries) ? title : heading)(label(entry));
-    yield line(entry.explanation);
-    if (entry.remedies.length === 0) continue;
-    yield* list("runbook-remedies", entry.remedies);
-    yield* list("learn-checks", entry.checks);
-    if (entry.lesson === null) continue;
-    yield* apart([line(sentence("runbook-lesson", { name: entry.lesson }), "dim")]);
+    yield* readAll(core().runbookEntry(query, entry.id, !isAnswer(entries)));
   }
 }
 
@@ -65,14 +61,6 @@ function conclusion(entries: RunbookEntry[]): Block {
   return title(sentence(entries.length === 0 ? "runbook-none" : "runbook-matches", { count: entries.length }));
 }
 
-function list(name: string, texts: string[]): Block[] {
-  return apart([line(sentence(name), "strong"), ...items(texts, true)]);
-}
-
 function row(entry: RunbookEntry): string {
-  return `${entry.id}: ${label(entry)}`;
-}
-
-function label(entry: RunbookEntry): string {
-  return `${entry.title} (${entry.systems})`;
+  return `${entry.id}: ${entry.title} (${entry.systems})`;
 }

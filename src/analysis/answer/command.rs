@@ -90,6 +90,8 @@ pub enum Command {
     ExportOffsets,
     /// Commits that file.
     ImportOffsets,
+    /// Waits until a group has no members, and saves its offsets in a new file for [`ResetTo::NewGroup`].
+    ExportGroup,
     /// Deletes the offsets that a group has in one topic.
     DeleteOffsets,
     ListReassignments,
@@ -180,6 +182,11 @@ impl Command {
             let group = shell.value(id.as_deref(), Variable::Group);
             let arguments = format!("--describe {before}{group}{after}");
             shell.tool("kafka-consumer-groups", &arguments)
+        };
+        let until_empty = |group: &str, errors: &str| {
+            let arguments = format!("--describe --group={group} --state{errors}");
+            let state = shell.tool("kafka-consumer-groups", &arguments);
+            format!("while {state} | {HAS_MEMBERS}; do sleep 5; done")
         };
         let earlier = |is_given: bool| match is_given {
             true => format!(" --earlier {}", shell.copy(2, Variable::Earlier)),
@@ -377,6 +384,18 @@ impl Command {
                     format!("--reset-offsets --all-groups --from-file {ALL_OFFSETS} --execute");
                 shell.tool("kafka-consumer-groups", &arguments)
             }
+            Self::ExportGroup => {
+                let group = shell.variable(Variable::Group);
+                let arguments = format!(
+                    "--group={group} --reset-offsets --all-topics --to-current --dry-run --export"
+                );
+                format!(
+                    "{}{AND}offsets=$({} | {IS_OFFSET}){AND}(set -C; printf '%s\\n' \"$offsets\" > {})",
+                    until_empty(&group, ""),
+                    shell.tool("kafka-consumer-groups", &arguments),
+                    shell.variable(Variable::OffsetsFile)
+                )
+            }
             Self::DeleteOffsets => {
                 let [group, topic] =
                     [Variable::Group, Variable::Topic].map(|name| shell.variable(name));
@@ -420,14 +439,11 @@ impl Command {
                     ResetTo::NewGroup => (shell.variable(Variable::NewGroup), " 2>&1"),
                     _ => (shell.value(group.as_deref(), Variable::Group), ""),
                 };
-                let arguments = format!("--describe --group={group} --state{errors}");
-                let state = shell.tool("kafka-consumer-groups", &arguments);
+                let wait = until_empty(&group, errors);
                 let to = to.options(shell, topic.as_deref(), partitions, *offset);
                 let arguments = format!("--group={group} --reset-offsets {to} --execute");
                 let reset = shell.tool("kafka-consumer-groups", &arguments);
-                format!(
-                    "while {state} | {HAS_MEMBERS}; do sleep 5; done{AND}{reset} | {HAS_OFFSETS}"
-                )
+                format!("{wait}{AND}{reset} | {HAS_OFFSETS}")
             }
         }
     }
@@ -437,6 +453,8 @@ impl Command {
 const HAS_MEMBERS: &str = "grep -E ' [1-9][0-9]* *$'";
 /// The tool exits with 0 when it refuses, but prints a row only for an offset that it has committed.
 const HAS_OFFSETS: &str = "awk '1; / [0-9]+ +[0-9]+ *$/ {ok=1} END {exit !ok}'";
+/// A line of an export. The tool prints its refusal to stdout too.
+const IS_OFFSET: &str = "grep -E '^[^,]+,[0-9]+,[0-9]+$'";
 
 impl System {
     /// The variant that a message selects.

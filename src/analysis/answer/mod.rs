@@ -41,7 +41,9 @@ pub(crate) use self::remedy::{
 };
 pub use self::shell::{Shell, Target, Variable, path_word, word};
 pub use self::side::{Side, Worse};
-pub use self::step::{Section, Step, StepParts, each_variable, sections, variables};
+pub use self::step::{
+    Section, Step, StepParts, each_variable, procedure, procedures, sections, variables,
+};
 pub use self::urgency::Urgency;
 pub use crate::experiment::Metric;
 

@@ -172,7 +172,10 @@ impl<'t> Shell<'t> {
         let from_copy = from_copy.map(|value| if is_withheld(value) { "" } else { value });
         self.fields.borrow_mut().insert(variable, from_copy);
         match self.entered.and_then(|entered| entered.get(&variable)) {
-            Some(value) => (!value.is_empty() && !value.contains('\0')).then_some(value),
+            // A pasted value often has a space at its end.
+            Some(value) => {
+                Some(value.trim()).filter(|value| !value.is_empty() && !value.contains('\0'))
+            }
             None => from_copy.filter(|value| !value.is_empty()),
         }
     }

@@ -47,6 +47,8 @@ pub struct StepParts {
     pub is_deferred: bool,
     /// What it achieves together with its neighbours, such as the repair of one harm. See [`sections`].
     pub heading: Option<Message>,
+    /// Whether it and the later steps are followed without those before it. See [`procedure`].
+    pub(super) starts_over: bool,
     /// The heading of the step that this alternative replaces, which begins with "Either".
     pub(super) either: Option<Message>,
     /// All groups that it acts on.
@@ -70,6 +72,7 @@ impl Step {
             is_detail: false,
             is_deferred: false,
             heading: None,
+            starts_over: false,
             either: None,
             groups: Vec::new(),
             names_groups: true,
@@ -200,9 +203,28 @@ pub struct Section<'a> {
     pub steps: Vec<(Option<usize>, &'a Step)>,
 }
 
+/// Makes the steps a list of their own, whose numbers begin at 1. Those without a heading get this one.
+#[must_use]
+pub fn procedure(heading: &Message, steps: Vec<Step>) -> Vec<Step> {
+    let mut steps = Vec::from_iter(steps.into_iter().map(|step| step.under(heading.clone())));
+    if let Some(first) = steps.first_mut() {
+        first.0.starts_over = true;
+    }
+    steps
+}
+
 /// Divides the steps by their headings. Those without one stand under "What to do".
 #[must_use]
 pub fn sections(steps: &[Step]) -> Vec<Section<'_>> {
+    procedures(steps).flat_map(sections_of_procedure).collect()
+}
+
+/// Divides the steps into the lists that are followed each by itself.
+pub fn procedures(steps: &[Step]) -> impl Iterator<Item = &[Step]> {
+    steps.chunk_by(|_, next| !next.starts_over)
+}
+
+fn sections_of_procedure(steps: &[Step]) -> Vec<Section<'_>> {
     let runs = steps.chunk_by(|one, next| {
         (&one.heading, one.is_alternative) == (&next.heading, next.is_alternative)
     });

@@ -4,7 +4,7 @@ use orrery_input::tables::UNNAMED_GROUP;
 use orrery_model::base::collect::grouped;
 
 use super::{NO_BROKER, Problem};
-use crate::answer::{Action, Command};
+use crate::answer::{Action, Command, ResetTo};
 use crate::ignore::Subject;
 
 impl Problem {
@@ -33,7 +33,7 @@ impl Problem {
             }
             Action::Members if self.groups.is_empty() => None,
             Action::Repair => Some(Command::RepairFile(shown(Some(&self.file)), facts.fix?)),
-            Action::Reset
+            Action::Reset(ResetTo::PartitionStart)
                 if !self.is_redacted && self.parts.iter().any(|part| part.place().is_some()) =>
             {
                 let topics = grouped(self.parts.iter().filter_map(Subject::place)).into_iter();

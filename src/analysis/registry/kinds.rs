@@ -11,7 +11,7 @@ use super::{Kind, Loss, Outage, Restart, Severity, Stage};
 use crate::answer::Action::*;
 use crate::answer::Operation::*;
 use crate::answer::shared::*;
-use crate::answer::{Remedy, System, Urgency};
+use crate::answer::{Remedy, ResetTo, System, Urgency};
 use crate::keys::*;
 
 macro_rules! system {
@@ -242,7 +242,7 @@ kinds! {
         texts: Some([FINDING_OFFSETS_BY_POSITION, FINDING_OFFSETS_BY_POSITION_ADVICE]), steps: &[Advice(Nothing)] }
     OFFSET_BEYOND_END { name: "offset-beyond-end", system: Kafka, seen_in: OneSnapshot, severity: Warning,
         urgency: Check, restart: Allows, outage: No, stage: Rest, loss: No, heading: "invalid-offsets",
-        texts: Some([FINDING_OFFSET_BEYOND_END, FINDING_OFFSET_BEYOND_END_ADVICE]), steps: &[Run(STEP_CONFIRM_BEYOND_END, Group("")), Say(STEP_STOP_FOR_RESET), Run(STEP_RESET_BEYOND_END, Reset), Say(STEP_START_AFTER_RESET)] }
+        texts: Some([FINDING_OFFSET_BEYOND_END, FINDING_OFFSET_BEYOND_END_ADVICE]), steps: &[Run(STEP_CONFIRM_BEYOND_END, Group("")), Say(STEP_STOP_FOR_RESET), Run(STEP_RESET_BEYOND_END, Reset(ResetTo::PartitionStart)), Say(STEP_START_AFTER_RESET)] }
     OFFSET_BEFORE_START { name: "offset-before-start", system: Kafka, seen_in: OneSnapshot, severity: Warning,
         urgency: Check, restart: Allows, outage: No, stage: Rest, loss: No, heading: "invalid-offsets",
         texts: Some([FINDING_OFFSET_BEFORE_START, FINDING_OFFSET_BEFORE_START_ADVICE]), steps: &[Advice(Group(""))] }

@@ -296,7 +296,7 @@ impl Kind {
     }
 }
 
-/// The kinds that are no notes. Each has an entry in the runbook.
+/// The kinds that are no notes.
 pub fn harms() -> impl Iterator<Item = &'static Kind> {
     ALL.iter().copied().filter(|kind| kind.heading.is_some())
 }

@@ -230,8 +230,8 @@ const KINDS: [(Cause, Option<Detail>, &[System], Key); 13] = [
     (Cause::OffsetsExpired, None, &[CLASSIC, CONSUMER], keys::DRILL_ALERT_DUPLICATES),
     (Cause::DuplicateInstanceId, None, &[CLASSIC, CONSUMER], keys::DRILL_ALERT_EXIT),
     (Cause::DuplicateInstanceId, Some(Detail::RestartAfterCrash), &[CONSUMER], keys::DRILL_ALERT_EXIT),
-    (Cause::ProtocolMismatch, None, &[CLASSIC], keys::DRILL_ALERT_EXIT),
-    (Cause::InvalidSessionTimeout, None, &[CLASSIC], keys::DRILL_ALERT_EXIT),
+    (Cause::ProtocolMismatch, None, &[CLASSIC], keys::DRILL_ALERT_JOIN),
+    (Cause::InvalidSessionTimeout, None, &[CLASSIC], keys::DRILL_ALERT_JOIN),
     (Cause::GroupFull, None, &[CLASSIC, CONSUMER], keys::DRILL_ALERT_EXIT),
     (Cause::DuplicateMemberId, None, &[KAAS], keys::DRILL_ALERT_DUPLICATES),
 ];

@@ -2,10 +2,11 @@
 
 use std::cmp::Reverse;
 
+use orrery_analysis::answer::System;
 use orrery_input::log::{KafkaError, errors_named_in};
 use orrery_model::base::messages::Locale;
 
-use super::RunbookEntry;
+use super::{RunbookEntry, paragraphs};
 
 /// A part of an error text is one too, if it has this many words or is a name in code.
 const PART_WORDS_MIN: usize = 2;
@@ -15,6 +16,7 @@ const CIRCUMSTANCES: [&str; 6] = ["when", "whenever", "after", "while", "during"
 /// `None` if the query has no error text and is no name that an entry has.
 pub(super) fn lookup(
     query: &str,
+    system: Option<System>,
     entries: &[RunbookEntry],
     locale: Locale,
 ) -> Option<Vec<RunbookEntry>> {
@@ -65,9 +67,12 @@ pub(super) fn lookup(
             entry.errors_in(&names),
         ))
     });
+    // What an error means only on kaas does not replace its usual meaning, unless the query names kaas.
+    let is_usual = |entry: &&RunbookEntry| entry.scope.admits(system.or(Some(System::Kafka)));
     let is_new = |error: &&KafkaError| {
         !entries
             .iter()
+            .filter(is_usual)
             .any(|entry| entry.errors.contains(&error.name))
     };
     let others: Vec<_> = errors
@@ -77,7 +82,9 @@ pub(super) fn lookup(
         .collect();
     let at = entries
         .iter()
-        .take_while(|entry| entry.errors_in(&query) + entry.errors_in(&names) > 0)
+        .take_while(|entry| {
+            is_usual(entry) && entry.errors_in(&query) + entry.errors_in(&names) > 0
+        })
         .count();
     entries.splice(at..at, others);
     (!entries.is_empty()).then_some(entries)
@@ -126,7 +133,8 @@ impl RunbookEntry {
     fn has_words(&self, query: &str, locale: Locale) -> bool {
         let mut texts: Vec<&str> = vec![&self.title, &self.explanation];
         texts.extend(self.errors.iter().copied());
-        texts.extend(self.remedies.iter().map(String::as_str));
+        let steps = paragraphs(&self.steps(None), locale);
+        texts.extend(steps.iter().map(String::as_str));
         if let Some(lesson) = self.lesson.and_then(crate::lesson) {
             texts.extend([lesson.title.get(locale), lesson.symptom.get(locale)]);
         }

@@ -4,26 +4,35 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use bm25::{Embedder, EmbedderBuilder, Scorer, Tokenizer};
-use orrery_model::base::messages::{Locale, Message};
+use orrery_analysis::answer::System;
+use orrery_model::base::messages::Locale;
 
 use super::terms::{self, Word, is_chinese, is_of_kafka};
-use super::{RunbookEntry, entries};
-use crate::keys;
+use super::{RunbookEntry, Scope, entries, paragraphs, symptoms};
+use crate::course;
 
 /// The weight of an entry's whole text. Its closest line and its summary each have 1.
 const TEXT_WEIGHT: f32 = 0.5;
-/// The factor for the entries in [`COMMON`].
+/// The factor for the entries in [`COMMON`], and for those of kaas if the question names it.
 const COMMON_FACTOR: f32 = 1.25;
-/// The factor for a problem that only kaas has, unless the question names kaas.
-const KAAS_FACTOR: f32 = 0.6;
-/// The factor for an entry without symptoms. It is looked up by the code that an answer prints, and its few words would outweigh the others.
-const CODE_FACTOR: f32 = 0.4;
+/// The factor for a problem that only kaas has, if the question names no system.
+const KAAS_FACTOR: f32 = 0.8;
+/// The factor for a minor problem, and for one of kaas before 0.3.
+const RARE_FACTOR: f32 = 0.6;
 /// The factor for an entry whose title has the words of the question as they stand.
 const TITLE_FACTOR: f32 = 1.5;
 /// An entry needs more than this share of the best score.
 const SHARE_MIN: f32 = 0.5;
-/// The results are a guess unless the title and symptoms of the first have this much of the question.
-const COVERED_PERCENT_MIN: usize = 75;
+/// The results are a guess unless the first has this much of the question, as the mean of its closest line and of all its lines.
+const COVERED_MIN: f32 = 0.5;
+/// The factor of that in Chinese, where many pairs of characters span two words.
+const CHINESE_FACTOR: f32 = 0.6;
+/// It is added to the number of entries that have a word, so that one unknown word does not outweigh all others.
+const SMOOTHING: f32 = 4.0;
+/// A question quotes a symptom if it has this many words, and the symptom has this much of it.
+const SENTENCE_WORDS_MIN: usize = 4;
+const QUOTED_MIN: f32 = 0.95;
+const QUOTED_FACTOR: f32 = 1.5;
 const RESULTS_MAX: usize = 8;
 /// The rest of a longer question is ignored.
 const UNITS_MAX: usize = 100;
@@ -51,8 +60,17 @@ const COMMON: [&str; 12] = [
 static ENGLISH: LazyLock<Index> = LazyLock::new(|| Index::new(Locale::English));
 static CHINESE: LazyLock<Index> = LazyLock::new(|| Index::new(Locale::Chinese));
 
-/// The positions of the best entries, and whether they are a guess. The question's language decides which texts are searched.
-pub(super) fn rank(question: &str) -> (Vec<usize>, bool) {
+#[derive(Default)]
+pub(super) struct Ranking {
+    /// The positions of the best entries.
+    pub best: Vec<usize>,
+    pub is_guess: bool,
+    /// Whether the question is a whole sentence, and one symptom of the first entry says nearly the same.
+    pub is_quoted: bool,
+}
+
+/// The question's language decides which texts are searched.
+pub(super) fn rank(question: &str, system: Option<System>) -> Ranking {
     let index = if question.contains(is_chinese) {
         &CHINESE
     } else {
@@ -64,49 +82,69 @@ pub(super) fn rank(question: &str) -> (Vec<usize>, bool) {
     let units = Vec::from_iter(units.into_iter().map(|unit| index.corrected(unit, is_word)));
     let words = terms::words_of(&units);
     if !index.understands(&words, question) {
-        return (Vec::new(), false);
+        return Ranking::default();
     }
     let terms = joined(&words);
     let [lines, summaries, texts] =
         [&index.lines, &index.summaries, &index.texts].map(|field| field.scores(&terms));
-    let mut closest = vec![0.0_f32; index.entries.len()];
-    for (owner, score) in index.owners.iter().zip(lines) {
-        closest
-            .get_mut(*owner)
-            .into_iter()
-            .for_each(|best| *best = best.max(score));
-    }
+    let (weights, mut lines) = (index.weights(&words), lines.into_iter());
+    let is_quoted = |covered| words.len() >= SENTENCE_WORDS_MIN && covered >= QUOTED_MIN;
     let phrase = question.to_lowercase();
-    let names_kaas = units.iter().any(|unit| unit.starts_with("kaa"));
-    let parts = index.entries.iter().zip(closest).zip(summaries).zip(texts);
-    let scores = parts.map(|(((entry, line), summary), text)| {
-        let prior = match entry {
-            Indexed {
-                has_symptoms: false,
-                ..
-            } => CODE_FACTOR,
-            Indexed {
-                is_of_kaas: true, ..
-            } if !names_kaas => KAAS_FACTOR,
-            Indexed {
-                is_common: true, ..
-            } => COMMON_FACTOR,
-            _ => 1.0,
+    let parts = index.entries.iter().zip(summaries).zip(texts);
+    let scores = parts.map(|((own, summary), text)| {
+        let closest = lines.by_ref().take(own.lines.len()).fold(0.0, f32::max);
+        let is_title = phrase.contains(' ') && own.title.contains(&phrase);
+        let covered = own.covered_by_line(&weights);
+        let prior = match own.entry.scope.admits(system) {
+            false => 0.0,
+            // One of its symptoms is the question, so it no longer matters how common it is.
+            true if is_quoted(covered) => QUOTED_FACTOR,
+            true => own.prior(system),
         };
-        let is_quoted = phrase.contains(' ') && entry.title.contains(&phrase);
-        prior * if is_quoted { TITLE_FACTOR } else { 1.0 } * (summary + line + TEXT_WEIGHT * text)
+        let factor = prior * (1.0 + covered.powi(2)) * if is_title { TITLE_FACTOR } else { 1.0 };
+        factor * (summary + closest + TEXT_WEIGHT * text)
     });
-    let mut ranked = Vec::from_iter(scores.enumerate());
+    let mut ranked = Vec::from_iter(index.entries.iter().enumerate().zip(scores));
     ranked.sort_by(|(_, one), (_, other)| other.total_cmp(one));
     let least = ranked.first().map_or(0.0, |(_, best)| best * SHARE_MIN);
-    let good = ranked.into_iter().take_while(|(_, score)| *score > least);
-    let best = Vec::from_iter(good.take(RESULTS_MAX).map(|(position, _)| position));
-    let first = best.first().and_then(|first| index.entries.get(*first));
-    // About every other pair of Chinese characters spans two words.
-    let share = COVERED_PERCENT_MIN / (1 + usize::from(question.contains(is_chinese)));
-    let is_guess =
-        first.is_some_and(|first| 100 * shared(&words, &first.summary) < share * words.len());
-    (best, is_guess)
+    let mut best = Vec::<(usize, &Indexed)>::new();
+    for ((position, own), _) in ranked.into_iter().take_while(|(_, score)| *score > least) {
+        if best.len() < RESULTS_MAX && !best.iter().any(|(_, other)| other.entry.is_like(own.entry))
+        {
+            best.push((position, own));
+        }
+    }
+    let share = COVERED_MIN
+        * if question.contains(is_chinese) {
+            CHINESE_FACTOR
+        } else {
+            1.0
+        };
+    let is_guess = best.first().is_some_and(|(_, first)| {
+        f32::midpoint(
+            covered(&weights, &first.summary),
+            first.covered_by_line(&weights),
+        ) < share
+    });
+    let closest = best
+        .first()
+        .map_or(0.0, |(_, first)| first.covered_by_line(&weights));
+    Ranking {
+        best: best.into_iter().map(|(position, _)| position).collect(),
+        is_guess,
+        is_quoted: is_quoted(closest),
+    }
+}
+
+/// A word of the question, and its share of all that the question says.
+type Weighted<'a> = (&'a Word, f32);
+
+/// How much of a question the terms have, from 0 to 1.
+fn covered(weights: &[Weighted<'_>], terms: &BTreeSet<String>) -> f32 {
+    let known = weights
+        .iter()
+        .filter(|(word, _)| word.iter().any(|term| terms.contains(term)));
+    known.map(|(_, weight)| weight).sum()
 }
 
 /// How many of the words are among the terms.
@@ -119,74 +157,109 @@ struct Index {
     entries: Vec<Indexed>,
     /// Each title and each symptom by itself, so that words count more if they stand together.
     lines: Field,
-    /// The entry of each line.
-    owners: Vec<usize>,
     /// Each entry's title and symptoms.
     summaries: Field,
     /// Each entry's explanation, errors and remedies, with those of its lesson.
     texts: Field,
-    /// Every term.
-    vocabulary: BTreeSet<String>,
+    /// Every term, and how many entries have it in their summary.
+    vocabulary: BTreeMap<String, u16>,
 }
 
 struct Indexed {
-    /// Whether only kaas has the problem.
-    is_of_kaas: bool,
-    is_common: bool,
-    has_symptoms: bool,
+    entry: &'static RunbookEntry,
     /// In lower case.
     title: String,
-    /// The terms of its lines.
+    /// The terms of each of its lines.
+    lines: Vec<BTreeSet<String>>,
+    /// Those of all its lines.
     summary: BTreeSet<String>,
     /// Those and the terms of its text.
     all: BTreeSet<String>,
 }
 
+impl Indexed {
+    /// How likely it is to be meant, whatever the words of the question.
+    fn prior(&self, system: Option<System>) -> f32 {
+        let of_system = match self.entry.scope {
+            Scope::OldKaas => RARE_FACTOR,
+            Scope::Only(System::Kaas) if system.is_none() => KAAS_FACTOR,
+            Scope::Only(System::Kaas) => COMMON_FACTOR,
+            _ => 1.0,
+        };
+        match self.entry.is_minor() {
+            true => of_system * RARE_FACTOR,
+            false if COMMON.contains(&self.entry.id) => of_system * COMMON_FACTOR,
+            false => of_system,
+        }
+    }
+
+    /// How much of a question its closest line has.
+    fn covered_by_line(&self, weights: &[Weighted<'_>]) -> f32 {
+        self.lines
+            .iter()
+            .map(|line| covered(weights, line))
+            .fold(0.0, f32::max)
+    }
+}
+
 impl Index {
     fn new(locale: Locale) -> Self {
-        let symptoms = symptoms();
-        let only_kaas = [keys::RUNBOOK_KAAS, keys::RUNBOOK_OLD_KAAS]
-            .map(|key| Message::new(key).text_in(locale));
-        let (mut indexed, mut lines, mut owners, mut summaries, mut texts) =
-            (vec![], vec![], vec![], vec![], vec![]);
-        for (position, entry) in entries(locale).iter().enumerate() {
+        let (mut indexed, mut lines, mut summaries, mut texts) = (vec![], vec![], vec![], vec![]);
+        let mut vocabulary = BTreeMap::new();
+        for entry in entries(locale) {
             // A Chinese question often has English terms.
-            let own = symptoms.get(entry.id).into_iter().flatten().copied();
+            let own = symptoms::of(entry.id).lines.iter().copied();
             let own = own.filter(|line| locale == Locale::Chinese || !line.contains(is_chinese));
-            let own = Vec::from_iter(
-                [entry.id, &entry.title]
-                    .into_iter()
-                    .chain(own)
-                    .map(|line| joined(&terms::words(line))),
-            );
+            let lessons = course().filter(|lesson| lesson.entry() == entry.id);
+            let own = [entry.id, &entry.title]
+                .into_iter()
+                .chain(own)
+                .chain(lessons.map(|lesson| lesson.symptom.get(locale)));
+            let own = Vec::from_iter(own.map(|line| joined(&terms::words(line))));
             let (summary, text) = (own.join(" "), joined(&terms::words(&text(entry, locale))));
             let set = |terms: &str| BTreeSet::from_iter(terms.split(' ').map(str::to_owned));
-            indexed.push(Indexed {
+            let terms = Indexed {
+                entry,
                 title: entry.title.to_lowercase(),
-                has_symptoms: symptoms.contains_key(entry.id),
-                is_common: COMMON.contains(&entry.id),
-                is_of_kaas: only_kaas.contains(&entry.systems),
+                lines: own.iter().map(|line| set(line)).collect(),
                 summary: set(&summary),
                 all: set(&format!("{summary} {text}")),
-            });
-            owners.extend(own.iter().map(|_| position));
+            };
+            for term in &terms.all {
+                *vocabulary.entry(term.clone()).or_default() +=
+                    u16::from(terms.summary.contains(term));
+            }
+            indexed.push(terms);
             lines.extend(own);
             summaries.push(summary);
             texts.push(text);
         }
         Self {
-            vocabulary: indexed.iter().flat_map(|entry| entry.all.clone()).collect(),
+            vocabulary,
             entries: indexed,
             lines: Field::new(&lines),
-            owners,
             summaries: Field::new(&summaries),
             texts: Field::new(&texts),
         }
     }
 
+    /// A word says the more, the fewer entries have it.
+    fn weights<'a>(&self, words: &'a [Word]) -> Vec<Weighted<'a>> {
+        let all = SMOOTHING + f32::from(u16::try_from(self.entries.len()).unwrap_or(u16::MAX));
+        let rarity = |word: &Word| {
+            let counts = word.iter().filter_map(|term| self.vocabulary.get(term));
+            (all / (SMOOTHING + f32::from(counts.copied().max().unwrap_or(0)))).ln()
+        };
+        let total: f32 = words.iter().map(rarity).sum();
+        words
+            .iter()
+            .map(|word| (word, rarity(word) / total))
+            .collect()
+    }
+
     /// The known term that a mistyped word stands for, or that an unfinished one begins if it is the whole question.
     fn corrected(&self, unit: String, may_be_unfinished: bool) -> String {
-        if !unit.is_ascii() || self.vocabulary.contains(&unit) {
+        if !unit.is_ascii() || self.vocabulary.contains_key(&unit) {
             return unit;
         }
         // Their stems are short, but a missing letter rarely makes another word.
@@ -194,7 +267,7 @@ impl Index {
             let words = terms::words_of(std::slice::from_ref(known));
             unit.len() > PREFIX_BYTES_MIN && words.iter().flatten().any(|term| is_of_kafka(term))
         };
-        let close = self.vocabulary.iter().find(|known| {
+        let close = self.vocabulary.keys().find(|known| {
             may_be_unfinished && unit.len() >= PREFIX_BYTES_MIN && known.starts_with(&unit)
                 || (unit.len() >= TYPO_BYTES_MIN
                     || known.len() == unit.len() + 1 && is_concept(known))
@@ -205,10 +278,12 @@ impl Index {
     }
 
     /// Whether one entry has all words of the question, or three of them in its summary. Two suffice if the
-    /// question names Kafka or one of its concepts.
+    /// question names a system or one of their concepts.
     fn understands(&self, words: &[Word], question: &str) -> bool {
         let is_of_field = words.iter().flatten().any(|term| is_of_kafka(term))
-            || question.to_lowercase().contains("kafka");
+            || ["kafka", "kaas"]
+                .iter()
+                .any(|name| question.to_lowercase().contains(name));
         let least = if is_of_field { 2 } else { 3 };
         self.entries.iter().any(|entry| {
             shared(words, &entry.all) == words.len() || shared(words, &entry.summary) >= least
@@ -258,26 +333,15 @@ fn joined(words: &[Word]) -> String {
 }
 
 fn text(entry: &RunbookEntry, locale: Locale) -> String {
+    let steps = paragraphs(&entry.steps(None), locale);
     let mut parts = vec![entry.explanation.as_str()];
     parts.extend(&entry.errors);
+    parts.extend(steps.iter().chain(&entry.checks).map(String::as_str));
     parts.extend(
         entry
-            .remedies
-            .iter()
-            .chain(&entry.checks)
-            .map(String::as_str),
+            .lesson
+            .and_then(crate::lesson)
+            .map(|lesson| lesson.title.get(locale)),
     );
-    if let Some(lesson) = entry.lesson.and_then(crate::lesson) {
-        parts.extend([lesson.title.get(locale), lesson.symptom.get(locale)]);
-    }
     parts.join(" ")
-}
-
-/// The lines of `symptoms.txt` by the id above them.
-fn symptoms() -> BTreeMap<&'static str, Vec<&'static str>> {
-    let sections = include_str!("symptoms.txt").split("\n[").skip(1);
-    let sections = sections.filter_map(|section| section.split_once("]\n"));
-    sections
-        .map(|(id, lines)| (id, lines.lines().filter(|line| !line.is_empty()).collect()))
-        .collect()
 }

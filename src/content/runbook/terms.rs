@@ -5,15 +5,35 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use frostem::{Algorithm, Stemmer};
+use orrery_analysis::answer::System;
+use orrery_model::protocol::version::Version;
 
 /// English words that say nothing about a problem.
-const STOP_WORDS: &str = "a about all also always am an and any apache are as at be been being but by can could did do does for from get gets getting \
-    got had has have help how i if in into is issue it its just kafka m me my of on or our please problem question reason s seem seems should so some sometimes suddenly t than \
+const STOP_WORDS: &str = "a about alert all also always am an and any apache are as at be been being but by can could did do does for from get gets getting \
+    got had has have help how i if in into is issue it its just kaas kafka m me my of on or our owners please problem question reason report s says seem seems should so some sometimes suddenly t than \
     that the their them then there these they this to us use using ve was we were what when where which while who why will with would you your";
 /// The same for Chinese.
 const STOP_CHARACTERS: &str = "的了吗呢啊我你请怎么什为何如是";
 
-/// One meaning in a text, as its alternative terms: a word's own stem first, and then its concepts.
+/// The stems that deny the next word.
+const NEGATIONS: [&str; 6] = ["not", "no", "never", "cannot", "without", "longer"];
+/// The stems of states whose denial is the opposite case, and shares nothing with them.
+const STATES: [&str; 5] = ["aliv", "healthi", "readi", "stabl", "sync"];
+/// The words that only a question about kaas has, and the same for Apache Kafka.
+const OF_KAAS: [&str; 4] = ["kaas", "assignment.json", "pinned", "lease"];
+const OF_KAFKA: [&str; 7] = [
+    "apache",
+    "isr",
+    "kafka",
+    "kraft",
+    "msk",
+    "strimzi",
+    "zookeeper",
+];
+/// Beside one of these, "Kafka" names a client, which kaas serves too.
+const CLIENTS: [&str; 5] = ["client", "confluent", "connect", "spring", "streams"];
+
+/// One meaning in a text, as its alternative terms: a word's own stem, its concepts, and their denials.
 pub(super) type Word = Vec<String>;
 
 /// The phrases of `synonyms.txt`, by their first unit.
@@ -53,6 +73,7 @@ pub(super) fn is_of_kafka(term: &str) -> bool {
         "broker",
         "commit",
         "consumer",
+        "controller",
         "coordinator",
         "group",
         "heartbeat",
@@ -63,11 +84,30 @@ pub(super) fn is_of_kafka(term: &str) -> bool {
         "partition",
         "rebalance",
         "record",
+        "replication",
         "static",
         "topic",
     ];
     term.strip_prefix('@')
         .is_some_and(|concept| concepts.contains(&concept))
+}
+
+/// The system that a question is about, if it names exactly one.
+pub(super) fn named_system(question: &str) -> Option<System> {
+    let question = question.to_lowercase();
+    let words =
+        question.split(|mark: char| !(mark.is_ascii_alphanumeric() || "-._".contains(mark)));
+    let words = Vec::from_iter(words.map(|word| word.trim_matches('.')));
+    let has = |known: &[&str]| words.iter().any(|word| known.contains(word));
+    let has_broker = words.iter().any(|word| word.starts_with("kaas-"));
+    match (
+        has(&OF_KAAS) || has_broker,
+        has(&OF_KAFKA) && !has(&CLIENTS),
+    ) {
+        (true, false) => Some(System::Kaas),
+        (false, true) => Some(System::Kafka),
+        _ => None,
+    }
 }
 
 /// The meanings in a text, in order.
@@ -94,6 +134,12 @@ pub(super) fn words_of(units: &[String]) -> Vec<Word> {
                 .chain(phrases.map(|phrase| phrase.concept.clone())),
         );
         word.dedup();
+        let before = at.checked_sub(1).and_then(|before| units.get(before));
+        if before.is_some_and(|before| NEGATIONS.contains(&&**before)) {
+            let denied = Vec::from_iter(word.iter().map(|term| format!("!{term}")));
+            word.retain(|_| !STATES.contains(&&**unit));
+            word.extend(denied);
+        }
         word
     });
     words.filter(|word| !word.is_empty()).collect()
@@ -103,6 +149,10 @@ pub(super) fn words_of(units: &[String]) -> Vec<Word> {
 pub(super) fn units(text: &str) -> Vec<String> {
     let mut spaced = String::new();
     let mut previous = ' ';
+    // The release of kaas says nothing about the problem.
+    let text = Version::ALL.iter().fold(text.to_owned(), |text, version| {
+        text.replace(version.as_str(), " ")
+    });
     for mark in text
         .replace(['’', '\''], "'")
         .replace("n't", "_not")

@@ -9,22 +9,25 @@ use orrery_diagnose::incident::{Cause, Detail, Facts, advice};
 use orrery_model::base::messages::{Catalogue, Locale};
 use regex::Regex;
 
+use super::steps_of;
+
 const LOCALES: [Locale; 2] = [Locale::English, Locale::Chinese];
 
 /// The advice of the runbook, lessons, findings and `explain`, and that for a framework with its
 /// own offsets. Each text is in English and in Chinese.
 fn all_advice() -> Vec<(String, String)> {
-    let declared = Vec::from_iter(registry::harms().map(|one| one.name));
     let [english, chinese] = LOCALES.map(|locale| {
         let mut texts: Vec<String> = Vec::new();
         for entry in runbook("", locale) {
-            // The steps of a procedure are followed in order, so each is read with those before it.
-            let is_procedure = entry.id.starts_with("kaas-") || declared.contains(&entry.id);
-            for (index, remedy) in entry.remedies.iter().enumerate() {
-                texts.push(match is_procedure {
-                    true => entry.remedies[..=index].join(" "),
-                    false => remedy.clone(),
-                });
+            let is_one_list = registry::harms().any(|kind| kind.name == entry.id);
+            // The steps of a list are followed in order, so each is read with those before it.
+            for list in steps_of(entry.id, None, locale)
+                .chunk_by(|(one, _), (next, _)| is_one_list || one == next)
+            {
+                texts.extend(list.iter().scan(String::new(), |read, (_, step)| {
+                    *read += &format!("{step} ");
+                    Some(read.clone())
+                }));
             }
         }
         for lesson in lessons() {
@@ -75,11 +78,22 @@ fn assert_all_advice(subject: &str, count: usize, english: &[&str], chinese: &[&
     }
 }
 
+/// Each heading of an entry with its steps, which are read together.
+fn lists(id: &str, locale: Locale) -> Vec<String> {
+    let steps = steps_of(id, None, locale);
+    let lists = steps.chunk_by(|(one, _), (next, _)| one == next);
+    let text = |list: &[(String, String)]| {
+        list.iter()
+            .fold(list[0].0.clone(), |text, (_, step)| text + " " + step)
+    };
+    lists.map(text).collect()
+}
+
 /// Asserts that an entry has remedies with `subject`, and that each has the words of its language.
 #[track_caller]
 fn assert_remedies(id: &str, subject: &str, english: &[&str], chinese: &[&str]) {
     for (locale, words) in [(Locale::English, english), (Locale::Chinese, chinese)] {
-        let mut remedies = runbook(id, locale).remove(0).remedies;
+        let mut remedies = lists(id, locale);
         remedies.retain(|remedy| remedy.contains(subject));
         assert!(!remedies.is_empty(), "{id} has no remedy with {subject}");
         for remedy in &remedies {
@@ -147,9 +161,13 @@ fn kafka_go_is_reset_after_its_topic_is_recreated() {
     assert_remedies(
         "offset-out-of-range",
         "kafka-go",
-        &["skips the new records", "recreated", "--to-earliest"],
+        &["skips the new records", "recreated", "--reset-offsets"],
         &["跳过低于该 Offset 的新记录", "重建", "重置"],
     );
+    let on_kafka = lists("offset-out-of-range", Locale::English)
+        .into_iter()
+        .find(|list| list.starts_with("With kafka-go (Apache Kafka)"));
+    assert!(on_kafka.unwrap().contains("--to-earliest"));
 }
 
 #[test]
@@ -173,7 +191,7 @@ fn a_static_member_with_an_added_topic_needs_a_forced_rebalance() {
     }
     assert_remedies(
         "static-member-restarts",
-        "`group.instance.id`",
+        "`session.timeout.ms`",
         &english,
         &chinese,
     );

@@ -1,11 +1,16 @@
 //! Looks up real errors in the runbook, and generates docs/reference/ONCALL*.md; `ORRERY_BLESS=1` rewrites them.
 
 use indexmap::IndexMap;
+use orrery_analysis::answer::System;
 use orrery_analysis::registry;
-use orrery_content::{RunbookEntry, lessons, runbook, search_runbook};
+use orrery_content::{RunbookEntry, Scope, lessons, runbook, search_runbook};
 use orrery_diagnose::incident::Cause;
+use orrery_model::base::doc::Block;
+use orrery_model::base::markdown;
 use orrery_model::base::messages::Locale;
 use orrery_testing::{generated_page, read, tests};
+
+use super::{remedies, steps_of};
 
 fn ids(query: &str) -> Vec<&'static str> {
     runbook(query, Locale::English)
@@ -58,7 +63,8 @@ fn what_people_see_leads_to_its_cause() {
         ("added-partitions", "add partitions"),
         ("offset-out-of-range", "OffsetOutOfRangeException"),
         ("coordinator-moved", "[16] Not Coordinator For Group"),
-        ("OFFSET_METADATA_TOO_LARGE", "Broker: Offset metadata string too large"),
+        ("commit-too-large", "Broker: Offset metadata string too large"),
+        ("INVALID_REQUIRED_ACKS", "Broker: Invalid required acks value"),
         ("kaas-no-current-controller", "[FIRING:1] KaasNoCurrentController"),
         ("finding-the-coordinator", "which broker"),
         ("processing-stalled", "consumer lag keeps growing"),
@@ -142,24 +148,46 @@ fn an_error_without_a_remedy_does_not_hide_the_answer() {
 #[test]
 fn an_entry_begins_with_its_usual_remedy() {
     for (id, start) in [
-        ("poll-timeout", "Java: Fit each batch"),
+        ("poll-timeout", "With Java: Fit each batch"),
         ("session-timeout", "Check the process"),
     ] {
-        let first = &runbook(id, Locale::English)[0].remedies[0];
+        let first = &remedies(id, Locale::English)[0];
         assert!(first.starts_with(start), "{first}");
     }
 }
 
 #[test]
-fn clients_with_the_same_remedy_share_a_line() {
-    let remedies = runbook("unclean-shutdown", Locale::English)
-        .remove(0)
-        .remedies
-        .join("\n");
-    assert!(
-        remedies.contains("kafka-python, aiokafka: Python skips"),
-        "{remedies}"
+fn each_client_has_its_steps_under_its_own_heading() {
+    let steps = steps_of("unclean-shutdown", None, Locale::English);
+    let python = steps
+        .iter()
+        .filter(|(_, text)| text.starts_with("Python skips"));
+    assert_eq!(
+        Vec::from_iter(python.map(|(heading, _)| heading)),
+        ["With kafka-python", "With aiokafka"]
     );
+}
+
+#[test]
+fn no_entry_resets_some_partitions_on_kaas_without_a_warning() {
+    for entry in runbook("", Locale::English) {
+        let is_for_kafka = entry.scope == Scope::Only(System::Kafka);
+        let mut heading_of_list = String::new();
+        for (heading, text) in steps_of(entry.id, None, Locale::English) {
+            if !heading.starts_with("Or ") && !heading.starts_with("Either ") {
+                heading_of_list = heading;
+            }
+            let is_partial = text.contains("--reset-offsets --topic");
+            let is_safe = is_for_kafka
+                || heading_of_list.ends_with("(Apache Kafka)")
+                || text.contains("rewind or erase");
+            assert!(
+                !is_partial || is_safe,
+                "{}: {heading_of_list}: {text}",
+                entry.id
+            );
+        }
+    }
 }
 
 #[test]
@@ -186,10 +214,7 @@ fn every_entry_has_symptoms_in_both_languages_that_find_it() {
     let text = read(&tests().join("../src/content/runbook/symptoms.txt"));
     let sections = text.split("\n[").skip(1);
     let sections = Vec::from_iter(sections.map(|section| section.split_once("]\n").unwrap()));
-    // An answer prints the code of a declared problem, so that needs no symptoms.
-    let declared = Vec::from_iter(registry::harms().map(|problem| problem.name));
     let mut expected = ids("");
-    expected.retain(|id| !declared.contains(id) || sections.iter().any(|(own, _)| own == id));
     let mut listed = Vec::from_iter(sections.iter().map(|(id, _)| *id));
     listed.sort_unstable();
     expected.sort_unstable();
@@ -232,8 +257,8 @@ fn an_entry_names_the_release_of_kaas_where_the_two_differ() {
         }
     }
     let refused = runbook("GROUP_AUTHORIZATION_FAILED", Locale::English).remove(0);
-    assert_eq!(refused.systems, "Kafka and kaas");
-    assert!(ids("offsets: could not load group file").contains(&"coordinator-unavailable"));
+    assert_eq!(refused.scope, Scope::Both);
+    assert!(ids("offsets: could not load group file").starts_with(&["offsets-file-refused"]));
 }
 
 #[test]
@@ -242,9 +267,10 @@ fn every_cause_and_lesson_has_an_entry() {
         assert_eq!(ids(cause.id()), [cause.id()]);
     }
     for lesson in lessons() {
-        let id = lesson.explains.as_ref().unwrap_or(&lesson.name);
+        let id = lesson.entry();
         let entry = runbook(id, Locale::English).remove(0);
         assert!(entry.id == id && entry.lesson.is_some(), "{id}");
+        assert!(!entry.steps(None).is_empty(), "{id}");
     }
 }
 
@@ -266,8 +292,9 @@ fn every_declared_problem_has_one_entry_with_its_steps() {
                 "{}",
                 entry.id
             );
-            assert_eq!(entry.remedies.len(), problem.step_templates().len());
-            for (text, step) in entry.remedies.iter().zip(&problem.step_templates()) {
+            let texts = remedies(entry.id, locale);
+            assert_eq!(texts.len(), problem.step_templates().len());
+            for (text, step) in texts.iter().zip(&problem.step_templates()) {
                 assert!(
                     text.contains(&step.action.text_in(locale)) && !text.contains("{$"),
                     "{text}"
@@ -285,20 +312,12 @@ kaas-orrery copy --release "${RELEASE:?}" -o .
     let english = format!(
         "# On-call runbook\n\n\
         If you have a log, run `kaas-orrery diagnose FILE`. Otherwise find the error below, or describe the problem to `kaas-orrery runbook TEXT`.\n\
-        Set the shell variables in commands to your own values. Commands under \"How to confirm\" change nothing.\n\n\
+        Set the shell variables in commands to your own values. Commands under \"How to confirm it\" change nothing.\n\n\
         ## Index\n\n| You see | Possible causes, commonest first |\n|---|---|\n{}\n\
         ## Copying a kaas volume\n\n\
         If `kaas-orrery` cannot access the volume, copy it and pass the printed path instead of `/data/__cluster`. This also saves the offsets files.\n\n{copy}\n\n\
         Unless a version is given, \"kaas\" means both 0.3.7 and 0.3.63. In the name of a group's offsets file, 0.3.63 writes `%2F` for `/` and `%25` for `%`.\n",
-        body(
-            Locale::English,
-            [
-                "No error message",
-                "What to do",
-                "How to confirm",
-                "Lesson: `kaas-orrery learn NAME`"
-            ]
-        )
+        body(Locale::English, "No error message")
     );
     generated_page(
         "ONCALL",
@@ -314,15 +333,7 @@ kaas-orrery copy --release "${RELEASE:?}" -o .
         ## 复制 kaas 的卷\n\n\
         如果 `kaas-orrery` 无法访问卷，请先复制卷，再用输出的路径代替 `/data/__cluster`。这同时也保存了 Offset 文件。\n\n{copy}\n\n\
         未注明版本时，kaas 同时指 0.3.7 和 0.3.63。在组的 Offset 文件名中，0.3.63 把 `/` 写作 `%2F`，把 `%` 写作 `%25`。\n",
-        body(
-            Locale::Chinese,
-            [
-                "没有错误信息",
-                "处理方法",
-                "确认方法",
-                "课程：`kaas-orrery learn N --lang zh`"
-            ]
-        )
+        body(Locale::Chinese, "没有错误信息")
     );
     generated_page(
         "ONCALL",
@@ -332,37 +343,39 @@ kaas-orrery copy --release "${RELEASE:?}" -o .
     );
 }
 
-fn body(locale: Locale, [no_error, remedies, checks, lesson]: [&str; 4]) -> String {
+fn body(locale: Locale, no_error: &str) -> String {
     let entries = runbook("", locale);
-    let list = |texts: &[String]| format!("- {}", texts.join("\n- "));
-    let mut out = index(&entries, no_error);
+    let mut out = index(&entries, no_error, locale);
     for entry in &entries {
-        let RunbookEntry {
-            id,
-            title,
-            systems,
-            explanation,
-            ..
-        } = entry;
-        out += &format!(
-            "\n<a id=\"{id}\"></a>\n\n## {title}\n\n`{id}` · {systems}\n\n{explanation}\n\n**{remedies}**\n\n{}\n\n**{checks}**\n\n{}\n",
-            list(&entry.remedies),
-            list(&entry.checks)
+        let mut blocks = entry.blocks(locale);
+        blocks.insert(
+            1,
+            Block::Prose {
+                text: format!("`{}`", entry.id),
+                tone: None,
+            },
         );
-        if let Some(name) = entry.lesson {
-            out += &format!("\n{}\n", lesson.replace("NAME", name));
-        }
+        out += &format!(
+            "\n<a id=\"{}\"></a>\n\n{}",
+            entry.id,
+            markdown::text(blocks, 2)
+        );
     }
     out
 }
 
 /// One row for each set of error texts that have the same causes.
-fn index(entries: &[RunbookEntry], no_error: &str) -> String {
+fn index(entries: &[RunbookEntry], no_error: &str, locale: Locale) -> String {
     let mut links_by_error: IndexMap<String, Vec<String>> = IndexMap::new();
     for entry in entries {
         let errors = entry.errors.iter().map(|error| format!("`{error}`"));
         for error in errors.chain(entry.errors.is_empty().then(|| no_error.to_owned())) {
-            let link = format!("[{}](#{}) ({})", entry.title, entry.id, entry.systems);
+            let link = format!(
+                "[{}](#{}) ({})",
+                entry.title,
+                entry.id,
+                entry.scope.label().text_in(locale)
+            );
             links_by_error.entry(error).or_default().push(link);
         }
     }
@@ -403,7 +416,7 @@ fn an_entry_begins_with_the_usual_remedy_and_not_that_of_a_rare_variant() {
         ("session-timeout", "towards one broker"),
         ("rebalance-timeout", "revocation listener"),
     ] {
-        let remedies = runbook(id, Locale::English).remove(0).remedies;
+        let remedies = remedies(id, Locale::English);
         let position = remedies.iter().position(|text| text.contains(rare));
         assert!(position > Some(0), "{remedies:?}");
     }
@@ -418,22 +431,24 @@ fn a_remedy_for_an_ambiguous_symptom_begins_with_its_condition() {
     for (query, index, condition) in [
         (stuck, 0, "If a consumer's `last-poll-seconds-ago`"),
         (full, 0, "If a load is in progress"),
-        (full, 1, "If `__consumer_offsets` keeps growing"),
+        (full, 2, "If `__consumer_offsets` keeps growing"),
     ] {
-        let remedies = runbook(query, Locale::English).remove(0).remedies;
+        let remedies = remedies(ids(query)[0], Locale::English);
         assert!(remedies[index].starts_with(condition), "{remedies:?}");
     }
 }
 
 #[test]
-fn the_advice_for_the_framework_of_a_log_comes_first() {
+fn the_advice_for_the_framework_of_a_log_comes_before_that_for_other_clients() {
     let mut inputs = orrery_diagnose::Inputs::default();
     inputs.add(
         "app.log",
         read(&tests().join("cases/logs/reports/01/input.log")).as_bytes(),
     );
     let cause = inputs.investigate_for_figures().causes.remove(0);
-    let entry = runbook(cause.runbook_entry(), Locale::English).remove(0);
-    let remedies = entry.remedies_for(cause.client_name().unwrap(), Locale::English);
-    assert!(remedies[0].starts_with("Spring Kafka: "), "{remedies:?}");
+    let steps = steps_of(cause.runbook_entry(), cause.client_name(), Locale::English);
+    let of_client = steps
+        .iter()
+        .find(|(heading, _)| heading.starts_with("With "));
+    assert_eq!(of_client.unwrap().0, "With Spring Kafka");
 }

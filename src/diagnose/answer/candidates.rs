@@ -39,6 +39,7 @@ const fn usual_causes(symptom: Unexplained) -> &'static [Cause] {
         Unexplained::Connection | Unexplained::Flapping => rivals::CONNECTION,
         Unexplained::StillJoining | Unexplained::Unfinished => rivals::SLOW_REBALANCE,
         Unexplained::Storm | Unexplained::Generation => rivals::MANY_REBALANCES,
+        Unexplained::NeverJoined => &[Cause::BrokerUnreachable, Cause::CoordinatorUnavailable],
         Unexplained::Restarts => &[Cause::UncleanShutdown, Cause::MemberChurn],
         _ => &[],
     }

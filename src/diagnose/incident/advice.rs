@@ -7,8 +7,7 @@ use orrery_model::base::messages::{Key, Message};
 use orrery_scenario::Flavor;
 
 use super::catalogue::{Case, entry};
-use super::instruction::Condition::{self, GaveUp, UnknownClient, UnknownSystem, Variant};
-use super::instruction::{Instruction, Purpose, Tool};
+use super::instruction::{Condition, Instruction, Purpose, Tool};
 use super::parameters::is_plain_name;
 use super::{Cause, ClientLibrary, Facts, Incident};
 use crate::keys;
@@ -70,6 +69,13 @@ impl Advice {
             all.push(Self::UnknownClient);
         }
         all
+    }
+
+    pub(super) const fn instruction(&self) -> Option<&'static Instruction> {
+        match self {
+            Self::Remedy(instruction) => Some(instruction),
+            _ => None,
+        }
     }
 
     pub const fn purpose(&self) -> Purpose {
@@ -137,76 +143,6 @@ impl Advice {
     }
 }
 
-/// The remedies of the cases that name this entry of the runbook, in the order in which to follow them.
-#[must_use]
-pub fn remedies_of_entry(id: &str) -> Vec<Message> {
-    let (facts, target) = (Facts::default(), Target::default());
-    let first = Case::all().find(|case| case.entry == Some(id));
-    let instructions = first
-        .into_iter()
-        .flat_map(|case| case.remedies.iter().copied().flatten());
-    let steps = instructions.flat_map(|one| actions(one, None, &facts, &target).steps());
-    steps.map(|step| step.paragraph(&target)).collect()
-}
-
-/// Every remedy of a cause, for the runbook.
-#[must_use]
-pub fn remedies(cause: Cause) -> Vec<ScopedAdvice> {
-    listed(cause).into_iter().map(scoped).collect()
-}
-
-fn is_rare(condition: &Condition) -> bool {
-    match condition {
-        Condition::Client(library) => *library != ClientLibrary::Java,
-        other => matches!(other, Variant(_) | Condition::KeepsOffsets),
-    }
-}
-
-fn listed(cause: Cause) -> Vec<&'static Instruction> {
-    let cases = Case::all().filter(|case| case.cause == cause);
-    let mut of_cases = Vec::from_iter(
-        cases
-            .filter_map(|case| case.remedies.first().copied())
-            .flatten(),
-    );
-    // A case that has passed shares the remedies of the one before it.
-    of_cases.dedup_by_key(|remedy| remedy.text);
-    let mut all = Vec::from_iter(entry(cause).remedies.iter().chain(of_cases));
-    all.retain(|remedy| {
-        !matches!(
-            remedy.conditions,
-            [UnknownSystem | UnknownClient | GaveUp, ..]
-        )
-    });
-    // A diagnosis puts the remedy of its variant or client first. Without one, the usual remedy leads.
-    let usual = all
-        .iter()
-        .position(|remedy| !remedy.conditions.iter().any(is_rare));
-    if let Some(first) = usual.and_then(|usual| all.get_mut(..=usual)) {
-        first.rotate_right(1);
-    }
-    all
-}
-
-/// An instruction in the names of its client, or else in those of the Java client.
-fn scoped(instruction: &'static Instruction) -> ScopedAdvice {
-    let conditions = instruction.conditions;
-    let client = conditions.iter().find_map(|condition| match condition {
-        Condition::Client(library) => Some(*library),
-        _ => None,
-    });
-    let mut scope: Vec<_> = conditions.iter().filter_map(Condition::label).collect();
-    if instruction.names_poll_interval {
-        scope.insert(0, ClientLibrary::Java.client().name);
-    }
-    let library = Some(client.unwrap_or_default());
-    let (facts, target) = (Facts::default(), &Target::default());
-    let reset = Advice::Remedy(instruction).reset(&facts, &[], None);
-    let text = paragraph(actions(instruction, library, &facts, target), target);
-    let text = with_reset(text, reset, target);
-    ScopedAdvice { scope, text }
-}
-
 fn actions(
     instruction: &Instruction,
     library: Option<ClientLibrary>,
@@ -271,7 +207,7 @@ fn topic(facts: &Facts) -> Option<String> {
 }
 
 /// A remedy that is no step has its command in its text.
-pub(crate) fn with_reset(text: Message, reset: Option<Command>, target: &Target) -> Message {
+fn with_reset(text: Message, reset: Option<Command>, target: &Target) -> Message {
     let Some(reset) = reset else { return text };
     let command = reset.text(target).replace('\n', " ");
     then(
@@ -283,13 +219,4 @@ pub(crate) fn with_reset(text: Message, reset: Option<Command>, target: &Target)
 /// A setting of a client whose name for it is unknown.
 pub(super) fn concept(setting: &str) -> Message {
     Message::new(keys::ADVICE_CONCEPT).with("setting", setting)
-}
-
-/// One thing to do about a cause, as the runbook lists it for every client.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ScopedAdvice {
-    /// The client library, protocol and system that it is limited to.
-    pub scope: Vec<&'static str>,
-    /// The instruction.
-    pub text: Message,
 }

@@ -89,6 +89,12 @@ pub enum Cause {
     GroupIdShared,
     /// A transactional producer was fenced.
     ProducerFenced,
+    /// A framework gave up on a record and skipped it.
+    RecordSkipped,
+    /// The client lacks the codec of a batch.
+    MissingCodec,
+    /// The coordinator refuses a commit for its size.
+    CommitTooLarge,
 }
 
 impl Cause {

@@ -71,7 +71,8 @@ pub enum Protocol {
 }
 
 /// A variant of a cause that has its own remedy or replay.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum Detail {
     /// The coordinator moved because its broker shut down in order.
     BrokerShutdown,

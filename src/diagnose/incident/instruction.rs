@@ -12,7 +12,7 @@ pub(crate) struct Instruction {
     pub(super) text: Key,
     /// The steps after its first action that other problems have too.
     pub(super) procedure: Procedure,
-    /// Its further actions. Each is a step of its own, and the runbook has them in one paragraph.
+    /// Its further actions. Each is a step of its own.
     pub(super) later: &'static [Key],
     pub(super) conditions: &'static [Condition],
     /// Whether it applies to several clients and names the poll interval, which each calls differently.
@@ -32,6 +32,29 @@ pub(crate) enum Tool {
 }
 
 impl Instruction {
+    pub(super) fn applies_to(&self, flavor: Flavor) -> bool {
+        let mut conditions = self.conditions.iter();
+        conditions.all(|one| !matches!(one, Condition::System(own) if *own != flavor))
+    }
+
+    /// The one library that it is for.
+    pub(super) fn library(&self) -> Option<ClientLibrary> {
+        self.conditions.iter().find_map(|one| match one {
+            Condition::Client(library) => Some(*library),
+            _ => None,
+        })
+    }
+
+    /// The group protocol that it needs, or else the client whose setting it names.
+    pub(super) fn scope(&self) -> Option<&'static str> {
+        let protocol = self.conditions.iter().find_map(|one| match one {
+            Condition::Protocol(Protocol::Classic) => Some("`group.protocol=classic`"),
+            Condition::Protocol(Protocol::Consumer) => Some("`group.protocol=consumer`"),
+            _ => None,
+        });
+        protocol.or(self.names_poll_interval.then_some("Java"))
+    }
+
     pub(super) const fn caution(mut self) -> Self {
         self.is_caution = true;
         self
@@ -137,22 +160,13 @@ impl Condition {
         }
     }
 
-    pub fn label(&self) -> Option<&'static str> {
-        Some(match self {
-            Self::Client(library) => library.client().name,
-            Self::Java => "Java",
-            Self::Go => "Go",
-            Self::Protocol(Protocol::Classic) => "group.protocol=classic",
-            Self::Protocol(Protocol::Consumer) => "group.protocol=consumer",
-            Self::System(Flavor::Kafka) => "Kafka",
-            Self::System(Flavor::Kaas) => "kaas",
-            Self::UnknownSystem
-            | Self::UnknownClient
-            | Self::KeepsOffsets
-            | Self::GaveUp
-            | Variant(_)
-            | NoVariant
-            | Not(_) => return None,
-        })
+    /// The library, or the family of them, that it asks for.
+    pub fn client_name(&self) -> Option<&'static str> {
+        match self {
+            Self::Client(library) => Some(library.client().name),
+            Self::Java => Some("Java"),
+            Self::Go => Some("Go"),
+            _ => None,
+        }
     }
 }

@@ -11,6 +11,7 @@
 //! assert!(replay.fixed.unwrap().resolved);
 //! ```
 
+mod action;
 mod advice;
 mod catalogue;
 mod cause;
@@ -22,18 +23,19 @@ mod fix;
 mod instruction;
 mod measured;
 mod parameters;
+mod procedures;
 mod replay;
 mod run;
 mod script;
 
 pub use orrery_input::log::ClientLibrary;
 
+pub(crate) use self::action::Action;
 pub(crate) use self::advice::{Advice, about};
 pub(crate) use self::catalogue::{Case, Ending, STATEMENTS};
-pub(crate) use self::instruction::{Purpose, Tool};
 pub use self::measured::{FixedReplay, Measures, Replay, replay};
-pub use advice::remedies_of_entry;
-pub use advice::{ScopedAdvice, advice, remedies};
+pub use advice::advice;
+pub use procedures::{heading, procedures, steps_of_entry};
 
 pub use cause::Cause;
 pub use facts::{Detail, Facts, Protocol};

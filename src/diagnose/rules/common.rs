@@ -64,6 +64,9 @@ pub fn removes_member<'a>(finding: &Finding<'a>, line: &Entry<'a>, symptom: &Ent
         Cause::OffsetOutOfRange
         | Cause::TopicMissing
         | Cause::PoisonRecord
+        | Cause::RecordSkipped
+        | Cause::MissingCodec
+        | Cause::CommitTooLarge
         | Cause::UnstableOffsets
         | Cause::GroupIdShared => {
             !symptom.signal().ends_membership() && symptom.at - line.at <= FAILOVER_MS

@@ -45,6 +45,7 @@ mod repeated_refusal;
 mod settings;
 mod shared_member_id;
 mod silent_fencing;
+mod skipped_record;
 mod slow_first_join;
 mod stale_epoch;
 mod stated;
@@ -111,6 +112,8 @@ const PRECEDENCE: &[Rule] = &[
     // Missing topics and failing records end consumers, which then log further errors.
     rule!(lasting_wait, Always),
     rule!(unassigned_topic, Always),
+    // The retries of a record that was given up have ended.
+    rule!(skipped_record, Always),
     rule!(poison_record, Always),
     // A task that a record has ended did not fail to write.
     rule!(failing_sink, Always),

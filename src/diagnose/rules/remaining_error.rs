@@ -27,7 +27,9 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     {
         group.remark(Harmless::Rebalance, &std::mem::take(&mut evictions));
     }
+    let (refusals, evictions) = evictions.into_iter().partition(is_refused_to_member);
     remark(group, Unexplained::Eviction, evictions);
+    remark(group, Unexplained::Error, refusals);
     let signals = [
         Signal::OtherError,
         Signal::Warning,
@@ -47,6 +49,11 @@ fn remark<'a>(group: &mut Group<'a>, kind: Unexplained, entries: Vec<Entry<'a>>)
         .partition(|entry| group.has_ended_at(entry));
     group.remark(Unexplained::Ended, &ends);
     group.remark(kind, &others);
+}
+
+/// Whether a commit failed with an error that says nothing about the membership.
+fn is_refused_to_member(entry: &Entry<'_>) -> bool {
+    entry.signal() == Signal::CommitFailed && entry.error.is_some_and(|error| !error.has_rule())
 }
 
 /// A cooperative consumer processes records while it rejoins, and cannot commit them until it has.

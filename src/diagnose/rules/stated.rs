@@ -31,6 +31,8 @@ const STATED: &[(Signal, Cause, Option<Detail>, Key)] = &[
     (Signal::UnsupportedAssignor, Cause::ProtocolMismatch, Some(Detail::UnsupportedAssignor), keys::UNSUPPORTED_ASSIGNOR),
     (Signal::MalformedResponse, Cause::ProtocolMismatch, Some(Detail::MalformedResponse), keys::MALFORMED_RESPONSE),
     (Signal::WriteRejected, Cause::CoordinatorUnavailable, Some(Detail::WriteRejected), keys::ASSIGNMENT_NOT_STORED),
+    (Signal::CommitTooLarge, Cause::CommitTooLarge, None, keys::COMMIT_TOO_LARGE),
+    (Signal::MissingCodec, Cause::MissingCodec, None, keys::MISSING_CODEC),
     (Signal::GroupFull, Cause::GroupFull, None, keys::GROUP_FULL),
     (Signal::InvalidSessionTimeout, Cause::InvalidSessionTimeout, None, keys::SESSION_REJECTED),
     (Signal::NotAuthorized, Cause::NotAuthorized, None, keys::NOT_AUTHORIZED),

@@ -44,6 +44,7 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
                 .next_of_consumer(statement.handled_by, line)
                 .is_none()
         });
+        evidence.retain(|line| group.index.previous(statement.ruled_out_by, line).is_none());
         let count: u64 = evidence.iter().map(|line| line.count).sum();
         let passed = statement
             .passed

@@ -60,6 +60,8 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
     });
     if is_excerpt && (span(&unfinished) > 0 || unfinished.len() < EXCERPT_LINES_MAX) {
         group.remark(Harmless::InProgress, &unfinished);
+    } else if !has_reached_coordinator(group) {
+        group.remark(Unexplained::NeverJoined, &unfinished);
     } else {
         let (open, others): (Vec<_>, Vec<_>) = unfinished.into_iter().partition(|entry| {
             group.longest_wait_ms > 0
@@ -69,6 +71,20 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
         group.remark(Unexplained::StillJoining, &open);
         group.remark(Unexplained::Unfinished, &others);
     }
+}
+
+/// Only then can the group have a rebalance to wait for.
+fn has_reached_coordinator(group: &Group<'_>) -> bool {
+    let mut lines = REBALANCING
+        .iter()
+        .flat_map(|signal| group.index.of(*signal));
+    lines.any(|line| line.kind() != Some(Kind::Subscribed))
+        || group.index.has(&[
+            Signal::CoordinatorFound,
+            Signal::MemberIdRequired,
+            Signal::Joined,
+            Signal::Stable,
+        ])
 }
 
 /// For how long the log goes on after the start of a join or rebalance that nothing ends.

@@ -125,9 +125,9 @@ impl Decoder {
             Signature::Tar => Self::Archive(Bundle::Tar, Vec::new()),
             Signature::Zip => Self::Archive(Bundle::Zip, Vec::new()),
             Signature::Zstd => Self::Archive(Bundle::Zstd, Vec::new()),
-            Signature::Unsupported(format) => Self::Ended(Ending::Unread(
-                Message::new(keys::INPUT_UNSUPPORTED).with("format", format),
-            )),
+            Signature::Unsupported(format) => {
+                Self::Ended(Ending::Unread(crate::error::unsupported(format)))
+            }
             Signature::Reencoded => Self::Reencoded(Box::new(text)),
             Signature::Binary => Self::Ended(Ending::Binary),
             Signature::Zeros | Signature::Text => text,

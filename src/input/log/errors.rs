@@ -81,6 +81,12 @@ pub(super) fn starts_with_error(text: &str) -> bool {
 }
 
 impl KafkaError {
+    /// Whether it means something for a group's members, their coordinator or their records.
+    #[must_use]
+    pub const fn has_rule(&self) -> bool {
+        self.signal.is_some()
+    }
+
     fn parse(row: &'static str) -> Option<Self> {
         let mut cells = row.split('\t');
         let (code, name, signal) = (cells.next()?.parse().ok()?, cells.next()?, cells.next()?);

@@ -140,6 +140,8 @@ pub enum Signal {
     /// A framework delivers a failed record again, and does not say which.
     RecordRetried,
     Undeserializable,
+    /// The client cannot decompress a batch, because it lacks the codec.
+    MissingCodec,
     Seek,
     ProcessingStalled,
 
@@ -151,6 +153,8 @@ pub enum Signal {
     /// The application got `RebalanceInProgressException` for a commit.
     CommitInRebalance,
     CommitFailed,
+    /// The coordinator refused a commit, or its metadata, for its size.
+    CommitTooLarge,
     PartitionsLost,
     /// A consumer could not connect to a broker, which need not be its coordinator.
     BrokerUnreachable,
@@ -335,6 +339,12 @@ pub enum Kind {
     LargeBatch,
     /// A batch fails its checksum, or cannot be decompressed.
     UndecodableBatch,
+    /// A framework has given up on a record, and goes on without it.
+    Skipped,
+    /// The client has read an absurd length at the start of a response, or found no memory for one.
+    ForeignResponse,
+    /// The Java heap is full, or too small for one request of memory.
+    OutOfMemory,
     /// librdkafka refuses to store an offset of a partition that is not assigned.
     RevokedPartition,
     /// The same error, in a line that does not name the call.

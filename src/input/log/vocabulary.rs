@@ -18,7 +18,7 @@ pub fn patterns() -> &'static [Pattern] {
         let errors = |has_rule| {
             kafka_errors()
                 .iter()
-                .filter(move |error| error.signal.is_some() == has_rule)
+                .filter(move |error| error.has_rule() == has_rule)
                 .flat_map(Pattern::of_error)
         };
         // A line may name one error and quote the message of the error that caused it.

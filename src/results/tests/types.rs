@@ -9,7 +9,7 @@ use orrery_model::assignor::{self, Assignor, Exception, Why};
 use orrery_model::protocol::event::{ClusterEvent, EventName};
 use orrery_model::protocol::rules::RuleId;
 use orrery_model::{client, kaas, kafka};
-use orrery_results::{analyze, diagnose, diff, drill, explain, plan, review, simulation};
+use orrery_results::{analyze, diagnose, diff, drill, explain, plan, review, runbook, simulation};
 use orrery_scenario::{ClusterAnswer, state};
 use orrery_testing::golden;
 use regex::{Captures, Regex};
@@ -142,7 +142,7 @@ fn the_types_of_the_package_are_those_of_the_results() {
         state::LoadedGroup,
         state::ConsumerGroup,
         simulation::Explored,
-        simulation::FoundEntry,
+        runbook::RunbookEntry,
         assignor::Report,
         assignor::Difference,
         orrery_scenario::SystemComparison,

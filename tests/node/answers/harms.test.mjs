@@ -477,9 +477,7 @@ test("the runbook says how to reset and replay a group", () => {
     "如何重置消费者组的 offset",
   ])
     assert.equal(runbook(question)[0].id, "reset-and-replay", question);
-  const resets = printedCommands(run(0, "runbook", "reset-and-replay").stdout)
-    .join()
-    .match(/--(to|from)-\w+/g);
+  const resets = run(0, "runbook", "reset-and-replay").stdout.match(/--(to|from)-\w+/g);
   assert.deepEqual(resets, ["--to-datetime", "--to-earliest", "--to-offset", "--from-file"]);
 });
 

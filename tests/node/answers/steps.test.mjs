@@ -477,9 +477,12 @@ function publishedCommands() {
     ...["ONCALL", "ONCALL.zh", "FINDINGS", "FINDINGS.zh"].map((name) => read(tests, `../docs/reference/${name}.md`)),
     ...readdirSync(lessons).flatMap((name) => strings(JSON.parse(read(lessons, name)))),
   ];
-  const code = texts.flatMap((text) => [...text.matchAll(/`([^`\n]+)`|^(?:\$ | {4,})(\w[^`\n]*)$/gm)]);
+  const prose = texts.map((text) => text.replace(/^ *```sh\n[\s\S]*?\n *```$/gm, ""));
+  const code = prose.flatMap((text) => [...text.matchAll(/`([^`\n]+)`|^(?:\$ | {4,})(\w[^`\n]*)$/gm)]);
   const isCommand = (text) => /^(while|kubectl|kafka-\S+|kaas-orrery|cat|jq) |mktemp/.test(text);
-  return [...new Set(code.map(([, span, line]) => span ?? line).filter(isCommand))];
+  const blocks = texts.flatMap((text) => [...text.matchAll(/^ *```sh\n([\s\S]*?)\n *```$/gm)]);
+  const spans = code.map(([, span, line]) => span ?? line).filter(isCommand);
+  return [...new Set([...spans, ...blocks.map(([, block]) => block.replace(/^ +/gm, ""))])];
 }
 
 test("no published command has a placeholder or a variable that may be unset", () => {
@@ -498,7 +501,7 @@ test("every reset waits for an Empty group, and fails if the tool refuses", () =
   assert.match(beyondEnd, /--group=g --reset-offsets --topic=t:0 /);
   const resets = [
     beyondEnd,
-    ...publishedCommands().filter((command) => / --reset-offsets (?!--all-groups)/.test(command)),
+    ...publishedCommands().filter((command) => / --reset-offsets (?!--all-groups|.* --dry-run)/.test(command)),
   ];
   assert.equal(resets.length, 7);
   const values = {

@@ -285,7 +285,7 @@ test("record leaves other files and links as they are", () => {
 test("output that cannot be written is not a finding", { skip: !existsSync("/dev/full") }, () => {
   const full = openSync("/dev/full", "w");
   const { status, stderr } = spawnSync(process.execPath, [join(home, "dist/cli.js"), "explain", "g", "--brokers", "a"], { stdio: ["ignore", full, "pipe"], encoding: "utf8" });
-  assert.deepEqual([status, stderr], [2, "the output cannot be written (ENOSPC)\n"]);
+  assert.deepEqual([status, stderr], [2, "the output cannot be written (the disk is full)\n"]);
 });
 
 test("the version is that of the package", () => {
@@ -363,7 +363,7 @@ test("the command line uses every message of its catalogue and no missing one", 
   sources.push(...readdirSync(join(tests, "../npm/lab")).filter((name) => name.endsWith(".ts")).map((name) => `../lab/${name}`));
   const code = sources.map((name) => read(`npm/cli/${name}`)).join("\n");
   const english = keys("en/cli");
-  const isUsed = (key) => new RegExp(`">?${key.replace(/^column-/, "")}"`).test(code);
+  const isUsed = (key) => new RegExp(`">?${key.replace(/^column-/, "")}"`).test(code) || read("npm/shared/messages/en/cli.ftl").includes(`{ ${key} }`);
   assert.deepEqual(english.filter((key) => !isUsed(key)), [], "unused");
   const used = code.match(/(?<=(sentence|refuse|progress)\(")[^"]+|(?<=")(help|usage|show|gate|learn|claims)-[a-z-]+(?=")/g);
   const known = [...english, ...keys("en/package"), ...keys("en/diagnose", "src/diagnose"), ...keys("en/core", "src/analysis"), ...keys("en/core", "src/session")];

@@ -38,18 +38,26 @@ for (const lang of ["en", "zh"]) {
     }
   });
 
-  test(`${lang}: a runbook entry has all of its remedies in order, and its checks`, () => {
-    for (const { id, remedies, checks } of runbook("", { lang })) {
-      const lines = cli(0, ["runbook", id, "--lang", lang]).stdout.split("\n");
-      assert.deepEqual(
-        lines.filter((line) => line.startsWith("  - ")),
-        [...remedies, ...checks].map((text) => `  - ${text}`),
-        id,
-      );
+  test(`${lang}: a runbook entry has its checks, and then all of its steps in order`, () => {
+    for (const { id, steps, checks } of runbook("", { lang })) {
+      const parts = steps.flatMap((step) => [
+        step.caveat,
+        step.warning,
+        step.action,
+        step.note,
+        ...(step.command?.split("\n") ?? []),
+      ]);
+      const { stdout } = cli(0, ["runbook", id, "--lang", lang]);
+      let end = 0;
+      for (const text of [...checks, ...parts].filter(Boolean)) {
+        const start = stdout.indexOf(text, end);
+        assert.ok(start >= 0, `${id}: ${text}`);
+        end = start + text.length;
+      }
     }
   });
 }
 
 test("the entry on session timeouts names the setting", () => {
-  assert.match(cli(0, ["runbook", "session-timeout"]).stdout, /- .*`session\.timeout\.ms`/);
+  assert.match(cli(0, ["runbook", "session-timeout"]).stdout, /Raise `session\.timeout\.ms`/);
 });

@@ -26,7 +26,7 @@ function onFullDisk(args, cwd, redirection = "", env = {}) {
     ...args,
   ];
   const { status, stderr } = spawnSync("sh", words, { cwd, env: { ...process.env, ...env }, encoding: "utf8" });
-  assert.match(stderr, /EFBIG/, args.join(" "));
+  assert.match(stderr, /the file exceeds the limit on its size/, args.join(" "));
   assert.equal(status, 2, args.join(" "));
 }
 
@@ -111,7 +111,7 @@ test("an export replaces its own files, removes the stale ones, and keeps all ot
 
 test("the printed export of all offsets replaces no earlier one, and leaves none if the tool fails", () => {
   const runbook = read(tests, "../docs/reference/ONCALL.md");
-  const [, command] = /`(offsets=[^`]*all-offsets\.csv)`/.exec(runbook);
+  const [, command] = /^ *(offsets=[^`]*all-offsets\.csv)$/m.exec(runbook);
   const cwd = folder();
   const run = (tool) => {
     const env = { PATH: installTools(folder(), { "kafka-consumer-groups.sh": tool }), BOOTSTRAP: "b:9092" };

@@ -239,7 +239,7 @@ test("no file is left if a write fails", () => {
     const options = { ...machine(), encoding: "utf8" };
     const command = [process.execPath, EXECUTABLE, "copy", ...source, "-o", "copy.tar.gz"];
     const { status, stderr } = spawnSync("sh", ["-c", 'ulimit -f 1; exec "$@"', "sh", ...command], options);
-    assert.match(stderr, /copy\.tar\.gz cannot be written: EFBIG/);
+    assert.match(stderr, /copy\.tar\.gz cannot be written: the file exceeds the limit on its size/);
     assert.deepEqual([status, readdirSync(options.cwd)], [2, []]);
   }
 });

@@ -136,7 +136,7 @@ test("each figure of the README is that of its source", () => {
     ["EVIDENCE.md#rolling-deployments", [within, heldOut.length, excess]],
     ["EVIDENCE.md#the-three-questions", unseenTrials()],
     ["EVIDENCE.md#bug-reports", [...reports(), ...later]],
-    ["EVIDENCE.md#runbook", stated(evidence, /Of \d+ unseen titles of public questions, \d+ had/).reverse()],
+    ["EVIDENCE.md#runbook", stated(evidence, /Of \d+ unseen questions, \d+ had/).reverse()],
     ["BENCHMARKS.md#logs", logSpeed()],
   ]);
 });

@@ -28,9 +28,12 @@ function inlineCommands(text) {
 const OF_INCIDENT = /restore\.sh|all-offsets\.csv|--reassignment-json-file|add-controller/;
 
 /** Those of all entries that `runbook()` returns which can run on any cluster, once each. */
-export function runbookCommands(value) {
-  if (typeof value === "string") return inlineCommands(value).filter((command) => !OF_INCIDENT.test(command));
-  return [...new Set(Object.values(value ?? {}).flatMap(runbookCommands))];
+export function runbookCommands(entries) {
+  const ofStep = (step) => [...inlineCommands(stepText(step)), step.command ?? ""];
+  const all = entries.flatMap(({ checks, steps }) => [...steps.flatMap(ofStep), ...checks.flatMap(inlineCommands)]);
+  return [
+    ...new Set(all.filter((command) => command.includes(".sh --bootstrap-server") && !OF_INCIDENT.test(command))),
+  ];
 }
 
 /** The CSV files, by name, that a command with `--restore` has written. Undefined for any other command. */

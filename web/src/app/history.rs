@@ -94,7 +94,7 @@ pub fn claim(loaded: &mut Loaded) {
 
 /// The fragment that shows a route.
 pub fn fragment(route: &Route, source: Option<&Source>) -> String {
-    let mut parameters = route.parameters();
+    let mut parameters = route.shared().parameters();
     match source {
         Some(Source::Link(link)) => return link.to_string(),
         Some(Source::Server(token)) => {

@@ -74,7 +74,7 @@ pub fn write(
     route: &Route,
     volume_files: VolumeFiles,
 ) -> String {
-    let mut fields = Fields::from([("look".to_owned(), raw(&look(route)))]);
+    let mut fields = Fields::from([("look".to_owned(), raw(&look(&route.shared())))]);
     let mut snapshots = snapshots.iter().map(AsRef::<[File]>::as_ref);
     let record = document.record(document.tables().and_then(|_| snapshots.next()));
     let record = RawValue::from_string(record).expect("a document's record is JSON");

@@ -15,6 +15,9 @@ pub const GUARANTEES: &str = "guarantees";
 /// The option of the Cluster view that shows a counterexample: `kaas:ID` or `design:ID`.
 pub const COUNTEREXAMPLE: &str = "how";
 
+/// The option of the Learn view that has the query of the runbook.
+pub const QUERY: &str = "query";
+
 /// A top-level view of the document.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum View {
@@ -185,10 +188,12 @@ impl Route {
         next
     }
 
-    /// Whether the routes differ at most in options other than the figure, and so share a history entry.
+    /// Whether the routes differ at most in options other than the figure and the runbook's entry, and so share a history entry.
     pub fn is_same_page(&self, other: &Self) -> bool {
         let figure = |route: &Self| route.options(View::Cluster).has("figure");
+        let entry = |route: &Self| route.options(View::Learn).parse::<String>("entry");
         figure(self) == figure(other)
+            && entry(self) == entry(other)
             && self.view == other.view
             && self.selection == other.selection
             && self.lesson == other.lesson
@@ -214,6 +219,18 @@ impl Route {
         let is_review = self.options(View::Cluster).get("panel") == Some("rules");
         self.step.is_none()
             && (self.view == View::Verify || (self.view == View::Cluster && is_review))
+    }
+
+    /// The route of an address, a link or a file. It has the runbook's query only while that is on screen.
+    #[must_use]
+    pub fn shared(&self) -> Self {
+        let is_shown = self.view == View::Learn
+            && self.lesson.is_none()
+            && self.options(View::Learn).get("tab") == Some("runbook");
+        match is_shown {
+            true => self.clone(),
+            false => self.after(Navigation::SetOption(View::Learn, QUERY, None)),
+        }
     }
 
     /// The route as names and values, without defaults.

@@ -384,7 +384,16 @@ usage-rule-twice = --rule gives { $rule } two values: { $first } and { $second }
 usage-steps = a plan needs at least one step: { $known }
 usage-assignors = --assignor takes one assignor, or two to compare
 usage-no-scenarios = { $path }: no .json files found
-usage-write = { $path }: cannot be written ({ $reason })
+write-failure = { $reason ->
+    [ENOSPC] the disk is full
+    [EDQUOT] the disk quota is used up
+    [EFBIG] the file exceeds the limit on its size
+    [EROFS] the file system is read-only
+    [EACCES] permission is denied
+    [ENOENT] its directory does not exist
+   *[other] { $reason }
+}
+usage-write = { $path }: cannot be written ({ write-failure })
 usage-exists = { $path } exists, and is not replaced. Move it away, or give another path.
 usage-port = cannot serve on port { $port } ({ $reason }); choose another with --port
 usage-cluster = give --release for kaas, or --bootstrap-server for Apache Kafka
@@ -411,10 +420,8 @@ copy-cannot-start = { $name } cannot be started: { $reason ->
 copy-no-scripts = kafka-topics.sh was not found. Add Kafka's bin directory to PATH, or run the scripts on a broker with --exec.
 copy-no-remote-scripts = kafka-topics.sh was not found through --exec, on PATH or in /opt. Apache's native image has no scripts.
 copy-unwritten = { $path } cannot be written: { $reason ->
-    [ENOSPC] the disk is full
     [EEXIST] it exists, and a snapshot never replaces a file
-    [ENOENT] its directory does not exist
-   *[other] { $reason }
+   *[other] { write-failure }
 }
 copy-interrupted = interrupted
 guard-kept = { $step ->
@@ -433,7 +440,7 @@ recorded = { $file }: recorded
 playing = { $file }: this scenario is long and can take minutes
 serving = Serving on this machine only. Press Ctrl+C to stop.
 twin-snapshot = The scenario's snapshot is ignored, because Apache Kafka has no equivalent.
-unwritten = the output cannot be written ({ $reason })
+unwritten = the output cannot be written ({ write-failure })
 progress-reading = Reading { $path }: { $megabytes } MB
 progress-running = Running { $name }…
 progress-waiting = Waiting { $seconds } s for the next snapshot…
@@ -617,9 +624,7 @@ runbook-usage = Look up an id, an error text or a symptom: kaas-orrery runbook m
 runbook-matches = Matching entries: { $count }
 runbook-open = Read one by its id, or all with --all
 runbook-none = No entry matches. Try other words, or pass the whole log to: kaas-orrery diagnose FILE
-runbook-remedies = What to do:
 runbook-guess = Only a guess: even the closest entry has just a part of your question
-runbook-lesson = Lesson: kaas-orrery learn { $name }
 
 ## drill
 

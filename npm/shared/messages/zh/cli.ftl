@@ -390,7 +390,16 @@ usage-rule-twice = --rule 给 { $rule } 指定了两个值：{ $first } 和 { $s
 usage-steps = 计划至少需要一个步骤：{ $known }
 usage-assignors = --assignor 接受一个分配器，或两个用于比较
 usage-no-scenarios = { $path }：未找到 .json 文件
-usage-write = { $path }：无法写入（{ $reason }）
+write-failure = { $reason ->
+    [ENOSPC] 磁盘已满
+    [EDQUOT] 磁盘配额已用完
+    [EFBIG] 文件超过了大小上限
+    [EROFS] 文件系统是只读的
+    [EACCES] 没有权限
+    [ENOENT] 所在目录不存在
+   *[other] { $reason }
+}
+usage-write = { $path }：无法写入（{ write-failure }）
 usage-exists = { $path } 已存在，不会被替换。请将其移走，或指定其他路径。
 usage-port = 无法使用端口 { $port }（{ $reason }）；请用 --port 指定其他端口
 usage-cluster = kaas 请指定 --release，Apache Kafka 请指定 --bootstrap-server
@@ -417,10 +426,8 @@ copy-cannot-start = 无法启动 { $name }：{ $reason ->
 copy-no-scripts = 未找到 kafka-topics.sh。请将 Kafka 的 bin 目录加入 PATH，或用 --exec 在 broker 上运行脚本。
 copy-no-remote-scripts = 通过 --exec 在 PATH 和 /opt 中均未找到 kafka-topics.sh。Apache 的 native 镜像不含脚本。
 copy-unwritten = 无法写入 { $path }：{ $reason ->
-    [ENOSPC] 磁盘已满
     [EEXIST] 文件已存在，快照从不覆盖文件
-    [ENOENT] 其目录不存在
-   *[other] { $reason }
+   *[other] { write-failure }
 }
 copy-interrupted = 已中断
 guard-kept = { $step ->
@@ -439,7 +446,7 @@ recorded = { $file }：已录制
 playing = { $file }：场景较长，可能需要几分钟
 serving = 仅在本机提供服务。按 Ctrl+C 停止。
 twin-snapshot = Apache Kafka 没有对应的卷，因此忽略该场景的快照。
-unwritten = 无法写入输出（{ $reason }）
+unwritten = 无法写入输出（{ write-failure }）
 progress-reading = 正在读取 { $path }：{ $megabytes } MB
 progress-running = 正在运行 { $name }…
 progress-waiting = 等待 { $seconds } 秒后获取下一份快照…
@@ -611,9 +618,7 @@ runbook-usage = 按 ID、错误文本或症状查找：kaas-orrery runbook 消�
 runbook-matches = 匹配的条目：{ $count } 个
 runbook-open = 按 ID 查看其中一条，或用 --all 查看全部
 runbook-none = 没有匹配的条目。请换一种说法，或把整个日志交给：kaas-orrery diagnose FILE
-runbook-remedies = 处理方法：
 runbook-guess = 仅为猜测：最接近的条目也只涉及问题的一部分
-runbook-lesson = 课程：kaas-orrery learn { $name } --lang zh
 
 ## drill
 

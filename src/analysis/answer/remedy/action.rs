@@ -12,6 +12,10 @@ pub enum Action {
     Nothing,
     /// Takes a snapshot of kaas.
     Snapshot,
+    /// Takes a snapshot of Apache Kafka.
+    SnapshotOfKafka,
+    /// Plans the restart of all brokers from a snapshot.
+    PlanRestart,
     /// Creates a topic, which makes the controller write a new assignment.
     Recompute,
     /// Saves the problem's file on the operator's machine.
@@ -64,8 +68,14 @@ pub enum Action {
     Repair,
     /// Gives that file the name under which the newest release of kaas looks for it.
     Rename,
-    /// Resets the problem's partitions to their first offsets.
-    Reset,
+    /// Resets the problem's group.
+    Reset(ResetTo),
+    /// Saves the offsets of that group in a file that a reset can commit.
+    ExportGroup,
+    /// Prints its offsets file on kaas.
+    PrintOffsets,
+    /// Deletes its offsets of one topic.
+    DeleteOffsets,
     /// Restarts the coordinator of the problem's group under `guard`.
     Restart,
 }
@@ -85,6 +95,8 @@ impl Action {
         Some(match self {
             Self::Nothing | Self::Repair => return None,
             Self::Snapshot => Command::Copy(System::Kaas),
+            Self::SnapshotOfKafka => Command::Copy(System::Kafka),
+            Self::PlanRestart => Command::PlanRestart,
             Self::Recompute => Command::Recompute,
             Self::Backup => Command::SaveFile(file),
             Self::PutBack => Command::PutFile(file),
@@ -124,7 +136,16 @@ impl Action {
             Self::Topics(filter) => Command::Topics(filter),
             Self::Group(flags) => Command::Group(group, flags),
             Self::Restart => delete_pod(broker, &[]),
-            Self::Reset => Command::reset_to_start(group, None, Vec::new()),
+            Self::Reset(to) => Command::Reset {
+                group,
+                topic: None,
+                partitions: Vec::new(),
+                to,
+                offset: None,
+            },
+            Self::ExportGroup => Command::ExportGroup,
+            Self::PrintOffsets => Command::PrintOffsets(group),
+            Self::DeleteOffsets => Command::DeleteOffsets,
         })
     }
 }

@@ -12,6 +12,8 @@ use crate::keys;
 pub struct CauseRemedy {
     /// An alternative with a heading in its text keeps that.
     pub heading: Option<Message>,
+    /// Whom it is for. It stands before the condition.
+    pub scope: Option<Message>,
     pub condition: Option<Message>,
     /// Comes before its first step.
     pub warning: Option<Message>,
@@ -34,6 +36,7 @@ impl CauseRemedy {
     pub fn new(text: impl Into<Message>, command: Option<Command>) -> Self {
         Self {
             heading: None,
+            scope: None,
             condition: None,
             warning: None,
             preparations: Vec::new(),
@@ -104,7 +107,8 @@ impl CauseRemedy {
         steps.extend(self.later.into_iter().map(Step::new));
         if let Some(first) = steps.first_mut() {
             first.0.warnings.splice(..0, warnings);
-            *first = condition.into_iter().fold(first.clone(), Step::unless);
+            let conditions = condition.into_iter().chain(self.scope);
+            *first = conditions.fold(first.clone(), Step::unless);
         }
         let placed = |mut step: Step| {
             if self.is_alternative {

@@ -2,17 +2,14 @@
 
 alert-kaas-byte-opacity-violated-title = A broker decoded a record or re-encoded a batch
 alert-kaas-byte-opacity-violated-explanation = kaas passes record batches through unchanged. This alert fires if a broker has reported decoding a record or re-encoding a batch in the last 5 minutes. No production code in kaas 0.3.7 reports either, so the broker probably runs another build. The chart of 0.3.63 no longer has this alert. The alert does not concern group membership or committed offsets.
-alert-kaas-byte-opacity-violated-remedy = Find `byte-opacity tripwire fired` in the broker's log, and report its `site` field and the image to the kaas maintainers. A restart does not fix the code. Save the offsets before a rollback: it moves groups, and a move can lose committed offsets.
 alert-kaas-byte-opacity-violated-check = Run `kubectl logs "${"{POD:?}"}" -c broker | grep 'byte-opacity tripwire'`.
 
 alert-kaas-self-fencing-title = A broker rejects writes because it gets no heartbeats from the controller
 alert-kaas-self-fencing-explanation = After 3 s without a message from the controller, a broker answers Produce with `NOT_LEADER_OR_FOLLOWER`. The alert fires after 2 minutes with more than one such rejection per minute, so a broker without producers never raises it. Group requests are not fenced. If the broker cannot read `assignment.json` either, it keeps coordinating groups that have moved, and records can be consumed twice.
-alert-kaas-self-fencing-remedy = If all brokers are affected, check the controller. Otherwise restore the broker's connection to the controller's heartbeat port, 9094 by default. Producers lose the records whose `delivery.timeout.ms` expires meanwhile, unless the application sends them again. Save the offsets before you delete a pod: its groups move, and a move can lose committed offsets.
 alert-kaas-self-fencing-check = Run `kubectl get lease kaas-controller` to find the controller, and `kubectl logs "${"{CONTROLLER_POD:?}"}" -c broker | grep 'broker set changed'` to see which brokers it has lost.
 
 alert-kaas-stale-controller-writing-title = Brokers reject assignment.json because its controller epoch is old
 alert-kaas-stale-controller-writing-explanation = Brokers read `assignment.json` every second and reject it if its controller epoch is below that of the Lease. The alert fires after 5 minutes with more than one rejection per minute. It counts reads, not writes: a former controller may have overwritten the file once, or the current one may be unable to write it. Until the controller writes a new file, running brokers keep their assignment, and a broker that restarts coordinates no group.
-alert-kaas-stale-controller-writing-remedy = Do not restart brokers while the file is rejected. If the Lease holder logs write errors, repair the volume first. Delete the former controller's pod only if it overwrites the file again after the next steps.
 alert-kaas-stale-controller-writing-check = Run `kubectl logs "${"{POD:?}"}" -c broker | grep 'stale controller epoch'` and compare `file_epoch` with `lease_epoch`. `kubectl get lease kaas-controller` names the current controller.
 
 alert-kaas-no-current-controller-title = No broker is the controller
@@ -21,7 +18,6 @@ alert-kaas-no-current-controller-check = Run `kubectl get lease kaas-controller 
 
 alert-kaas-broker-count-mismatch-title = An alive broker leads no partition
 alert-kaas-broker-count-mismatch-explanation = For 5 minutes, `assignment.json` has listed more alive brokers than brokers that lead a partition. This is expected if the cluster has fewer partitions than brokers. Groups are not counted: a broker without partitions still coordinates groups.
-alert-kaas-broker-count-mismatch-remedy = With fewer partitions than brokers, no action is needed. Otherwise check that all brokers have loaded the same assignment, and read the controller's log. Do not add partitions to clear the alert: that cannot be undone, maps keys to other partitions, and can make consumers with `auto.offset.reset=latest` skip records.
 alert-kaas-broker-count-mismatch-check = Run `kubectl exec "${"{POD:?}"}" -c broker -- cat /data/__cluster/assignment.json` and compare the alive `brokers` with those in `partitions`. The metric `kaas_assignment_version` shows which version each broker has loaded.
 
 alert-kaas-assignment-file-write-failing-title = The controller cannot write assignment.json
@@ -30,10 +26,8 @@ alert-kaas-assignment-file-write-failing-check = Run `kubectl logs "${"{CONTROLL
 
 alert-kaas-assignment-file-size-approaching-cap-title = assignment.json is larger than 512 KiB
 alert-kaas-assignment-file-size-approaching-cap-explanation = The file has been above 512 KiB for 10 minutes. It has an entry for each partition and each pinned group. The cap in the alert's name is the size limit of Kubernetes objects, which does not apply to a file on the volume. Groups keep working, but every broker reads and parses the whole file each second.
-alert-kaas-assignment-file-size-approaching-cap-remedy = If the growth is expected, raise `observability.alerts.thresholds.assignmentFileSizeWarnBytes`. Otherwise look for unused topics, and for applications that use a new `group.id` at each start. Deleting a topic also deletes its records and committed offsets. Do not edit the file: the controller overwrites it.
 alert-kaas-assignment-file-size-approaching-cap-check = Run `kubectl exec "${"{POD:?}"}" -c broker -- cat /data/__cluster/assignment.json | jq '.partitions, .consumerGroups | length'` to count the partitions and the pinned groups.
 
 alert-kaas-heartbeat-rtt-high-title = Heartbeats between the brokers and the controller are slow
 alert-kaas-heartbeat-rtt-high-explanation = The 99th percentile of the heartbeat round-trip time has been above 0.5 s for 5 minutes. These are not consumer heartbeats. A broker rejects Produce after 3 s without a heartbeat, and its groups move if the controller no longer counts it as alive. kaas 0.3.7 never records this metric, so the alert cannot fire there, however slow the heartbeats are. The chart of 0.3.63 no longer has this alert.
-alert-kaas-heartbeat-rtt-high-remedy = Check the controller's CPU throttling and the network between the pods. Consumer timeouts have no effect on this. Save the offsets before you restart a broker: its groups move, and a move can lose committed offsets.
 alert-kaas-heartbeat-rtt-high-check = Run `kubectl logs "${"{CONTROLLER_POD:?}"}" -c broker | grep 'broker set changed'`. Changes without a restart mean that the controller is losing and regaining brokers.

@@ -12,31 +12,12 @@ runbook-protocol = An error of the Kafka protocol
 runbook-kaas = kaas only
 runbook-check-finding = Take a snapshot with `kaas-orrery copy`. If the cluster has this problem, `kaas-orrery analyze` prints `{ $name }`, and these steps with your names.
 runbook-check-harm = `kaas-orrery diff` and `guard` find this problem in two snapshots, or `plan` foresees it in one. They print the steps with your names.
+runbook-lesson = Lesson: `kaas-orrery learn { $name }`
+runbook-check-note = Take a snapshot with `kaas-orrery copy`. If this applies to the cluster, `kaas-orrery analyze --all` has a note with your names.
+runbook-check = { $text }
+runbook-confirm = How to confirm it
 runbook-old-kaas = kaas before 0.3
-runbook-scoped = { $scope }: { $text }
 runbook-explanation = { $symptom } { $cause }
-replay-group-title = Reset a group's offsets to replay or skip records
-replay-group-explanation = A consumer resumes from its group's committed offsets. To read records again, commit lower offsets while the group has no members. The application then processes all records from there a second time. Higher offsets skip records instead. Changing `auto.offset.reset` does neither, because it applies only to a partition without a valid offset.
-replay-group-stop = First stop all consumers of the group. Each command below waits until the group has no members. A static member counts until its session has timed out.
-replay-group-save = Then save the current offsets with `kaas-orrery copy`, because a reset overwrites them. On kaas 0.3.63, analyze that snapshot, and repair a damaged offsets file first: it fails the commands below. With ACLs, they need the Read permission on the group and its topics.
-replay-group-from-time = Kafka: to replay a topic from a time, set `DATETIME` to a UTC time such as 2026-01-31T09:00:00.000. A partition without a later record moves to its end, which skips its unread records. `{ $command }`
-replay-group-from-start = Kafka: or replay all records that the topic still has. `{ $command }`
-replay-group-from-offset = Kafka: or move one partition to the next offset that the group should read. `{ $command }`
-replay-group-on-kaas = kaas: a reset can erase the offsets of the partitions that it leaves out. Version 0.3.63 rewinds or erases them only if the coordinator has a stale cache, which no tool shows. So list every partition of every topic of the group in `OFFSETS_FILE`, in lines such as `orders,0,42`. `{ $command }`
-replay-group-start = Start the consumers only if the command has succeeded.
-replay-group-check = Before you start the consumers, check that CURRENT-OFFSET has the new offsets: `{ $command }`. On kaas, read the group's offsets file in a new snapshot instead, because kaas can confirm a commit without storing it: 0.3.7 if the write fails, and 0.3.63 if the commit equals a stale cache.
-remove-member-title = Remove a static member that will not return
-remove-member-explanation = A consumer with a `group.instance.id` does not leave its group when it stops. Its partitions have no consumer until its session expires, which can take long.
-remove-member-stop = First make sure that the consumer has stopped for good. A running one would join again.
-remove-member-call = Call `Admin.removeMembersFromConsumerGroup` with a `MemberToRemove` that has its instance id. Kafka's scripts have no such option. The group rebalances, and repeats the records since that member's last commit.
-remove-member-wait = Or wait for `session.timeout.ms`. On kaas that is the only way, because it does not find a member by its instance id.
-remove-member-check = The column GROUP-INSTANCE-ID has the id, until the member is removed: `{ $command }`
-remove-offsets-title = Remove the offsets of a topic that a group no longer reads
-remove-offsets-explanation = A group keeps its offsets of a topic after it has unsubscribed. They show as a lag that grows, although nothing is waiting to be processed.
-remove-offsets-save = First save the offsets with `kaas-orrery copy`. If the group reads the topic again, it starts where `auto.offset.reset` says.
-remove-offsets-on-kaas = Check that no consumer still reads the topic. Kafka refuses in that case, but kaas deletes the offsets. On kaas, the group must have members. Otherwise 0.3.7 may not have loaded the offsets and deletes nothing, and either release can rewind the other topics from a stale cache.
-remove-offsets-delete = Delete the offsets of that topic. With ACLs, that needs the Delete permission on the group and Read on the topic. `{ $command }`
-remove-offsets-check = The topic's rows have no CONSUMER-ID before, and are gone afterwards: `{ $command }`. kaas 0.3.7 prints no rows, so read the group's offsets file in a snapshot there.
 
 ## Drills
 
@@ -45,6 +26,7 @@ drill-alert-duplicates = Its owners report that some records were processed twic
 drill-alert-lag = Its lag rose without any change in traffic.
 drill-alert-commits = An alert says that its committed offsets stopped advancing.
 drill-alert-exit = An alert says that fewer consumers are running than were started.
+drill-alert-join = An alert says that a newly deployed consumer cannot join.
 drill-unrecovered = This fix only prevents the next incident. It recovers none of the { $count } records that were skipped.
 drill-lab-offsets = The batch job `{ $group }` last read `{ $topic }` ten days ago. It runs again tonight with `auto.offset.reset=latest`. It may repeat records but must not skip any. Check the group with `kafka-consumer-groups`, and repair it.
 drill-lab-offsets-skip = These offsets can skip records, because you cannot tell where the job stopped. Try again.

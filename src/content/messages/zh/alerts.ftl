@@ -2,17 +2,14 @@
 
 alert-kaas-byte-opacity-violated-title = broker 解码了记录或重新编码了批次
 alert-kaas-byte-opacity-violated-explanation = kaas 原样传递记录批次。如果某个 broker 在最近 5 分钟内报告解码了记录或重新编码了批次，就会触发此告警。kaas 0.3.7 的生产代码不会报告这两种情况，因此该 broker 很可能运行的是其他构建。0.3.63 的 chart 已没有此告警。此告警与组成员和已提交的 Offset 无关。
-alert-kaas-byte-opacity-violated-remedy = 在 broker 日志中查找 `byte-opacity tripwire fired`，把其中的 `site` 字段和镜像报告给 kaas 维护者。重启不能修复代码。回滚之前请先保存 Offset：回滚会迁移消费者组，而迁移可能丢失已提交的 Offset。
 alert-kaas-byte-opacity-violated-check = 运行 `kubectl logs "${"{POD:?}"}" -c broker | grep 'byte-opacity tripwire'`。
 
 alert-kaas-self-fencing-title = broker 收不到控制器的心跳，因而拒绝写入
 alert-kaas-self-fencing-explanation = 3 秒没有收到控制器的消息后，broker 对 Produce 返回 `NOT_LEADER_OR_FOLLOWER`。每分钟拒绝超过一次并持续 2 分钟时触发告警，因此没有生产者的 broker 不会触发。消费者组的请求不受此限制。如果该 broker 也无法读取 `assignment.json`，它会继续协调已迁走的组，记录可能被重复消费。
-alert-kaas-self-fencing-remedy = 如果所有 broker 都受影响，请检查控制器。否则请恢复该 broker 到控制器心跳端口（默认 9094）的连接。在此期间超过 `delivery.timeout.ms` 的记录会丢失，除非应用重新发送。删除 pod 之前请先保存 Offset：它的消费者组会迁移，而迁移可能丢失已提交的 Offset。
 alert-kaas-self-fencing-check = 运行 `kubectl get lease kaas-controller` 找到控制器，再运行 `kubectl logs "${"{CONTROLLER_POD:?}"}" -c broker | grep 'broker set changed'` 查看它与哪些 broker 失去了联系。
 
 alert-kaas-stale-controller-writing-title = assignment.json 的控制器 epoch 过旧，被 broker 拒绝
 alert-kaas-stale-controller-writing-explanation = broker 每秒读取一次 `assignment.json`，如果其中的控制器 epoch 低于 Lease 的 epoch，就拒绝它。每分钟拒绝超过一次并持续 5 分钟时触发告警。它统计的是读取而不是写入：可能是原控制器覆盖过一次文件，也可能是当前控制器无法写入。在控制器写入新文件之前，运行中的 broker 沿用已有的分配，重启后的 broker 不协调任何组。
-alert-kaas-stale-controller-writing-remedy = 文件被拒绝期间不要重启 broker。如果 Lease 持有者的日志中有写入错误，请先修复卷。仅当前任控制器在完成接下来的步骤后再次覆盖该文件时，才删除它的 Pod。
 alert-kaas-stale-controller-writing-check = 运行 `kubectl logs "${"{POD:?}"}" -c broker | grep 'stale controller epoch'`，比较 `file_epoch` 和 `lease_epoch`。`kubectl get lease kaas-controller` 给出当前控制器。
 
 alert-kaas-no-current-controller-title = 没有 broker 担任控制器
@@ -21,7 +18,6 @@ alert-kaas-no-current-controller-check = 运行 `kubectl get lease kaas-controll
 
 alert-kaas-broker-count-mismatch-title = 有存活的 broker 不是任何分区的 leader
 alert-kaas-broker-count-mismatch-explanation = `assignment.json` 中存活的 broker 多于担任分区 leader 的 broker，并已持续 5 分钟。如果集群的分区数少于 broker 数，这是正常现象。消费者组不计入其中：没有分区的 broker 仍会协调消费者组。
-alert-kaas-broker-count-mismatch-remedy = 分区数少于 broker 数时无需处理。否则请确认所有 broker 已加载同一个分配，并查看控制器的日志。不要为消除告警而增加分区：这无法撤销，会把键映射到其他分区，还可能使 `auto.offset.reset=latest` 的消费者跳过记录。
 alert-kaas-broker-count-mismatch-check = 运行 `kubectl exec "${"{POD:?}"}" -c broker -- cat /data/__cluster/assignment.json`，比较 `brokers` 中存活的 broker 与 `partitions` 中出现的 broker。指标 `kaas_assignment_version` 给出各 broker 已加载的版本。
 
 alert-kaas-assignment-file-write-failing-title = 控制器无法写入 assignment.json
@@ -30,10 +26,8 @@ alert-kaas-assignment-file-write-failing-check = 运行 `kubectl logs "${"{CONTR
 
 alert-kaas-assignment-file-size-approaching-cap-title = assignment.json 超过 512 KiB
 alert-kaas-assignment-file-size-approaching-cap-explanation = 该文件超过 512 KiB 已有 10 分钟。每个分区和每个固定的组在其中各有一个条目。告警名称中的上限是 Kubernetes 对象的大小限制，不适用于卷上的文件。消费者组照常工作，但每个 broker 每秒都要读取并解析整个文件。
-alert-kaas-assignment-file-size-approaching-cap-remedy = 如果增长符合预期，请调高 `observability.alerts.thresholds.assignmentFileSizeWarnBytes`。否则请查找不再使用的主题，以及每次启动都使用新 `group.id` 的应用。删除主题会同时删除它的记录和已提交的 Offset。不要编辑该文件：控制器会覆盖它。
 alert-kaas-assignment-file-size-approaching-cap-check = 运行 `kubectl exec "${"{POD:?}"}" -c broker -- cat /data/__cluster/assignment.json | jq '.partitions, .consumerGroups | length'`，统计分区数和固定的组数。
 
 alert-kaas-heartbeat-rtt-high-title = broker 与控制器之间的心跳缓慢
 alert-kaas-heartbeat-rtt-high-explanation = 心跳往返时间的第 99 百分位数超过 0.5 秒已有 5 分钟。这不是消费者的心跳。broker 在 3 秒没有心跳后会拒绝 Produce；如果控制器不再认为它存活，它的消费者组就会迁移。kaas 0.3.7 从不记录该指标，因此无论心跳多慢，此告警在该版本上都不会触发。0.3.63 的 chart 已没有此告警。
-alert-kaas-heartbeat-rtt-high-remedy = 检查控制器的 CPU 限流和 pod 之间的网络。消费者的超时设置对此没有作用。重启 broker 之前请先保存 Offset：它的消费者组会迁移，而迁移可能丢失已提交的 Offset。
 alert-kaas-heartbeat-rtt-high-check = 运行 `kubectl logs "${"{CONTROLLER_POD:?}"}" -c broker | grep 'broker set changed'`。没有重启却出现变化，说明控制器与 broker 的联系时断时续。

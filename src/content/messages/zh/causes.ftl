@@ -12,31 +12,12 @@ runbook-protocol = Kafka 协议中的错误
 runbook-kaas = 仅 kaas
 runbook-check-finding = 用 `kaas-orrery copy` 获取快照。如果集群存在此问题，`kaas-orrery analyze` 会输出 `{ $name }`，以及填入了实际名称的这些步骤。
 runbook-check-harm = `kaas-orrery diff` 和 `guard` 会在两份快照中发现此问题，或由 `plan` 根据一份快照预见它。它们会输出填入了实际名称的步骤。
+runbook-lesson = 课程：`kaas-orrery learn { $name } --lang zh`
+runbook-check-note = 用 `kaas-orrery copy` 获取快照。如果集群有这种情况，`kaas-orrery analyze --all` 会给出一条带有实际名称的说明。
+runbook-check = { $text }
+runbook-confirm = 确认方法
 runbook-old-kaas = 0.3 之前的 kaas
-runbook-scoped = { $scope }：{ $text }
 runbook-explanation = { $symptom }{ $cause }
-replay-group-title = 重置消费者组的 Offset，以重放或跳过记录
-replay-group-explanation = 消费者从所在组已提交的 Offset 继续消费。要重新读取记录，请在该组没有成员时提交较小的 Offset，应用会把此后的所有记录再处理一遍。提交较大的 Offset 则会跳过记录。修改 `auto.offset.reset` 两者都做不到，因为它只适用于没有有效 Offset 的分区。
-replay-group-stop = 首先停止该组的所有消费者。下面的每条命令都会等到该组没有成员。静态成员在其会话超时之前仍算作成员。
-replay-group-save = 然后用 `kaas-orrery copy` 保存当前的 Offset，因为重置会覆盖它们。在 kaas 0.3.63 上，请分析该快照，并先修复损坏的 Offset 文件，否则下面的命令会失败。启用 ACL 时，这些命令需要该组及其主题的 Read 权限。
-replay-group-from-time = Kafka：要从某个时间重放一个主题，请把 `DATETIME` 设为 UTC 时间，例如 2026-01-31T09:00:00.000。此后没有记录的分区会移到末尾，其未读记录将被跳过。`{ $command }`
-replay-group-from-start = Kafka：或者重放该主题仍保留的所有记录。`{ $command }`
-replay-group-from-offset = Kafka：或者把一个分区移到该组接下来应读取的 Offset。`{ $command }`
-replay-group-on-kaas = kaas：重置可能清除未列出分区的 Offset。0.3.63 只在协调器持有过期缓存时才会回退或清除它们，而没有工具能显示缓存是否过期。因此请在 `OFFSETS_FILE` 中列出该组每个主题的每个分区，每行形如 `orders,0,42`。`{ $command }`
-replay-group-start = 命令成功后才能启动消费者。
-replay-group-check = 启动消费者之前，确认 CURRENT-OFFSET 是新的 Offset：`{ $command }`。在 kaas 上，请改为查看新快照中该组的 Offset 文件，因为 kaas 可能确认了提交却没有保存：0.3.7 在写入失败时如此，0.3.63 在提交与过期缓存相同时如此。
-remove-member-title = 移除不再返回的静态成员
-remove-member-explanation = 带有 `group.instance.id` 的消费者停止时不会离开组。在它的会话过期之前，它的分区没有消费者，这可能持续很久。
-remove-member-stop = 先确认该消费者已永久停止。仍在运行的消费者会重新加入。
-remove-member-call = 调用 `Admin.removeMembersFromConsumerGroup`，传入带有其实例 ID 的 `MemberToRemove`。Kafka 的脚本没有这个选项。组会重平衡，并重复该成员上次提交之后的记录。
-remove-member-wait = 或者等待 `session.timeout.ms`。在 kaas 上只能如此，因为它不能按实例 ID 找到成员。
-remove-member-check = 在该成员被移除之前，GROUP-INSTANCE-ID 列中有它的 ID：`{ $command }`
-remove-offsets-title = 删除组不再读取的主题的 Offset
-remove-offsets-explanation = 组取消订阅后仍保留该主题的 Offset。它们表现为不断增长的积压，而实际上没有记录等待处理。
-remove-offsets-save = 先用 `kaas-orrery copy` 保存 Offset。如果该组再次读取这个主题，会从 `auto.offset.reset` 指定的位置开始。
-remove-offsets-on-kaas = 确认没有消费者仍在读取该主题。这种情况下 Kafka 会拒绝，而 kaas 会直接删除。在 kaas 上，该组必须有成员。否则 0.3.7 可能还没有加载 Offset，因而不会删除任何内容；两个版本都可能用过期缓存回退其他主题的 Offset。
-remove-offsets-delete = 删除该主题的 Offset。启用 ACL 时，这需要该组的 Delete 权限和该主题的 Read 权限。`{ $command }`
-remove-offsets-check = 删除前该主题的行没有 CONSUMER-ID，删除后这些行消失：`{ $command }`。kaas 0.3.7 不输出这些行，请改为查看快照中该组的 Offset 文件。
 
 ## Drills
 
@@ -45,6 +26,7 @@ drill-alert-duplicates = 负责人报告有些记录被处理了两次，或者�
 drill-alert-lag = 流量没有变化，消费延迟却上升了。
 drill-alert-commits = 告警显示它已提交的 Offset 停止了增长。
 drill-alert-exit = 告警显示运行中的消费者少于已启动的数量。
+drill-alert-join = 告警显示，新部署的消费者无法加入。
 drill-unrecovered = 此修复只能防止下一次故障，无法找回已被跳过的 { $count } 条记录。
 drill-lab-offsets = 批处理任务 `{ $group }` 上次读取 `{ $topic }` 是在十天前。它今晚将以 `auto.offset.reset=latest` 再次运行，可以重复处理记录，但不能跳过任何记录。请用 `kafka-consumer-groups` 检查该组并修复。
 drill-lab-offsets-skip = 这些 Offset 可能跳过记录，因为无法得知任务停在何处。请再试一次。

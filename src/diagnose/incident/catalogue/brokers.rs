@@ -97,7 +97,6 @@ pub(super) const COORDINATOR_UNAVAILABLE: Entry = Entry {
         "does not meet the required replication factor",
         "when storing group assignment",
         "Failed to load metadata from",
-        "could not load group file",
         "offset commit write failed",
     ],
     remedies: &[

@@ -24,7 +24,7 @@ pub(crate) struct Case {
     pub entry: Option<&'static str>,
     /// Replaces the confirmation of the cause.
     pub confirmation: Option<Key>,
-    /// If there are any, they replace the remedies of the cause. The runbook has the first list.
+    /// If there are any, they replace the remedies of the cause.
     pub(in crate::incident) remedies: &'static [Remedies],
 }
 
@@ -47,6 +47,11 @@ impl Case {
         let mut stated = Vec::from_iter(STATEMENTS.iter().flat_map(cases).flatten());
         stated.dedup_by_key(|case| case.summary);
         Self::INFERRED.iter().chain(stated)
+    }
+
+    /// The remedies that the runbook has of it.
+    pub(in crate::incident) fn listed(&self) -> Remedies {
+        self.remedies.first().copied().unwrap_or_default()
     }
 
     /// How urgent a diagnosis usually is, and where its repair stands among others.
@@ -193,7 +198,10 @@ impl Case {
         urgency: Urgency::ActNow,
         stage: Stage::Offsets,
         has_outcome: true,
-        heading: None,
+        heading: Some([
+            keys::TOPIC_RECREATED_TITLE,
+            keys::OFFSET_OUT_OF_RANGE_REPAIR,
+        ]),
         entry: None,
         confirmation: None,
         remedies: &[

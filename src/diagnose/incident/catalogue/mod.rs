@@ -67,6 +67,9 @@ pub(super) const fn entry(cause: Cause) -> &'static Entry {
         Cause::AssignorFailed => &settings::ASSIGNOR_FAILED,
         Cause::GroupIdShared => &settings::GROUP_ID_SHARED,
         Cause::ProducerFenced => &records::PRODUCER_FENCED,
+        Cause::RecordSkipped => &records::RECORD_SKIPPED,
+        Cause::MissingCodec => &settings::MISSING_CODEC,
+        Cause::CommitTooLarge => &settings::COMMIT_TOO_LARGE,
     }
 }
 

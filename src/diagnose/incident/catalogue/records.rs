@@ -395,3 +395,23 @@ pub(super) const PRODUCER_FENCED: Entry = Entry {
         Remark.of(keys::PRODUCER_FENCED_ADVICE_WORKER, &[WORKER]),
     ],
 };
+
+pub(super) const RECORD_SKIPPED: Entry = Entry {
+    kind: Kind::of_log(
+        "record-skipped",
+        None,
+        Urgency::ActNow,
+        Stage::Clients,
+        [
+            keys::RECORD_SKIPPED_TITLE,
+            keys::RECORD_SKIPPED_REPAIR,
+            keys::RECORD_SKIPPED_EXPLANATION,
+        ],
+    ),
+    confirmation: keys::RECORD_SKIPPED_CONFIRMATION,
+    error_texts: &["exhausted for", "Records discarded"],
+    remedies: &[Action.of(keys::RECORD_SKIPPED_ADVICE_CAUSE, &[]).then(&[
+        keys::RECORD_SKIPPED_ADVICE_KEEP,
+        keys::RECORD_SKIPPED_ADVICE_READ,
+    ])],
+};

@@ -345,3 +345,63 @@ pub(super) const GROUP_ID_SHARED: Entry = Entry {
         Remark.of(keys::GROUP_ID_SHARED_ADVICE_SMALLRYE, &[SMALLRYE]),
     ],
 };
+
+pub(super) const MISSING_CODEC: Entry = Entry {
+    kind: Kind::of_log(
+        "missing-codec",
+        None,
+        Urgency::ActNow,
+        Stage::Clients,
+        [
+            keys::MISSING_CODEC_TITLE,
+            keys::MISSING_CODEC_REPAIR,
+            keys::MISSING_CODEC_EXPLANATION,
+        ],
+    ),
+    confirmation: keys::MISSING_CODEC_CONFIRMATION,
+    error_texts: &[
+        "compression not implemented",
+        "UnsupportedCodecError",
+        "compression codec not found",
+        "UNSUPPORTED_COMPRESSION_TYPE",
+    ],
+    remedies: &[
+        Action.of(
+            keys::MISSING_CODEC_ADVICE_ANY,
+            &[
+                Not(&KAFKAJS),
+                Not(&KAFKA_PYTHON),
+                Not(&AIOKAFKA),
+                Not(&LIBRDKAFKA),
+                Not(&JAVA),
+            ],
+        ),
+        Action.of(keys::MISSING_CODEC_ADVICE_KAFKAJS, &[KAFKAJS]),
+        Action.of(keys::MISSING_CODEC_ADVICE_KAFKA_PYTHON, &[KAFKA_PYTHON]),
+        Action.of(keys::MISSING_CODEC_ADVICE_AIOKAFKA, &[AIOKAFKA]),
+        Action.of(keys::MISSING_CODEC_ADVICE_LIBRDKAFKA, &[LIBRDKAFKA]),
+        Action.of(keys::MISSING_CODEC_ADVICE_JAVA, &[JAVA]),
+    ],
+};
+
+pub(super) const COMMIT_TOO_LARGE: Entry = Entry {
+    kind: Kind::of_log(
+        "commit-too-large",
+        Some(System::Kafka),
+        Urgency::ActNow,
+        Stage::Clients,
+        [
+            keys::COMMIT_TOO_LARGE_TITLE,
+            keys::COMMIT_TOO_LARGE_REPAIR,
+            keys::COMMIT_TOO_LARGE_EXPLANATION,
+        ],
+    ),
+    confirmation: keys::COMMIT_TOO_LARGE_CONFIRMATION,
+    error_texts: &["INVALID_COMMIT_OFFSET_SIZE", "OFFSET_METADATA_TOO_LARGE"],
+    remedies: &[
+        Action
+            .of(keys::COMMIT_TOO_LARGE_ADVICE_SMALLER, &[])
+            .caution(),
+        Alternative.of(keys::COMMIT_TOO_LARGE_ADVICE_LIMIT, &[]),
+    ],
+};

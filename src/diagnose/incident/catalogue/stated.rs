@@ -22,6 +22,8 @@ pub(crate) struct Statement {
     pub unless: Option<Kind>,
     /// Nor does it if its consumer goes on with one of these.
     pub handled_by: &'static [Signal],
+    /// Nor does it after one of these in its group.
+    pub ruled_out_by: &'static [Signal],
     /// Whether it needs its own remedy even if an earlier fault has led to it.
     pub outlasts_cause: bool,
 }
@@ -46,6 +48,7 @@ const fn states(kind: Kind, case: &'static Case) -> Statement {
         along: None,
         unless: None,
         handled_by: &[],
+        ruled_out_by: &[],
         outlasts_cause: false,
     }
 }
@@ -57,6 +60,21 @@ pub(crate) const STATEMENTS: &[Statement] = &[
     states(Kind::InvalidTopic, &INVALID_TOPIC),
     states(Kind::InvalidAddress, &INVALID_ADDRESS),
     states(Kind::UnreadableKey, &UNREADABLE_KEY),
+    // A consumer that has spoken to its cluster may really lack the memory.
+    Statement {
+        confidence: Medium,
+        along: Some(Kind::OutOfMemory),
+        unless: Some(Kind::OtherCall),
+        ruled_out_by: &[
+            Signal::Seek,
+            Signal::CoordinatorFound,
+            Signal::Joined,
+            Signal::Stable,
+            Signal::OffsetFound,
+            Signal::PositionReset,
+        ],
+        ..states(Kind::ForeignResponse, &FOREIGN_RESPONSE)
+    },
     states(Kind::OtherCluster, &OTHER_CLUSTER),
     states(Kind::LargeBatch, &LARGE_BATCH),
     states(Kind::UndecodableBatch, &UNDECODABLE_BATCH),
@@ -172,6 +190,19 @@ const UNREADABLE_KEY: Case = case(
     keys::EFFECT_NO_BROKER,
     &[&[Action.of(keys::BROKER_UNREACHABLE_ADVICE_KEY, &[])]],
 );
+
+const FOREIGN_RESPONSE: Case = Case {
+    heading: Some([
+        keys::STATED_FOREIGN_RESPONSE_TITLE,
+        keys::BROKER_UNREACHABLE_REPAIR,
+    ]),
+    ..case(
+        Cause::BrokerUnreachable,
+        keys::STATED_FOREIGN_RESPONSE,
+        keys::EFFECT_NO_BROKER,
+        &[&[Action.of(keys::BROKER_UNREACHABLE_ADVICE_PORT, &[])]],
+    )
+};
 
 const OTHER_CLUSTER: Case = case(
     Cause::BrokerUnreachable,

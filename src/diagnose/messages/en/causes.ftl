@@ -438,6 +438,7 @@ duplicate-member-id-advice-restart =
 
 offset-out-of-range-title = A consumer's offset is no longer in the log
 offset-out-of-range-repair = Choose where the consumer goes on
+topic-recreated-title = The topic was created again
 offset-out-of-range-explanation = The consumer asked for an offset that the partition does not have. Usually retention deleted the records before they were read; otherwise the log was truncated or the topic was recreated, which Java can also log as a truncation. The consumer resets its position, which skips or repeats records, or fails if it has no reset policy.
 offset-out-of-range-confirmation = Compare the offset in the consumer's error with `{ $bin }kafka-get-offsets{ $sh } { $connection } --topic { $topic } --time earliest`, and again with `--time latest`.
 offset-out-of-range-advice-retention =
@@ -655,6 +656,9 @@ broker-unreachable-advice-address = If the client cannot parse an address, write
 broker-unreachable-advice-key =
     .action = If the client cannot read its certificate or key, check that they are complete PEM text.
     .note = An encrypted key needs `ssl.key.password`.
+broker-unreachable-advice-port =
+    .action = If the client fails on its first response, match `security.protocol` and the port to the broker's listener.
+    .note = A TLS listener needs `SSL` or `SASL_SSL`. More memory or a higher size limit does not help. If both are right, look for what else has filled the heap.
 broker-unreachable-advice-cluster =
     .action = If brokers report different cluster ids, make all addresses lead to one cluster, and restart the client.
     .note = Offsets of one cluster mean nothing in another, so check where the group resumes.
@@ -723,6 +727,58 @@ producer-fenced-advice-streams =
 producer-fenced-advice-spring = `spring.kafka.producer.transaction-id-prefix` must differ between instances.
 producer-fenced-advice-worker = With exactly-once source support, Connect fences old tasks and leaders on purpose. Act only if it repeats.
 
+record-skipped-title = Spring gave up on a record and skipped it
+record-skipped-repair = Keep failed records, and process the skipped ones
+record-skipped-explanation = The listener failed on a record until its retries were used up. Spring Kafka's default recoverer only logs such a record, and the consumer goes on. The record is never processed, and the lag does not show that.
+record-skipped-confirmation = The consumer's log has `exhausted for` or `Records discarded`, followed by each record as `TOPIC-PARTITION@OFFSET`.
+record-skipped-advice-cause =
+    .warning = If a database or another service is down, stop the consumers until it is back. Otherwise they skip every record.
+    .action = Fix the exception that is logged with the record.
+record-skipped-advice-keep =
+    .action = Keep the records that fail in a dead-letter topic.
+    .note = For that, `DefaultErrorHandler` needs a `DeadLetterPublishingRecoverer` that publishes to another topic than the record's own.
+record-skipped-advice-read =
+    .warning = The topic's retention will delete the skipped records.
+    .action = Read each skipped record at the partition and offset in the log, and process it or produce it again.
+    .note = To replay them with all later records instead, see `kaas-orrery runbook reset-and-replay`.
+
+missing-codec-title = The client lacks the compression codec of a batch
+missing-codec-repair = Give the client the codec
+missing-codec-explanation = A producer or the topic's `compression.type` has compressed a batch with a codec that this client does not have. The batch is intact, and other clients can read it.
+missing-codec-confirmation = The consumer's log names the codec. Check whether a producer or the topic has just changed its `compression.type`.
+missing-codec-advice-any =
+    .action = Add the codec that the log names to the client.
+    .note = For `UNSUPPORTED_COMPRESSION_TYPE`, the client must speak the protocol of Kafka 2.1 or later to read zstd. Another `compression.type` helps only for records that are not yet written.
+missing-codec-advice-kafkajs =
+    .action = Install the codec that the log names, and register it in `CompressionCodecs`.
+    .note = KafkaJS has only gzip, also in its latest release. The packages are `kafkajs-snappy`, `kafkajs-lz4` and `@kafkajs/zstd`.
+missing-codec-advice-kafka-python =
+    .action = Install the codec that the log names.
+    .note = The packages are `python-snappy`, `lz4` and `zstandard`.
+missing-codec-advice-aiokafka =
+    .action = Install the codec that the log names.
+    .note = The extras are `aiokafka[snappy]`, `aiokafka[lz4]` and `aiokafka[zstd]`.
+missing-codec-advice-librdkafka =
+    .warning = librdkafka can skip such a batch, so check whether its records were processed.
+    .action = Install a build of librdkafka that has the codec.
+    .note = The codecs are 0x1 for gzip, 0x2 for snappy, 0x3 for lz4 and 0x4 for zstd. `builtin.features` lists those of a build.
+missing-codec-advice-java =
+    .action = Add the codec's library to the class path, and let it load its native code.
+    .note = The libraries are `snappy-java`, `lz4-java` and `zstd-jni`. They unpack that code to `java.io.tmpdir`, which must be writable and allow execution.
+
+commit-too-large-title = A commit is too large for the coordinator
+commit-too-large-repair = Make the commit fit
+commit-too-large-explanation = The coordinator refuses a commit that does not fit into one batch of `__consumer_offsets`, or whose metadata is longer than `offset.metadata.max.bytes`. The consumer stays in its group, but those offsets are not stored. The next restart or rebalance repeats all records since the last stored commit.
+commit-too-large-confirmation = Run `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group }` twice while records arrive. The member is listed, and CURRENT-OFFSET of its partitions does not advance.
+commit-too-large-advice-smaller =
+    .warning = A restart repeats all records since the last stored commit. Raise the limit first if that is too many.
+    .action = Shorten the metadata of each offset, or commit fewer partitions at a time.
+    .note = For `OFFSET_METADATA_TOO_LARGE`, only shorter metadata helps.
+commit-too-large-advice-limit =
+    .or = Or raise the limit
+    .action = For `INVALID_COMMIT_OFFSET_SIZE`, raise `max.message.bytes` of `__consumer_offsets`.
+    .note = For `OFFSET_METADATA_TOO_LARGE`, raise `offset.metadata.max.bytes` on the brokers, which needs their restart.
+
 advice-unknown-client = The input does not show which client library this is. Add the consumer's log for the names of its settings, or see the runbook.
 advice-concept = { $setting ->
     [session] the session timeout
@@ -745,6 +801,7 @@ advice-reset-to-first =
 advice-reset-on-kaas =
     .warning = A reset on kaas can rewind or erase the offsets of the partitions that it leaves out; 0.3.63 does so only from a stale cache.
     .action = Save the group's offsets file, and list every partition in a file as `TOPIC,PARTITION,OFFSET`.
+    .note = Give the partitions that should not move their current offsets.
 advice-reset-save =
     .action = Save the offsets of all partitions with `kaas-orrery copy`, because on kaas a reset can rewind or erase some.
     .note = After the reset, compare a new snapshot with `kaas-orrery diff`, which shows how to restore any that are gone.
@@ -754,3 +811,44 @@ advice-restart-consumer =
     .action = Restart the consumer once the cause is fixed.
     .note = It has ended on this error, and the log shows no restart. Unless its group id changes, it repeats the records since its last commit.
 advice-suggestion = Suggested value: `{ $setting }`.
+
+## The headings of an entry of the runbook
+
+runbook-usual = What to do
+runbook-variant = { $name ->
+    [below-min-isr] If too few replicas are in sync
+    [missing-offsets-topic] If __consumer_offsets does not exist
+    [write-rejected] If the coordinator cannot store the assignment
+    [unreachable] If the coordinator does not respond
+    [unsupported-protocol] If the broker lacks the protocol
+    [unsupported-assignor] If the broker lacks the assignor
+    [malformed-response] If a response is malformed
+    [classic-settings] If the settings are those of the classic protocol
+    [poll-below-session] If the poll interval is below the session timeout
+    [migration-refused] If the group cannot change its protocol
+    [loopback-address] If the address is localhost
+    [same-broker-refuses] If one broker keeps refusing the group
+    [load-failed] If loading has failed
+    [config-topic-behind] If Kafka Connect is behind its config topic
+    [deserialization] If deserialization fails
+    [truncated] If the log was truncated
+    [authentication] If the login fails
+    [ignored-setting] If a setting has no effect
+    [no-broker-alive] If no broker is registered
+    [has-worked] If it has worked before
+    [one-broker] If only one broker is affected
+    [streams-protocol] With the streams protocol
+    [topic-access] If a topic is refused
+    [assign-call] If a callback makes the wrong call
+    [no-records] If the group reads no records
+    [blocked-listener] If a revocation does not end
+    [stale-epoch] If the epoch stays stale
+   *[other] In another case
+}
+runbook-own-offsets = If a framework keeps the offsets
+runbook-other-cases = In other cases
+runbook-client = With { $client }
+runbook-case-of-client = { $case }, with { $client }
+runbook-case-on-kafka = { $case } (Apache Kafka)
+runbook-case-on-kaas = { $case } (kaas)
+runbook-scope = With { $scope }:

@@ -438,6 +438,7 @@ duplicate-member-id-advice-restart =
 
 offset-out-of-range-title = 消费者的 Offset 已不在日志中
 offset-out-of-range-repair = 决定消费者从何处继续
+topic-recreated-title = 主题被重新创建
 offset-out-of-range-explanation = 消费者请求的 Offset 在分区中不存在。通常是记录在被读取之前已因保留策略被删除；也可能是日志被截断或主题被重建，Java 可能把后者也记录为截断。消费者会重置位置，从而跳过或重复处理记录；没有重置策略时则会报错。
 offset-out-of-range-confirmation = 请将消费者报错中的 Offset 与 `{ $bin }kafka-get-offsets{ $sh } { $connection } --topic { $topic } --time earliest` 及 `--time latest` 的结果比较。
 offset-out-of-range-advice-retention =
@@ -655,6 +656,9 @@ broker-unreachable-advice-address = 如果客户端无法解析地址，请把 `
 broker-unreachable-advice-key =
     .action = 如果客户端无法读取证书或私钥，请检查它们是否为完整的 PEM 文本。
     .note = 加密的私钥需要 `ssl.key.password`。
+broker-unreachable-advice-port =
+    .action = 如果客户端在第一个响应上就失败，请让 `security.protocol` 和端口与 broker 的监听器一致。
+    .note = TLS 监听器需要 `SSL` 或 `SASL_SSL`。增加内存或调高大小限制没有用。如果两者都正确，请查找是什么占满了堆。
 broker-unreachable-advice-cluster =
     .action = 如果各 broker 报告的集群 ID 不同，请让所有地址指向同一个集群，并重启客户端。
     .note = 一个集群的 Offset 在另一个集群中没有意义，请检查该组从何处继续。
@@ -723,6 +727,58 @@ producer-fenced-advice-streams =
 producer-fenced-advice-spring = 各实例的 `spring.kafka.producer.transaction-id-prefix` 必须不同。
 producer-fenced-advice-worker = 启用 exactly-once source 支持后，Connect 会有意隔离旧的任务和 leader。仅在反复发生时才需处理。
 
+record-skipped-title = Spring 放弃并跳过了一条记录
+record-skipped-repair = 保留失败的记录，并处理被跳过的记录
+record-skipped-explanation = 监听器处理一条记录时一直失败，直到用完重试次数。Spring Kafka 的默认恢复器只把这样的记录写入日志，消费者随即继续。该记录不会再被处理，积压也反映不出这一点。
+record-skipped-confirmation = 消费者日志中有 `exhausted for` 或 `Records discarded`，其后以 `TOPIC-PARTITION@OFFSET` 的形式列出每条记录。
+record-skipped-advice-cause =
+    .warning = 如果数据库或其他服务不可用，请停止消费者，直到它恢复。否则消费者会跳过每一条记录。
+    .action = 修复与该记录一起写入日志的异常。
+record-skipped-advice-keep =
+    .action = 把失败的记录保留在死信主题中。
+    .note = 为此，`DefaultErrorHandler` 需要一个 `DeadLetterPublishingRecoverer`，且其目标主题不能是记录所在的主题。
+record-skipped-advice-read =
+    .warning = 主题的保留策略会删除这些被跳过的记录。
+    .action = 按日志中的分区和 Offset 读取每条被跳过的记录，然后处理它或重新生产它。
+    .note = 如果要连同此后的所有记录一起重放，请参阅 `kaas-orrery runbook reset-and-replay`。
+
+missing-codec-title = 客户端缺少某个批次的压缩编解码器
+missing-codec-repair = 为客户端添加编解码器
+missing-codec-explanation = 生产者或主题的 `compression.type` 用此客户端没有的编解码器压缩了某个批次。该批次完好，其他客户端可以读取它。
+missing-codec-confirmation = 消费者日志中有该编解码器的名称。请检查生产者或主题是否刚刚修改了 `compression.type`。
+missing-codec-advice-any =
+    .action = 为客户端添加日志中提到的编解码器。
+    .note = 对于 `UNSUPPORTED_COMPRESSION_TYPE`，客户端须使用 Kafka 2.1 或更高版本的协议才能读取 zstd。改用其他 `compression.type` 只对尚未写入的记录有效。
+missing-codec-advice-kafkajs =
+    .action = 安装日志中提到的编解码器，并在 `CompressionCodecs` 中注册它。
+    .note = KafkaJS 只自带 gzip，最新版本也是如此。对应的包是 `kafkajs-snappy`、`kafkajs-lz4` 和 `@kafkajs/zstd`。
+missing-codec-advice-kafka-python =
+    .action = 安装日志中提到的编解码器。
+    .note = 对应的包是 `python-snappy`、`lz4` 和 `zstandard`。
+missing-codec-advice-aiokafka =
+    .action = 安装日志中提到的编解码器。
+    .note = 对应的可选依赖是 `aiokafka[snappy]`、`aiokafka[lz4]` 和 `aiokafka[zstd]`。
+missing-codec-advice-librdkafka =
+    .warning = librdkafka 可能跳过这样的批次，请检查其中的记录是否已被处理。
+    .action = 安装带有该编解码器的 librdkafka 构建。
+    .note = 编解码器 0x1 是 gzip，0x2 是 snappy，0x3 是 lz4，0x4 是 zstd。`builtin.features` 会列出某个构建所带的编解码器。
+missing-codec-advice-java =
+    .action = 把编解码器的库加入类路径，并让它能加载自己的本地代码。
+    .note = 这些库是 `snappy-java`、`lz4-java` 和 `zstd-jni`。它们把本地代码解压到 `java.io.tmpdir`，该目录必须可写且允许执行。
+
+commit-too-large-title = 提交过大，被协调器拒绝
+commit-too-large-repair = 让提交不超过限制
+commit-too-large-explanation = 如果一次提交放不进 `__consumer_offsets` 的一个批次，或者其元数据长于 `offset.metadata.max.bytes`，协调器就会拒绝它。消费者仍在组中，但这些 Offset 没有被保存。下一次重启或重平衡会重复上次成功提交之后的所有记录。
+commit-too-large-confirmation = 在有记录写入时运行两次 `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group }`。该成员会被列出，而其分区的 CURRENT-OFFSET 不前进。
+commit-too-large-advice-smaller =
+    .warning = 重启会重复上次成功提交之后的所有记录。如果数量太多，请先调高限制。
+    .action = 缩短每个 Offset 的元数据，或者每次提交更少的分区。
+    .note = 对于 `OFFSET_METADATA_TOO_LARGE`，只有缩短元数据才有效。
+commit-too-large-advice-limit =
+    .or = 或者调高限制
+    .action = 对于 `INVALID_COMMIT_OFFSET_SIZE`，请调高 `__consumer_offsets` 的 `max.message.bytes`。
+    .note = 对于 `OFFSET_METADATA_TOO_LARGE`，请调高 broker 的 `offset.metadata.max.bytes`，这需要重启 broker。
+
 advice-unknown-client = 输入没有显示使用的是哪个客户端库。请加入消费者的日志以得到其配置项的名称，或查看值班手册。
 advice-concept = { $setting ->
     [session] 会话超时
@@ -745,6 +801,7 @@ advice-reset-to-first =
 advice-reset-on-kaas =
     .warning = 在 kaas 上，重置可能回退或清除未列出分区的 Offset；0.3.63 只在缓存过期时才会如此。
     .action = 请先保存该组的 Offset 文件，并在一个文件中按 `TOPIC,PARTITION,OFFSET` 列出每个分区。
+    .note = 不应移动的分区请填写其当前的 Offset。
 advice-reset-save =
     .action = 用 `kaas-orrery copy` 保存所有分区的 Offset，因为在 kaas 上重置可能回退或抹掉其中一些。
     .note = 重置之后，用 `kaas-orrery diff` 比较新快照，它会说明如何恢复丢失的 Offset。
@@ -754,3 +811,44 @@ advice-restart-consumer =
     .action = 排除原因后重启消费者。
     .note = 它已因该错误而结束，日志没有显示重启。若组 ID 不变，它会重复处理上次提交之后的记录。
 advice-suggestion = 建议值：`{ $setting }`。
+
+## The headings of an entry of the runbook
+
+runbook-usual = 处理方法
+runbook-variant = { $name ->
+    [below-min-isr] 如果同步副本过少
+    [missing-offsets-topic] 如果 __consumer_offsets 不存在
+    [write-rejected] 如果协调器无法保存分配结果
+    [unreachable] 如果协调器没有响应
+    [unsupported-protocol] 如果 broker 不支持该协议
+    [unsupported-assignor] 如果 broker 不支持该分配器
+    [malformed-response] 如果响应格式错误
+    [classic-settings] 如果使用了 classic 协议的设置
+    [poll-below-session] 如果 poll 间隔小于会话超时
+    [migration-refused] 如果组无法切换协议
+    [loopback-address] 如果地址是 localhost
+    [same-broker-refuses] 如果同一个 broker 一直拒绝该组
+    [load-failed] 如果加载失败
+    [config-topic-behind] 如果 Kafka Connect 落后于配置主题
+    [deserialization] 如果反序列化失败
+    [truncated] 如果日志被截断
+    [authentication] 如果登录失败
+    [ignored-setting] 如果设置没有生效
+    [no-broker-alive] 如果没有 broker 注册
+    [has-worked] 如果以前能正常工作
+    [one-broker] 如果只涉及一个 broker
+    [streams-protocol] 使用 streams 协议时
+    [topic-access] 如果被拒绝的是主题
+    [assign-call] 如果回调用错了调用
+    [no-records] 如果该组不读取记录
+    [blocked-listener] 如果分区撤销迟迟不结束
+    [stale-epoch] 如果 epoch 一直过期
+   *[other] 其他情况
+}
+runbook-own-offsets = 如果框架自行保存 Offset
+runbook-other-cases = 其他情况
+runbook-client = 使用 { $client } 时
+runbook-case-of-client = { $case }（{ $client }）
+runbook-case-on-kafka = { $case }（Apache Kafka）
+runbook-case-on-kaas = { $case }（kaas）
+runbook-scope = 使用 { $scope } 时：

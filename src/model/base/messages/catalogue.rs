@@ -60,4 +60,6 @@ pub enum Catalogue {
     Errors,
     /// kaas' Prometheus alerts, as `alert-NAME-PART`.
     Alerts,
+    /// The runbook's steps that no answer has.
+    Remedies,
 }

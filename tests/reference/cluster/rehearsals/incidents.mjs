@@ -200,6 +200,18 @@ async function wholeRunbook(rehearsal) {
   await applications.add("billing", "orders");
   await rehearsal.shell("printf 'orders,%s,0\\n' 0 1 2 > offsets.txt");
   for (const command of runbookCommands(runbook())) {
+    if (command.includes("--export")) {
+      await rehearsal.stop();
+      await rehearsal.runPrinted(command, { ...variables, OFFSETS_FILE: "exported.txt" });
+      const [{ partitions }] = await rehearsal.admin((admin) => admin.fetchOffsets({ groupId: "billing" }));
+      const exported = (await rehearsal.shell("cat exported.txt")).trim().split("\n");
+      assert.deepEqual(
+        exported.sort(),
+        partitions.map(({ partition, offset }) => `orders,${partition},${offset}`).sort(),
+      );
+      await rehearsal.expectAllRead();
+      continue;
+    }
     const isReset = command.includes("--reset-offsets");
     if (isReset) {
       await rehearsal.deleteGroups();

@@ -145,7 +145,7 @@ fn App(props: &AppProps) -> Html {
             <Patterns />
             <NoticeBar />
             <main id="main" tabindex="-1">
-                <FieldValues input={views::input_id(&state)}><key={locale.tag()}>{ views::current(&state, &callbacks) }</></FieldValues>
+                <FieldValues input={views::open_input(&state)}><key={locale.tag()}>{ views::current(&state, &callbacks) }</></FieldValues>
             </main>
             <Progress {simulated_ms} {on_cancel} />
             <Pickers opener={callbacks.opener.clone()} />

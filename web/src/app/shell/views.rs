@@ -18,6 +18,7 @@ use crate::views::learn::LearnView;
 use crate::views::plan::PlanView;
 use crate::views::present::{PresentBuiltIn, Presenter};
 use crate::views::verify::{PresentGuarantees, VerifyView, chosen_design};
+use crate::widgets::fields::OpenInput;
 
 /// The view that the route names. The key resets a view's own state when another document opens.
 pub fn current(state: &State, callbacks: &Callbacks) -> Html {
@@ -80,15 +81,24 @@ pub fn current(state: &State, callbacks: &Callbacks) -> Html {
     }
 }
 
-/// The id of the document, and the incident of the logs that are shown in its place.
-pub fn input_id(
+/// The document, and the logs that are shown in its place.
+pub fn open_input(
     State {
         document, route, ..
     }: &State,
-) -> (u32, Option<u32>) {
+) -> OpenInput {
     let logs =
         Logs::selected(&route.options(View::Diagnose)).filter(|_| route.view == View::Diagnose);
-    (document.id(), logs.map(|logs| logs.incident))
+    OpenInput {
+        document: document.id(),
+        snapshots: document
+            .before()
+            .cloned()
+            .into_iter()
+            .chain(document.copy())
+            .collect(),
+        incident: logs.map(|logs| logs.incident),
+    }
 }
 
 /// Whether a walkthrough has the whole window.

@@ -1,12 +1,13 @@
 //! The course: the path for on-call engineers, and then the other chapters, folded.
 
-use orrery_content::{BuiltIn, Chapter, Lesson, Section};
+use orrery_content::{BuiltIn, Chapter, KaasDrill, Lesson, Section};
+use orrery_model::base::cast::u32_of;
 use yew::prelude::*;
 
 use super::picture::use_picture;
-use super::{Answers, opener, position, result};
+use super::{Answers, kaas_drill, opener, position, result};
 use crate::app::messages::{keys, locale, say, t, tell};
-use crate::app::route::{Navigation, Options, View};
+use crate::app::route::{Navigation, View};
 use crate::widgets::fold::Fold;
 use crate::widgets::ui;
 
@@ -20,8 +21,14 @@ pub fn course(answers: &Answers, on_navigate: &Callback<Navigation>) -> Html {
         true => keys::LEARN_CONTINUE,
         false => keys::LEARN_START,
     };
-    let to_drills = on_navigate
-        .reform(|_| Navigation::Options(View::Learn, Options::default().with("tab", "drills")));
+    let open = answers.open_drills();
+    let to_drill = |seed: u32| {
+        on_navigate.reform(move |_| Navigation::Options(View::Learn, kaas_drill::of(seed)))
+    };
+    let solved = KaasDrill::COUNT - u32_of(open.len());
+    let drills = say(keys::LEARN_DRILLS_SOLVED)
+        .arg("solved", solved)
+        .arg("count", KaasDrill::COUNT);
     let basics = Section::Basics
         .lessons()
         .next()
@@ -29,12 +36,15 @@ pub fn course(answers: &Answers, on_navigate: &Callback<Navigation>) -> Html {
     html! {
         <>
             <h2>{ tell(&path.title()) }</h2>
-            <p class="lead">{ summary(&path, answers) }{ " " }{ t(keys::LEARN_LEAD) }</p>
+            <p class="lead">{ summary(&path, answers) }{ " " }{ drills.text() }{ " " }{ t(keys::LEARN_LEAD) }</p>
+            if next.is_none() && open.is_empty() { { kaas_drill::end_of_path(on_navigate) } }
             <p class="row">
                 if let Some(next) = next {
                     <button type="button" class="btn primary" onclick={opener(&next.name, on_navigate)}>{ say(invitation).count("number", position(next)).text() }</button>
-                } else {
-                    <button type="button" class="btn primary" onclick={to_drills}>{ t(keys::LEARN_TO_DRILLS) }</button>
+                } else if let Some(seed) = open.first() {
+                    <button type="button" class="btn primary" onclick={to_drill(*seed)}>
+                        { if solved == 0 { t(keys::LEARN_TO_DRILLS) } else { say(keys::LEARN_CONTINUE_DRILL).arg("seed", *seed).text() } }
+                    </button>
                 }
                 <button type="button" class="link" onclick={basics}>{ t(keys::LEARN_TO_BASICS) }</button>
             </p>

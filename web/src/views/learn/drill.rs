@@ -1,10 +1,13 @@
 //! A drill. Its seed and the learner's choices are options of the view, so Back and reload keep them.
 
 use orrery_content::{Drill, Observation};
+use orrery_diagnose::incident::FixTrial;
+use orrery_model::base::messages::Message;
 use yew::prelude::*;
 
+use super::answers::{DrillId, use_progress};
 use super::drill_chart::DrillChart;
-use super::{result, set_option};
+use super::{result, set_option, solved};
 use crate::app::Open;
 use crate::app::messages::{keys, locale, say, t, tell};
 use crate::app::route::{Navigation, Options, Route, View};
@@ -60,6 +63,21 @@ pub fn DrillPanel(props: &DrillProps) -> Html {
             .iter()
             .for_each(dom::bring_into_view);
     });
+    let chosen = props
+        .options
+        .get("fix")
+        .filter(|_| is_named)
+        .map(str::to_owned);
+    let trial = use_memo((seed, chosen), |(_, chosen)| {
+        let drill = (*drill).as_ref().ok()?;
+        let (fix, _) = drill
+            .fixes()
+            .into_iter()
+            .find(|(fix, _)| Some(fix.id()) == chosen.as_deref())?;
+        Some(drill.trial(fix))
+    });
+    let is_solved = matches!(&*trial, Some(Ok(fixed)) if fixed.resolves());
+    let progress = use_progress(DrillId::Any(seed), is_solved);
     let drill = match &*drill {
         Ok(drill) => drill,
         Err(reason) => return html! { <p class="callout err" role="alert">{ tell(reason) }</p> },
@@ -78,9 +96,9 @@ pub fn DrillPanel(props: &DrillProps) -> Html {
     let chart = html! { <DrillChart key={seed} group={drill.group().to_owned()} scenario={drill.scenario().to_string()} {is_named} /> };
     html! {
         <>
-            <div class="row">
+            <div class="row drill-head">
                 { kinds(false, &props.on_navigate) }
-                <h2 class="grow">{ say(keys::LEARN_DRILL).arg("seed", seed).text() }</h2>
+                <h2 class="grow">{ say(keys::LEARN_DRILL).arg("seed", seed).text() }if progress.is_solved(DrillId::Any(seed)) { { " " }{ solved() } }</h2>
                 <button type="button" class="btn" disabled={seed <= 1} onclick={go_to(seed.wrapping_sub(1))}>{ t(keys::LEARN_DRILL_PREVIOUS) }</button>
                 <button type="button" class="btn" onclick={go_to(seed.wrapping_add(1))}>{ t(keys::LEARN_DRILL_NEXT) }</button>
             </div>
@@ -89,7 +107,7 @@ pub fn DrillPanel(props: &DrillProps) -> Html {
                 <Evidence observations={drill.observations(locale())} {chart} />
                 <div class="card stack">
                     <h3>{ t(keys::LEARN_DRILL_CAUSE) }</h3>
-                    if is_named { { fixes(props, drill) } } else { { causes(props, drill) } }
+                    if is_named { { fixes(props, drill, (*trial).as_ref()) } } else { { causes(props, drill) } }
                 </div>
             </div>
         </>
@@ -137,7 +155,7 @@ fn table(Observation { columns, rows, .. }: &Observation) -> Html {
         } else {
             <table class="table">
                 <thead><tr>for column in columns.iter() { <th scope="col">{ *column }</th> }</tr></thead>
-                <tbody class="mono">for row in rows { <tr>for cell in row { <td>{ cell }</td> }</tr> }</tbody>
+                <tbody class="mono">for row in rows { <tr>for (cell, column) in row.iter().zip(*columns) { <td data-column={*column}>{ cell }</td> }</tr> }</tbody>
             </table>
         }
     }
@@ -157,7 +175,7 @@ fn causes(props: &DrillProps, drill: &Drill) -> Html {
     }
 }
 
-fn fixes(props: &DrillProps, drill: &Same<Drill>) -> Html {
+fn fixes(props: &DrillProps, drill: &Drill, trial: Option<&Result<FixTrial, Message>>) -> Html {
     let [fault, _] = drill.explanation();
     html! {
         <>
@@ -169,20 +187,15 @@ fn fixes(props: &DrillProps, drill: &Same<Drill>) -> Html {
                         onclick={props.on_navigate.reform(move |_| set_option("fix", Some(fix.id())))}><span>{ ui::prose(&text) }</span></button>
                 }
             </div>
-            <div class="stack drill-outcome" aria-live="polite">{ outcome(props, drill) }</div>
+            <div class="stack drill-outcome" aria-live="polite">{ trial.map(|trial| outcome(props, drill, trial)) }</div>
         </>
     }
 }
 
-fn outcome(props: &DrillProps, drill: &Same<Drill>) -> Option<Html> {
-    let chosen = props.options.get("fix")?;
-    let (fix, _) = drill
-        .fixes()
-        .into_iter()
-        .find(|(fix, _)| fix.id() == chosen)?;
-    let fixed = match drill.trial(fix) {
+fn outcome(props: &DrillProps, drill: &Drill, trial: &Result<FixTrial, Message>) -> Html {
+    let fixed = match trial {
         Ok(fixed) => fixed,
-        Err(reason) => return Some(html! { <p class="callout err">{ tell(&reason) }</p> }),
+        Err(reason) => return html! { <p class="callout err">{ tell(reason) }</p> },
     };
     let buttons = ReplayButtons {
         cause: drill.cause(),
@@ -195,16 +208,16 @@ fn outcome(props: &DrillProps, drill: &Same<Drill>) -> Option<Html> {
     } else {
         ("err", keys::LEARN_DRILL_FAILED)
     };
-    Some(html! {
+    html! {
         <>
             <p class={classes!("callout", class)}>{ t(verdict) }{ " " }{ fixed.resolves().then(|| drill.unrecovered()).flatten().as_ref().map(tell) }</p>
             { crate::widgets::answer::costs(&fixed.costs()) }
-            { buttons.buttons(drill.scenario(), &fixed) }
+            { buttons.buttons(drill.scenario(), fixed) }
             <DrillChart group={drill.group().to_owned()} scenario={fixed.scenario.to_string()} is_named=true />
             if fixed.resolves() {
                 <p>{ ui::prose(&drill.cause().explanation()) }</p>
                 <ul class="bullets">for step in drill.advice() { <li>{ ui::prose(&step) }</li> }</ul>
             }
         </>
-    })
+    }
 }

@@ -1,11 +1,12 @@
 //! A drill on an incident of kaas. Its number, the named cause and the actions that were run are options of the view.
 
-use orrery_content::{DrillAction, KaasCause, KaasDrill};
+use orrery_content::{DrillAction, DrillOutcome, KaasCause, KaasDrill};
 use yew::prelude::*;
 
+use super::answers::{Answers, DrillId, use_progress};
 use super::drill::{DrillProps, Evidence, kinds};
 use super::drill_chart::DrillChart;
-use super::result;
+use super::{result, solved};
 use crate::app::messages::{keys, locale, say, t, tell};
 use crate::app::route::{Navigation, Options, View};
 use crate::platform::dom;
@@ -16,9 +17,12 @@ use crate::widgets::ui;
 
 #[component]
 pub fn KaasDrillPanel(props: &DrillProps) -> Html {
+    // Without a number it is the first drill that was open on arrival.
+    let first_open = use_memo((), |()| Answers::load().open_drills().first().copied());
     let seed = props
         .options
         .parse("drill")
+        .or(*first_open)
         .unwrap_or(1_u32)
         .clamp(1, KaasDrill::COUNT);
     let drill = use_memo(seed, |seed| KaasDrill::new(*seed).map(Same::new));
@@ -28,15 +32,21 @@ pub fn KaasDrillPanel(props: &DrillProps) -> Html {
         .is_ok_and(|drill| named == Some(drill.cause()));
     // The right answer replaces the buttons, one of which had the focus.
     use_effect_with(is_named, |_| || dom::focus(".drill-cause"));
+    let run = props.options.get("fix").filter(|_| is_named).map(actions);
+    let outcome = use_memo((seed, run.clone()), |(_, run)| {
+        Some(
+            (*drill)
+                .as_ref()
+                .ok()?
+                .attempt(run.as_ref()?)
+                .map(Same::new),
+        )
+    });
+    let is_solved = matches!(&*outcome, Some(Ok(outcome)) if outcome.is_solved);
+    let open = use_progress(DrillId::Kaas(seed), is_solved).open_drills();
     let drill = match &*drill {
         Ok(drill) => drill,
         Err(reason) => return html! { <p class="callout err" role="alert">{ tell(reason) }</p> },
-    };
-    let of = |seed: u32| {
-        Options::default()
-            .with("tab", "drills")
-            .with("flavor", "kaas")
-            .with("drill", seed)
     };
     let go_to = |options: Options| {
         props
@@ -44,16 +54,28 @@ pub fn KaasDrillPanel(props: &DrillProps) -> Html {
             .reform(move |_: MouseEvent| Navigation::Options(View::Learn, options.clone()))
     };
     let solving = of(seed).with("cause", drill.cause().id());
-    let on_run = props.on_navigate.reform(move |actions: Vec<DrillAction>| {
-        let ids = Vec::from_iter(actions.into_iter().map(DrillAction::id));
-        Navigation::Options(View::Learn, solving.clone().with("fix", ids.join(",")))
-    });
-    let run = props.options.get("fix").filter(|_| is_named).map(actions);
+    let on_run = props
+        .on_navigate
+        .reform(move |actions: Option<Vec<DrillAction>>| {
+            let ids = actions
+                .map(|actions| Vec::from_iter(actions.into_iter().map(DrillAction::id)).join(","));
+            Navigation::Options(
+                View::Learn,
+                ids.into_iter()
+                    .fold(solving.clone(), |options, ids| options.with("fix", ids)),
+            )
+        });
+    let next = match open.first() {
+        Some(next) => {
+            html! { <div><button type="button" class="btn primary" onclick={go_to(of(*next))}>{ say(keys::LEARN_CONTINUE_DRILL).arg("seed", *next).text() }</button></div> }
+        }
+        None => end_of_path(&props.on_navigate),
+    };
     html! {
         <>
-            <div class="row">
+            <div class="row drill-head">
                 { kinds(true, &props.on_navigate) }
-                <h2 class="grow">{ say(keys::LEARN_DRILL_OF_KAAS).arg("seed", seed).arg("count", KaasDrill::COUNT).text() }</h2>
+                <h2 class="grow">{ say(keys::LEARN_DRILL_OF_KAAS).arg("seed", seed).arg("count", KaasDrill::COUNT).text() }if !open.contains(&seed) { { " " }{ solved() } }</h2>
                 <button type="button" class="btn" disabled={seed == 1} onclick={go_to(of(seed - 1))}>{ t(keys::LEARN_DRILL_PREVIOUS) }</button>
                 <button type="button" class="btn" disabled={seed == KaasDrill::COUNT} onclick={go_to(of(seed + 1))}>{ t(keys::LEARN_DRILL_NEXT) }</button>
             </div>
@@ -78,8 +100,31 @@ pub fn KaasDrillPanel(props: &DrillProps) -> Html {
                     }
                 </div>
             </div>
-            <div class="stack" aria-live="polite">if let Some(actions) = run { <Outcome drill={drill.clone()} {actions} /> }</div>
+            <div class="stack" aria-live="polite">
+                if let Some(Ok(outcome)) = &*outcome { <Outcome drill={drill.clone()} outcome={outcome.clone()} {next} /> }
+                if let Some(Err(reason)) = &*outcome { <p class="callout err">{ tell(reason) }</p> }
+            </div>
         </>
+    }
+}
+
+/// The options that show a drill.
+pub fn of(seed: u32) -> Options {
+    Options::default()
+        .with("tab", "drills")
+        .with("flavor", "kaas")
+        .with("drill", seed)
+}
+
+/// Says that all drills are solved, and leads to what the reader needs on call.
+pub fn end_of_path(on_navigate: &Callback<Navigation>) -> Html {
+    let onclick = on_navigate
+        .reform(|_| Navigation::Options(View::Learn, Options::default().with("tab", "runbook")));
+    html! {
+        <p class="row">
+            <b>{ t(keys::LEARN_END) }</b>
+            <button type="button" class="btn primary" {onclick}>{ t(keys::LEARN_TO_RUNBOOK) }</button>
+        </p>
     }
 }
 
@@ -92,7 +137,8 @@ fn actions(ids: &str) -> Vec<DrillAction> {
 #[derive(PartialEq, Properties)]
 struct OrderProps {
     initial: Vec<DrillAction>,
-    on_run: Callback<Vec<DrillAction>>,
+    /// It gets `None` when the order changes, because the last outcome is then that of other actions.
+    on_run: Callback<Option<Vec<DrillAction>>>,
 }
 
 /// A click adds an action at the end of the order, or takes it out.
@@ -105,7 +151,7 @@ fn Order(OrderProps { initial, on_run }: &OrderProps) -> Html {
         toggled.extend(position.is_none().then_some(action));
         let setter = order.setter();
         html! {
-            <button type="button" aria-pressed={position.is_some().to_string()} onclick={move |_| setter.set(toggled.clone())}>
+            <button type="button" aria-pressed={position.is_some().to_string()} onclick={on_run.reform(move |_| { setter.set(toggled.clone()); None })}>
                 <span>{ tell(&action.title()) }</span>
                 if let Some(index) = position { <span class="pill">{ say(keys::LEARN_DRILL_POSITION).count("number", index + 1).text() }</span> }
             </button>
@@ -116,7 +162,7 @@ fn Order(OrderProps { initial, on_run }: &OrderProps) -> Html {
         <>
             <h3>{ t(keys::LEARN_DRILL_ORDER) }</h3>
             <div class="lesson-answers" role="group" aria-label={t(keys::LEARN_DRILL_ORDER)}>{ for DrillAction::ALL.iter().copied().map(choice) }</div>
-            <div><button type="button" class="btn primary" disabled={order.is_empty()} onclick={on_run.reform(move |_| chosen.clone())}>{ t(keys::LEARN_DRILL_RUN) }</button></div>
+            <div><button type="button" class="btn primary" disabled={order.is_empty()} onclick={on_run.reform(move |_| Some(chosen.clone()))}>{ t(keys::LEARN_DRILL_RUN) }</button></div>
         </>
     }
 }
@@ -124,29 +170,31 @@ fn Order(OrderProps { initial, on_run }: &OrderProps) -> Html {
 #[derive(PartialEq, Properties)]
 struct OutcomeProps {
     drill: Same<KaasDrill>,
-    actions: Vec<DrillAction>,
+    outcome: Same<DrillOutcome>,
+    /// What follows a solved drill.
+    next: Html,
 }
 
 #[component]
-fn Outcome(OutcomeProps { drill, actions }: &OutcomeProps) -> Html {
-    let outcome = use_memo((drill.clone(), actions.clone()), |(drill, actions)| {
-        drill.attempt(actions)
-    });
+fn Outcome(
+    OutcomeProps {
+        drill,
+        outcome,
+        next,
+    }: &OutcomeProps,
+) -> Html {
     let diagnosis = use_memo(drill.clone(), |drill| drill.diagnosis());
-    use_effect_with(actions.clone(), |_| {
+    use_effect_with(outcome.clone(), |_| {
         dom::find(".drill-outcome")
             .iter()
             .for_each(dom::bring_into_view)
     });
-    let outcome = match &*outcome {
-        Ok(outcome) => outcome,
-        Err(reason) => return html! { <p class="callout err">{ tell(reason) }</p> },
-    };
     html! {
         <>
             <div class="stack drill-outcome">
                 <p class={classes!("callout", if outcome.is_solved { "ok" } else { "err" })}>{ tell(&outcome.verdict) }</p>
                 for remark in &outcome.remarks { <p>{ tell(remark) }</p> }
+                if outcome.is_solved { { next.clone() } }
             </div>
             <DrillChart group={drill.group()} scenario={outcome.scenario.to_string()} is_named=true />
             if let Some(diagnosis) = &*diagnosis {

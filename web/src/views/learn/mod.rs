@@ -55,7 +55,7 @@ pub fn LearnView(props: &LearnProps) -> Html {
         None => course::course(&Answers::load(), on_navigate),
         Some("design") => design(on_navigate),
         Some("runbook") => {
-            html! { <runbook::Runbook entry={options.get("entry").unwrap_or_default().to_owned()} client={options.get("client").unwrap_or_default().to_owned()} {on_navigate} /> }
+            html! { <runbook::Runbook options={options.clone()} {on_navigate} /> }
         }
         Some(_) if drill::is_of_kaas(options) => {
             html! { <kaas_drill::KaasDrillPanel options={options.clone()} {on_navigate} {on_open} /> }
@@ -108,6 +108,11 @@ pub fn result(is_correct: bool) -> Html {
         ("err", "x", keys::LEARN_INCORRECT)
     };
     html! { <span class={classes!("pill", class)}>{ ui::icon(icon) }{ t(label) }</span> }
+}
+
+/// The mark of a solved drill.
+fn solved() -> Html {
+    html! { <span class="pill ok">{ ui::icon("check") }{ t(keys::LEARN_SOLVED) }</span> }
 }
 
 /// The value of the `tab` option, and the label.

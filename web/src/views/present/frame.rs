@@ -1,6 +1,5 @@
 //! What surrounds a step: the bar above it, and the link to the runbook.
 
-use orrery_content as content;
 use orrery_content::BuiltIn;
 use orrery_figure::walkthrough::ShownStep;
 use orrery_scenario::walkthrough::FigureKind;
@@ -132,10 +131,10 @@ pub fn remedy(props: &PresenterProps) -> Option<Html> {
     let built_in = props
         .built_in
         .filter(|_| props.index() + 1 == props.count());
-    let BuiltIn::Lesson(content::Lesson { name, explains, .. }) = built_in? else {
+    let BuiltIn::Lesson(lesson) = built_in? else {
         return None;
     };
-    let (id, on_navigate) = (explains.as_ref().unwrap_or(name), props.on_navigate.clone());
+    let (id, on_navigate) = (lesson.entry(), props.on_navigate.clone());
     Some(
         html! { <p><button type="button" class="link" onclick={move |_| show_runbook_entry(id, None, &on_navigate)}>{ t(keys::PRESENT_REMEDY) }</button></p> },
     )
