@@ -4,8 +4,11 @@ import { loadSync } from "./core.js";
 import { parts } from "./core-base64.js";
 import { moreImports } from "./core-glue.js";
 
-/** Instantiates the first part. Each other one follows when one of its functions is first called. */
-export function loadInline() {
+/**
+ * Instantiates the first part. Each other one follows when one of its functions is first called.
+ * @param {(compressed: Uint8Array) => Uint8Array<ArrayBuffer>} gunzip
+ */
+export function loadInline(gunzip) {
   /** @type {Record<string, Function>[]} */
   const loaded = [];
   /** @param {number} index */
@@ -14,7 +17,7 @@ export function loadInline() {
     // Most calls go to earlier parts, and are fastest without a function in between.
     const imports = parts.map((_, other) => [`part${other}`, other < index ? exportsOf(other) : onDemand(other)]);
     const { exports } = new WebAssembly.Instance(
-      new WebAssembly.Module(bytesOf(parts[index])),
+      new WebAssembly.Module(gunzip(bytesOf(parts[index]))),
       Object.fromEntries(imports),
     );
     loaded[index] = /** @type {Record<string, Function>} */ (exports);
@@ -32,11 +35,11 @@ export function loadInline() {
       },
     );
   for (let index = 1; index < parts.length; index++) moreImports[`part${index}`] = onDemand(index);
-  loaded[0] = /** @type {Record<string, Function>} */ (loadSync(bytesOf(parts[0])));
+  loaded[0] = /** @type {Record<string, Function>} */ (loadSync(gunzip(bytesOf(parts[0]))));
 }
 
 /**
- * Decoding dominates the import time, so a native decoder is used where the runtime has one.
+ * A native decoder is much faster, so it is used where the runtime has one.
  * @param {string} base64
  * @returns {Uint8Array<ArrayBuffer>}
  */

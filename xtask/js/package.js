@@ -2,6 +2,7 @@
 // Builds npm/dist: the library, its Wasm modules, the command and a copy of the site.
 import { chmodSync, cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, resolve } from "node:path";
+import { gzipSync } from "node:zlib";
 
 import { build } from "esbuild";
 
@@ -38,9 +39,16 @@ export async function buildPackage(siteInputs) {
     if (/\.d\.c?ts$/.test(name)) cpSync(`npm/${name}`, `npm/dist/${name}`);
   }
   writeFileSync("npm/dist/scenario.d.ts", await scenarioTypes());
-  // Uncompressed, so that `kaas-orrery/inline` stays synchronous: browsers only inflate asynchronously.
-  const encoded = inlineParts().map((path) => readFileSync(path, "base64"));
+  const encoded = inlineParts().map((path) => gzipSync(readFileSync(path)).toString("base64"));
   writeFileSync("npm/dist/core-base64.js", `export const parts = ${JSON.stringify(encoded)};\n`);
+  // `kaas-orrery/inline` is synchronous, and browsers only inflate asynchronously.
+  const gunzip = await build({
+    stdin: { contents: 'export { gunzipSync } from "fflate";', resolveDir: "." },
+    outfile: "npm/dist/gunzip.js",
+    bundle: true,
+    format: "esm",
+    metafile: true,
+  });
 
   const lab = await build({
     entryPoints: ["npm/lab/index.ts"],
@@ -56,7 +64,11 @@ export async function buildPackage(siteInputs) {
   await buildCommonJs("npm/lab/index.ts", "npm/dist/lab.cjs");
   chmodSync("npm/dist/cli.js", 0o755);
 
-  const inputs = [...siteInputs, ...commandInputs, ...Object.keys(lab.metafile.inputs)];
+  const inputs = [
+    ...siteInputs,
+    ...commandInputs,
+    ...Object.keys({ ...lab.metafile.inputs, ...gunzip.metafile.inputs }),
+  ];
   writeFileSync("npm/THIRD_PARTY_NOTICES.txt", notices(["orrery-npm", "orrery-npm-lab", "orrery-web"], inputs));
 }
 

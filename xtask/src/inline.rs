@@ -22,10 +22,12 @@ const CONTENT_BYTES_MAX: usize = BYTES_MAX / 8 * 7;
 /// The part of each function, by its index. An import of the whole module has none.
 type Placement = BTreeMap<usize, usize>;
 
-/// The parts have function names if the module has them.
+/// The parts have no function names, for which the limit leaves no room.
 pub fn divide(wasm: &[u8]) -> Result<Vec<Vec<u8>>> {
     let mut config = ModuleConfig::new();
-    config.generate_producers_section(false);
+    config
+        .generate_producers_section(false)
+        .generate_name_section(false);
     // All have the same ids, because they are parsed from the same bytes.
     let mut first = config.parse(wasm)?;
     let data_bytes = first.data.iter().map(|data| data.value.len()).sum();
