@@ -2,7 +2,7 @@
 
 /**
  * Defines `standalonePage()`, which returns the text of orrery.html for the Share menu to add a document to.
- * The site's app.js has its own definition (xtask/js/html.js). The single file copies itself before it renders.
+ * A site's app.js has its own definition (xtask/js/html.js). The single file copies itself before it renders.
  */
 export function defineStandalonePage() {
   if ("standalonePage" in globalThis) return;

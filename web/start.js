@@ -1,5 +1,5 @@
 // The page's entry point. xtask/js/site.js bundles it and resolves "orrery-web" to the generated glue.
-// The Wasm module is embedded because the content security policy forbids every connection.
+// Except on the hosted site, the Wasm module is embedded, because the content security policy forbids every connection.
 import init from "orrery-web";
 
 import { defineStandalonePage } from "./standalone.js";
@@ -19,11 +19,17 @@ function decodeBase64(text) {
 
 document.fonts.add(new FontFace("Inter", decodeBase64(FONT_BASE64), { weight: "400 700" }));
 
+function wasmResponse() {
+  // The hosted site links the module, and orrery.html has it in that element. Otherwise it is at the top of app.js.
+  const element = document.getElementById("wasm");
+  if (element?.href) return fetch(element.href);
+  const compressed = new Response(decodeBase64(element?.textContent ?? WASM_GZIP_BASE64));
+  const wasm = compressed.body.pipeThrough(new DecompressionStream("gzip"));
+  return new Response(wasm, { headers: { "content-type": "application/wasm" } });
+}
+
 try {
-  // orrery.html has the module in an element; the site has it in a constant at the top of app.js.
-  const base64 = document.getElementById("wasm")?.textContent ?? WASM_GZIP_BASE64;
-  const wasm = new Response(decodeBase64(base64)).body.pipeThrough(new DecompressionStream("gzip"));
-  await init({ module_or_path: new Response(wasm, { headers: { "content-type": "application/wasm" } }) });
+  await init({ module_or_path: wasmResponse() });
 } catch (error) {
   document.getElementById("start-problem").hidden = false;
   throw error;

@@ -95,7 +95,7 @@ jobs:
       - if: matrix.job == 'package' && github.ref_type == 'tag'
         uses: actions/upload-pages-artifact@v5
         with:
-          path: dist/web
+          path: dist/hosted
 
   smoke:
     needs: slow

@@ -21,6 +21,7 @@ test("a release has the package, the page and the site, each with its checksum",
   const listed = (file) => execFileSync("tar", ["-tzf", join(directory, file)], { encoding: "utf8" });
   assert.match(listed(tarball), /^package\/dist\/cli\.js$/m);
   assert.match(listed(site), /^\.\/index\.html$/m);
+  assert.match(listed(site), /^\.\/app-\w+\.wasm$/m);
   assert.ok(read(page).equals(readFileSync("dist/orrery.html")));
 });
 

@@ -26,6 +26,21 @@ export function linkedPage(template, script) {
 }
 
 /**
+ * The files of a site whose Wasm module is a file of its own, which browsers compile while it arrives and cache.
+ * @param {string} template
+ * @param {{ script: string, module: Buffer, page: string }} contents `page` is orrery.html, for the Share menu.
+ */
+export function hostedFiles(template, { script, module, page }) {
+  const name = `app-${createHash("sha256").update(module).digest("hex").slice(0, 16)}.wasm`;
+  const fetchPage = `(await fetch("orrery.html", { integrity: "${hash(page)}" })).text()`;
+  const app = `globalThis.standalonePage = async () => ${fetchPage};\n${script}`;
+  const preload = `<link id="wasm" rel="preload" as="fetch" crossorigin href="${name}">`;
+  let index = replaceOnce(template, "connect-src 'none'", "connect-src 'self'");
+  index = replaceOnce(index, "  </head>", `    ${preload}\n  </head>`);
+  return { "index.html": linkedPage(index, app), "app.js": app, [name]: module, "orrery.html": page };
+}
+
+/**
  * The page that contains its script, Wasm module (gzip and base64), styles (by path) and licence notices.
  * @param {string} template
  * @param {{ script: string, wasm: string, styles: Record<string, string>, licences: string }} contents

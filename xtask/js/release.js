@@ -16,7 +16,7 @@ execFileSync("npm", ["pack", "./npm", "--silent", "--pack-destination", director
 copyFileSync(join("dist", page), join(directory, page));
 // Without this variable, tar on macOS adds a file ._NAME for extended attributes.
 const env = { ...process.env, COPYFILE_DISABLE: "1" };
-execFileSync("tar", ["-czf", join(directory, site), "-C", "dist/web", "."], { env });
+execFileSync("tar", ["-czf", join(directory, site), "-C", "dist/hosted", "."], { env });
 
 const sums = [tarball, page, site].map((file) => {
   const hash = createHash("sha256").update(readFileSync(join(directory, file)));

@@ -1,21 +1,23 @@
 // @ts-check
-// Builds the page in two forms: dist/web for a web server, and dist/orrery.html, which opens from disk.
-import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+// Builds the page in three forms: dist/orrery.html opens from disk, dist/web may request no data, and dist/hosted
+// fetches its Wasm module as a file.
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 
 import { build, transform } from "esbuild";
 
 import { FONT_SOURCE, pageFont } from "./font.js";
-import { linkedPage, pageAndScript, styleSheets } from "./html.js";
+import { hostedFiles, linkedPage, pageAndScript, styleSheets } from "./html.js";
 import { notices } from "./notices.js";
 
 /** Safari has `user-select` only with its prefix. */
 const CSS_BROWSERS = ["safari17.5", "chrome123", "firefox120"];
 
-/** Writes both forms and returns the paths of the bundled source files. */
+/** Writes all forms and returns the paths of the bundled source files. */
 export async function buildSite() {
-  const wasm = gzipSync(readFileSync("target/bindgen/app_bg.wasm")).toString("base64");
+  const module = readFileSync("target/bindgen/app_bg.wasm");
+  const wasm = gzipSync(module).toString("base64");
   const { outputFiles, metafile } = await build({
     entryPoints: ["web/start.js"],
     alias: { "orrery-web": "./target/bindgen/app.js" },
@@ -43,21 +45,24 @@ export async function buildSite() {
   }
 
   const { page, app } = pageAndScript(template, { script, wasm, styles, licences });
-  const files = {
-    "index.html": linkedPage(template, app),
-    "app.js": app,
-    "THIRD_PARTY_NOTICES.txt": licences,
-    ...styles,
-  };
-  rmSync("dist/web", { recursive: true, force: true });
-  for (const [name, text] of Object.entries(files)) {
-    const path = join("dist/web", name);
-    mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, text);
-  }
-  cpSync("LICENSE", "dist/web/LICENSE.txt");
+  const common = { "LICENSE.txt": readFileSync("LICENSE"), "THIRD_PARTY_NOTICES.txt": licences, ...styles };
+  writeDirectory("dist/web", { "index.html": linkedPage(template, app), "app.js": app, ...common });
+  writeDirectory("dist/hosted", { ...hostedFiles(template, { script, module, page }), ...common });
   writeFileSync("dist/orrery.html", page);
   return inputs;
+}
+
+/**
+ * @param {string} directory
+ * @param {Record<string, string | Buffer>} files By path.
+ */
+function writeDirectory(directory, files) {
+  rmSync(directory, { recursive: true, force: true });
+  for (const [name, content] of Object.entries(files)) {
+    const path = join(directory, name);
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, content);
+  }
 }
 
 /** base.css, followed by the style sheet of each area in name order. */

@@ -53,7 +53,7 @@ enum Verb {
         #[arg(long)]
         open: bool,
     },
-    /// Build npm/dist, dist/web and dist/orrery.html, and print their sizes.
+    /// Build npm/dist, dist/web, dist/hosted and dist/orrery.html, and print their sizes.
     Build {
         /// Make a development build, which compiles sooner and runs slower.
         #[arg(long)]

@@ -3,6 +3,7 @@ share-link = Copy link
 share-link-hint = Holds the cluster and this view
 share-html = Download HTML file
 share-html-hint = The page with this cluster; opens offline
+share-html-unavailable = The page could not be downloaded from its server. Reload it, and try again.
 share-without-logs = Holds the cluster, but not the logs
 share-more = Other formats
 share-download-scenario = Download scenario

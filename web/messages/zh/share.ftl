@@ -3,6 +3,7 @@ share-link = 复制链接
 share-link-hint = 包含集群和当前视图
 share-html = 下载 HTML 文件
 share-html-hint = 包含页面和此集群，可离线打开
+share-html-unavailable = 无法从服务器下载页面。请重新加载后再试。
 share-without-logs = 包含集群，但不包含日志
 share-more = 其他格式
 share-download-scenario = 下载场景

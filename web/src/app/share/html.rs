@@ -1,11 +1,13 @@
 //! One HTML file with the page and a document. It has no size limit and opens from disk.
 
-use js_sys::Array;
-use wasm_bindgen::prelude::wasm_bindgen;
+use js_sys::{Array, Promise};
+use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
+use wasm_bindgen_futures::JsFuture;
 use web_sys::Blob;
 
 use crate::app::document::Document;
 use crate::app::file_list;
+use crate::app::messages::{keys, t};
 use crate::app::open::handover::{INPUT_ELEMENT, RECORD_ELEMENT};
 use crate::app::progress::{Task, TaskResult};
 use crate::app::record::{self, VolumeFiles};
@@ -14,9 +16,9 @@ use crate::platform::browser;
 
 #[wasm_bindgen]
 extern "C" {
-    /// The text of `orrery.html`. See web/standalone.js.
+    /// The text of `orrery.html`, or a promise of it. See web/standalone.js.
     #[wasm_bindgen(js_name = standalonePage)]
-    fn standalone_page() -> String;
+    fn standalone_page() -> JsValue;
 }
 
 /// The document goes into data elements, which leave the hashes of the content security policy valid.
@@ -38,7 +40,10 @@ pub async fn page(document: &Document, route: &Route, task: &Task) -> TaskResult
             file_list::write(&snapshots, task).await?.into(),
         ));
     }
-    let page = standalone_page();
+    let page = JsFuture::from(Promise::resolve(&standalone_page())).await;
+    let page = page
+        .and_then(String::try_from)
+        .map_err(|_| t(keys::SHARE_HTML_UNAVAILABLE))?;
     let (before, after) = page.split_at(page.rfind("</body>").unwrap_or(page.len()));
     let parts = Array::of1(&before.into());
     for (id, json) in elements {
