@@ -1,6 +1,6 @@
 //! Searches for the smallest changes that give a group another coordinator.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_model::base::messages::Message;
@@ -68,32 +68,40 @@ pub fn counterfactual(view: &View, group: &str, rules: &Rules) -> Vec<Counterfac
     let now = view.owner(group).broker.map(ToOwned::to_owned);
     // The group's entries are looked up once, because a file may have a million entries.
     let entries: Vec<GroupEntry> = view.assignment().entries_of(group).cloned().collect();
-    let outcome = |changes: Vec<Change>| {
-        let coordinator = coordinator_after(view, group, &entries, &changes, design);
-        if coordinator == now {
-            return Err(changes);
-        }
-        Ok(Counterfactual {
-            text: describe(view, &changes, coordinator.as_deref()),
-            changes,
-            coordinator,
-        })
+    let after = |changes: &[Change]| coordinator_after(view, group, &entries, changes, design);
+    let describe = |changes: Vec<Change>, coordinator: Option<String>| Counterfactual {
+        text: describe(view, &changes, coordinator.as_deref()),
+        changes,
+        coordinator,
     };
-    let mut found = Vec::new();
-    let mut without_effect = Vec::new();
+    let (mut found, mut without_effect) = (Vec::new(), Vec::new());
     for change in candidates(view, group) {
-        match outcome(vec![change]) {
-            Ok(counterfactual) => found.push(counterfactual),
-            Err(changes) => without_effect.extend(changes),
+        match after(std::slice::from_ref(&change)) {
+            same if same == now => without_effect.push(change),
+            other => found.push(describe(vec![change], other)),
         }
     }
-    for (at, first) in without_effect.iter().enumerate() {
-        for second in without_effect
+    // Pairs with the same classes have the same result.
+    let classes = without_effect.iter().map(|change| {
+        let equal = without_effect
             .iter()
-            .skip(at + 1)
-            .filter(|second| compatible(first, second))
-        {
-            found.extend(outcome(vec![first.clone(), second.clone()]));
+            .position(|other| are_equivalent(change, other, &entries));
+        (change, equal)
+    });
+    let (classes, mut known) = (Vec::from_iter(classes), BTreeMap::new());
+    for (at, &(first, first_class)) in classes.iter().enumerate() {
+        for &(second, second_class) in classes.iter().skip(at + 1) {
+            if !compatible(first, second) {
+                continue;
+            }
+            let pair = || vec![first.clone(), second.clone()];
+            let coordinator = match first_class.zip(second_class) {
+                Some(key) => known.entry(key).or_insert_with(|| after(&pair())),
+                None => &after(&pair()),
+            };
+            if *coordinator != now {
+                found.push(describe(pair(), coordinator.clone()));
+            }
         }
     }
     found
@@ -131,6 +139,23 @@ pub(super) fn candidates(view: &View, group: &str) -> Vec<Change> {
     changes
 }
 
+/// A draining broker counts as dead, unless an entry names it. A change of the entry has no equivalent, because it can name any broker.
+fn are_equivalent(one: &Change, other: &Change, entries: &[GroupEntry]) -> bool {
+    let (
+        Change::Health { broker, health },
+        Change::Health {
+            broker: id,
+            health: theirs,
+        },
+    ) = (one, other)
+    else {
+        return false;
+    };
+    let is_down = ![*health, *theirs].contains(&Health::Alive);
+    broker == id
+        && (health == theirs || is_down && entries.iter().all(|entry| *entry.broker != **broker))
+}
+
 /// Whether two changes can be combined: they must not modify the same broker or both modify the
 /// entry.
 fn compatible(first: &Change, second: &Change) -> bool {
@@ -149,7 +174,13 @@ pub(super) fn coordinator_after(
     changes: &[Change],
     design: Rules,
 ) -> Option<String> {
-    let mut rows = view.assignment().brokers.clone();
+    let rows = view.assignment().brokers.iter().map(|row| BrokerRow {
+        id: row.id.clone(),
+        health: row.health,
+        last_seen: String::new(),
+        extra: Vec::new(),
+    });
+    let mut rows = Vec::from_iter(rows);
     let mut entries = entries.to_vec();
     let mut health_changed = false;
     for change in changes {
@@ -200,22 +231,21 @@ pub(super) fn coordinator_under(
 }
 
 /// Runs the controller's recompute on an edited assignment.
-fn next_version(edited: Assignment, group: &str, design: Rules) -> Assignment {
+fn next_version(mut edited: Assignment, group: &str, design: Rules) -> Assignment {
     // Brokers use the first entry, so its broker holds and reports the group while running.
     let holder = edited.consumer_groups.first().map(|entry| &*entry.broker);
     let runs = edited
         .brokers
         .iter()
         .any(|row| Some(row.id.as_str()) == holder && row.health != Health::Dead);
-    let rows = match design.listed_brokers {
-        ListedBrokers::All => edited.brokers.clone(),
-        ListedBrokers::AliveOnly => edited
-            .brokers
-            .iter()
-            .filter(|row| row.health == Health::Alive)
-            .cloned()
-            .collect(),
-    };
+    if design.listed_brokers == ListedBrokers::AliveOnly {
+        edited.brokers.retain(|row| row.health == Health::Alive);
+    }
+    // Without an entry, the controller has nothing to decide.
+    if edited.consumer_groups.is_empty() {
+        return edited;
+    }
+    let rows = std::mem::take(&mut edited.brokers);
     recompute(
         Inputs {
             previous: Some(&edited),
@@ -264,4 +294,63 @@ fn describe(view: &View, changes: &[Change], coordinator: Option<&str>) -> Messa
     Message::new(key)
         .with("changes", changes)
         .with("coordinator", broker)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_search_finds_what_trying_every_pair_finds() {
+        const HEALTH: [Health; 3] = [Health::Alive, Health::Draining, Health::Dead];
+        let rules = Rules::default();
+        for (number, pin) in
+            (0..81_usize).flat_map(|number| [None, Some("kaas-1")].map(|pin| (number, pin)))
+        {
+            let row = |index: u32| BrokerRow {
+                id: format!("kaas-{index}"),
+                health: HEALTH[number / 3_usize.pow(index) % 3],
+                last_seen: String::new(),
+                extra: Vec::new(),
+            };
+            let entries = Vec::from_iter(pin.map(|broker| GroupEntry {
+                group_id: "g".into(),
+                broker: broker.into(),
+                epoch: 1,
+                extra: Vec::new(),
+            }));
+            let assignment = Assignment {
+                brokers: (0..4).map(row).collect(),
+                consumer_groups: entries.clone(),
+                ..Assignment::default()
+            };
+            let view = View::new(assignment.into(), &rules);
+            let after =
+                |changes: &[Change]| coordinator_after(&view, "g", &entries, changes, rules);
+            let moves = |changes: &Vec<Change>| after(changes).as_deref() != view.coordinator("g");
+            let (mut expected, rest): (Vec<_>, Vec<_>) = candidates(&view, "g")
+                .into_iter()
+                .map(|one| vec![one])
+                .partition(moves);
+            for (at, first) in rest.iter().enumerate() {
+                let others = rest[at + 1..]
+                    .iter()
+                    .filter(|second| compatible(&first[0], &second[0]));
+                expected.extend(
+                    others
+                        .map(|second| [&first[..], second].concat())
+                        .filter(moves),
+                );
+            }
+            let found = counterfactual(&view, "g", &rules)
+                .into_iter()
+                .map(|one| (one.coordinator, one.changes));
+            assert!(
+                found.eq(expected
+                    .into_iter()
+                    .map(|changes| (after(&changes), changes))),
+                "{number} {pin:?}"
+            );
+        }
+    }
 }
