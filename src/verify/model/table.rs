@@ -3,7 +3,8 @@
 //! No rule is implemented here. The tables are filled by calling the routing, controller,
 //! coordinator and sweep code that the full simulation uses.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::iter::repeat_n;
 use std::sync::Arc;
 
 use orrery_model::base::cast::{u32_of, u64_of, usize_of};
@@ -78,8 +79,16 @@ impl RuleTable {
             behavior: Vec::new(),
             recomputed: Vec::new(),
         };
+        let pinned = Vec::from_iter(table.brokers.iter().map(|id| table.all_pinned_to(id)));
         for number in 0..(brokers + 2).pow(u32_of(groups.len())) << table.health_bits() {
-            table.tabulate(number);
+            // Two bits have four values, and no broker gets the last one.
+            match table
+                .each_broker()
+                .all(|broker| number >> (2 * broker) & 3 < 3)
+            {
+                true => table.tabulate(number, &pinned),
+                false => table.leave_out(),
+            }
         }
         Ok(table)
     }
@@ -240,15 +249,37 @@ impl RuleTable {
         groups.fold(0, |number, id| number * choices + choice(id))
     }
 
-    /// Appends the results for one assignment to the tables.
-    fn tabulate(&mut self, number: u32) {
+    /// Fills the place of a number that encodes no assignment.
+    fn leave_out(&mut self) {
+        let (groups, brokers) = (self.groups.len(), self.brokers.len());
+        self.recomputed.extend(repeat_n(0, 1 << groups));
+        self.ownerships
+            .extend(repeat_n(GroupOwnership::default(), groups));
+        self.behavior
+            .extend(repeat_n(BrokerBehavior::default(), brokers));
+    }
+
+    fn all_pinned_to(&self, broker: &Arc<str>) -> View {
+        let entries = self
+            .groups
+            .iter()
+            .map(|group| entry_of(group, broker.clone()));
+        let assignment = Assignment {
+            consumer_groups: entries.collect(),
+            ..Assignment::default()
+        };
+        View::new(Arc::new(assignment), &self.design)
+    }
+
+    /// Appends the results for one assignment to the tables. `pinned` has [`Self::all_pinned_to`] of each broker.
+    fn tabulate(&mut self, number: u32, pinned: &[View]) {
         let assignment = self.assignment(number);
         for reported in 0..1 << self.groups.len() {
             let entries = self.recompute(&assignment, GroupSet(reported));
             let health = number & ((1 << self.health_bits()) - 1);
             self.recomputed.push(entries << self.health_bits() | health);
         }
-        let view = &View::new(Arc::new(assignment), &self.design);
+        let view = &Arc::new(View::new(Arc::new(assignment), &self.design));
         for id in &self.groups {
             let owner = view.owner(id);
             self.ownerships.push(GroupOwnership {
@@ -257,17 +288,12 @@ impl RuleTable {
                 entry: view.entry(id).map(|broker| self.number_of(broker)),
             });
         }
-        for id in &self.brokers {
+        let memory = self.groups.iter().map(|id| (id.clone(), Arc::default()));
+        let memory = Arc::new(BTreeMap::from_iter(memory));
+        for (id, pinned) in self.brokers.iter().zip(pinned) {
             let mut broker = Broker::fresh(id.clone());
-            broker.swap(Arc::new(view.clone()));
-            let memory = self.groups.iter().map(|id| (id.clone(), Arc::default()));
-            broker.resident = Arc::new(memory.collect());
-            let pinned = self.groups.iter().map(|group| entry_of(group, id.clone()));
-            let pinned = Assignment {
-                consumer_groups: pinned.collect(),
-                ..Assignment::default()
-            };
-            let pinned = View::new(Arc::new(pinned), &self.design);
+            broker.swap(view.clone());
+            broker.resident = memory.clone();
             let drops = |previous| {
                 let taken =
                     takeover::sweep(id, broker.resident.keys(), previous, view, &self.design);
@@ -279,7 +305,7 @@ impl RuleTable {
                 lists: self.set(|group| lists.contains(group)),
                 reports: self.set(|group| reports.contains(group)),
                 drops: drops(None),
-                drops_pinned: drops(Some(&pinned)),
+                drops_pinned: drops(Some(pinned)),
             });
         }
     }
