@@ -6,6 +6,7 @@ use std::sync::Arc;
 use orrery_model::base::cast::{u32_of, u64_of, usize_of};
 use orrery_model::base::error::ModelError;
 use orrery_model::base::limits::{PLAN_STEPS_MAX, within};
+use orrery_model::base::lookup::Lookup;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::{Assignment, Health};
 use orrery_model::kaas::cluster::{ASSIGNMENT, Cluster};
@@ -231,6 +232,8 @@ impl PlanRun<'_> {
         };
         let mut loads: Vec<Load> = self.cluster.broker_ids().into_iter().map(idle).collect();
         let mut unserved = 0_u32;
+        // The groups of each broker, by entry and by hash.
+        let (mut counts, mut indexes) = (Vec::<(&str, [u32; 2])>::new(), Lookup::default());
         for (group, GroupCount { groups: count, .. }) in self.classes.representatives.iter() {
             let owner = view.map(|view| view.owner(group));
             let Some((broker, tier)) = owner.and_then(|owner| Some((owner.broker?, owner.tier)))
@@ -238,8 +241,22 @@ impl PlanRun<'_> {
                 unserved += count;
                 continue;
             };
+            let index = indexes.get(broker).copied().unwrap_or_else(|| {
+                indexes.insert(broker, counts.len());
+                counts.push((broker, [0; 2]));
+                counts.len() - 1
+            });
+            if let Some((_, [entries, hash])) = counts.get_mut(index) {
+                *if tier == Tier::Explicit {
+                    entries
+                } else {
+                    hash
+                } += count;
+            }
+        }
+        for (broker, [entries, hash]) in counts {
             if find_broker(&live, broker, |id| id).is_err() {
-                unserved += count;
+                unserved += entries + hash;
             }
             let at = find_broker(&loads, broker, |load| &load.broker).unwrap_or_else(|at| {
                 // An entry may point to an unregistered broker.
@@ -247,11 +264,7 @@ impl PlanRun<'_> {
                 at
             });
             if let Some(load) = loads.get_mut(at) {
-                *if tier == Tier::Explicit {
-                    &mut load.entries
-                } else {
-                    &mut load.hash
-                } += count;
+                (load.entries, load.hash) = (entries, hash);
             }
         }
         (loads, unserved)
@@ -265,11 +278,13 @@ impl PlanRun<'_> {
             let is_fresh = |command: &Command| matches!(command, Command::Restart { broker } if **broker == **id);
             live.contains(id) && !done.iter().any(is_fresh)
         };
-        let mut joined = Impact::default();
+        let (mut joined, mut running) = (Impact::default(), Lookup::default());
+        for id in &live {
+            running.insert(&**id, id);
+        }
         for (group, coordinator) in self.classes.active.iter().zip(&mut self.coordinators) {
             let view = self.cluster.reference();
-            let owner = view.and_then(|view| view.owner(group).broker);
-            let owner = owner.and_then(|owner| live.get(find_broker(&live, owner, |id| id).ok()?));
+            let owner = view.and_then(|view| running.get(view.coordinator(group)?).copied());
             let previous = std::mem::replace(coordinator, owner.cloned());
             if owner.is_none_or(|id| self.cluster.group(group, Some(id)).is_some()) {
                 continue;

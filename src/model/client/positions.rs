@@ -73,7 +73,12 @@ pub fn end_offset(produced_per_second: u32, created_at: Millis, now: Millis) -> 
 }
 
 fn records(per_second: u32, ms: Millis) -> i64 {
-    0_i64.saturating_add_unsigned(ms.saturating_mul(per_second.into()) / 1000)
+    // Wasm has no instruction that detects an overflow, and nearly all times are too short for one.
+    let thousandths = match u32::try_from(ms) {
+        Ok(ms) => u64::from(ms) * u64::from(per_second),
+        Err(_) => ms.saturating_mul(per_second.into()),
+    };
+    0_i64.saturating_add_unsigned(thousandths / 1000)
 }
 
 impl Positions {

@@ -4,6 +4,7 @@
 //! Source: kaas-rs/kaas 44f5471, offset_store.rs, assignment.rs.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Bound;
 use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
@@ -159,9 +160,12 @@ impl Files {
 
     /// Returns the paths of the transaction slot files.
     pub(crate) fn slots(&self) -> Vec<Arc<str>> {
-        let slots = self
-            .paths()
-            .filter(|path| path.starts_with("txn_state/slot-") && path.ends_with(".json"));
+        const PREFIX: &str = "txn_state/slot-";
+        let from = (Bound::Included(PREFIX), Bound::Unbounded);
+        let paths = self.contents.range::<str, _>(from).map(|(path, _)| path);
+        let slots = paths
+            .take_while(|path| path.starts_with(PREFIX))
+            .filter(|path| path.ends_with(".json"));
         slots.cloned().collect()
     }
 

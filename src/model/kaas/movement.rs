@@ -103,11 +103,11 @@ impl Serialize for Move {
 
 /// The move of one group; `None`: it has the same coordinator on both sides.
 pub fn moved(before: Option<&View>, after: Option<&View>, group: &Arc<str>) -> Option<Move> {
-    let old = owner(before, group);
-    let new = owner(after, group);
-    if old.broker == new.broker {
+    let [from, to] = [before, after].map(|view| view?.coordinator(group));
+    if from == to {
         return None;
     }
+    let (old, new) = (owner(before, group), owner(after, group));
     let (reason, rule) = match (before, after) {
         (Some(before), Some(after)) => move_reason(before, after, group, old, new),
         (None, _) => (

@@ -6,12 +6,14 @@
 //!
 //! Source: kaas-rs/kaas 44f5471, coordinator.rs (`coordinator_of`).
 
-use std::sync::Arc;
+use std::collections::BTreeMap;
+use std::sync::{Arc, OnceLock};
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::Serialize;
 
 use crate::base::cast::{u32_of, usize_of};
+use crate::base::collect::grouped;
 use crate::base::lookup::Lookup;
 use crate::kaas::assignment::{Assignment, GroupEntry, Health};
 use crate::kaas::routing::{Brokers, Route};
@@ -40,6 +42,9 @@ pub struct View {
     /// Each broker's health, from its last occurrence in the list.
     health: Lookup<Arc<str>, Health>,
     design: Rules,
+    /// Caches the positions of the entries of each broker.
+    #[borsh(skip)]
+    pins: OnceLock<BTreeMap<Arc<str>, Vec<usize>>>,
 }
 
 /// The result of a coordinator lookup.
@@ -103,6 +108,7 @@ impl View {
             entries,
             design,
             assignment,
+            pins: OnceLock::new(),
         }
     }
 
@@ -147,6 +153,19 @@ impl View {
     pub fn entry_of(&self, group: &str) -> Option<&GroupEntry> {
         let index = usize_of(*self.entries.get(group)?);
         self.assignment.consumer_groups.get(index)
+    }
+
+    /// Returns the entries that name a broker, in file order.
+    pub(crate) fn entries_at(&self, broker: &str) -> impl Iterator<Item = &GroupEntry> {
+        let entries = &self.assignment.consumer_groups;
+        let pins = self.pins.get_or_init(|| {
+            let brokers = entries.iter().map(|entry| entry.broker.clone());
+            BTreeMap::from_iter(grouped(brokers.zip(0..)))
+        });
+        pins.get(broker)
+            .into_iter()
+            .flatten()
+            .filter_map(|index| entries.get(*index))
     }
 
     /// Looks up the group's coordinator.

@@ -70,10 +70,7 @@ fn relinquishes(
 }
 
 fn gained(me: &str, previous: Option<&View>, next: &View) -> Vec<(Arc<str>, Option<Arc<str>>)> {
-    next.assignment()
-        .consumer_groups
-        .iter()
-        .filter(|entry| *entry.broker == *me)
+    next.entries_at(me)
         .filter_map(|entry| {
             let from = previous.and_then(|view| view.coordinator(&entry.group_id));
             (from != Some(me)).then(|| (entry.group_id.clone(), from.map(Arc::from)))

@@ -3,6 +3,8 @@
 //! The lengths follow from a hash of the consumer's id and of the time of the first poll. They
 //! repeat after [`CYCLE`] polls, so that finding a poll takes the same time in a run of any length.
 
+use std::sync::Arc;
+
 use borsh::{BorshDeserialize, BorshSerialize};
 
 use crate::base::hash::xxh64;
@@ -13,11 +15,23 @@ const DRAWS: usize = 8;
 const CYCLE: usize = 4 * DRAWS;
 
 /// How much a consumer's batches vary.
-#[derive(Clone, Copy, Debug, BorshSerialize, BorshDeserialize)]
+#[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
 pub(super) struct Batches {
     /// Each batch is up to this much shorter or longer than the interval, with an even distribution.
     pub(super) percent: u32,
     seed: u64,
+    /// Caches the cycle that is in use.
+    #[borsh(skip)]
+    cycle: Option<Arc<Cycle>>,
+}
+
+/// The batches that follow a poll.
+#[derive(Debug)]
+struct Cycle {
+    first: Millis,
+    interval: Millis,
+    /// The time from `first` to the end of each batch.
+    ends: [Millis; CYCLE],
 }
 
 /// The time from one poll to the next.
@@ -40,57 +54,79 @@ impl Batches {
         Self {
             percent: percent.min(100),
             seed: xxh64(consumer.as_bytes()),
+            cycle: None,
         }
     }
 
-    /// An idle application has no batches that could vary.
-    pub(super) fn unless(self, is_idle: bool) -> Self {
-        let percent = self.percent * u32::from(!is_idle);
-        Self { percent, ..self }
-    }
-
-    pub(super) fn longest(self, interval: Millis) -> Millis {
+    pub(super) fn longest(&self, interval: Millis) -> Millis {
         longest_batch(interval, self.percent)
     }
 
-    fn spread(self, interval: Millis) -> Millis {
-        self.longest(interval) - interval
+    /// Makes [`Self::at`] fast for these arguments.
+    pub(super) fn prepare(&mut self, first: Millis, interval: Millis) {
+        if self.percent > 0 && self.cached(first, interval).is_none() {
+            self.cycle = Some(Arc::new(self.cycle(first, interval)));
+        }
     }
 
     /// Returns the batch that is in progress at a time. `first` is a poll, and `interval` is positive.
-    pub(super) fn at(self, first: Millis, interval: Millis, at: Millis) -> Batch {
-        let elapsed = at.saturating_sub(first);
-        let batch = |start, length, index: u64| Batch {
-            start,
-            end: start + length,
-            is_odd: index % 2 == 1,
-        };
-        if self.percent == 0 {
-            let index = elapsed / interval;
-            return batch(first + index * interval, interval, index);
+    pub(super) fn at(&self, first: Millis, interval: Millis, at: Millis) -> Batch {
+        match self.cached(first, interval) {
+            _ if self.percent == 0 => Batch::regular(first, interval, at),
+            Some(cycle) => cycle.at(at),
+            None => self.cycle(first, interval).at(at),
         }
-        let lengths = self.lengths(first, interval);
-        let cycle: Millis = lengths.iter().sum();
-        let mut start = first + elapsed / cycle * cycle;
-        for (index, length) in (0..).zip(lengths) {
-            if start + length > at {
-                return batch(start, length, index);
-            }
-            start += length;
-        }
-        batch(start, interval, 0)
     }
 
-    fn lengths(self, first: Millis, interval: Millis) -> [Millis; CYCLE] {
-        let (mut lengths, spread) = ([0; CYCLE], self.spread(interval));
-        let mut hash = self.seed ^ first;
-        for chunk in lengths.chunks_mut(DRAWS) {
+    fn cached(&self, first: Millis, interval: Millis) -> Option<&Cycle> {
+        let cycle = self.cycle.as_deref();
+        cycle.filter(|cycle| (cycle.first, cycle.interval) == (first, interval))
+    }
+
+    fn cycle(&self, first: Millis, interval: Millis) -> Cycle {
+        let (mut ends, spread) = ([0; CYCLE], self.longest(interval) - interval);
+        let (mut hash, mut elapsed) = (self.seed ^ first, 0);
+        for chunk in ends.chunks_mut(DRAWS) {
             hash = xxh64(&hash.to_le_bytes());
-            for (length, draw) in chunk.iter_mut().zip(hash.to_le_bytes()) {
-                *length = (interval - spread + (2 * Millis::from(draw) + 1) * spread / 256).max(1);
+            for (end, draw) in chunk.iter_mut().zip(hash.to_le_bytes()) {
+                elapsed += (interval - spread + (2 * Millis::from(draw) + 1) * spread / 256).max(1);
+                *end = elapsed;
             }
         }
-        lengths
+        Cycle {
+            first,
+            interval,
+            ends,
+        }
+    }
+}
+
+impl Cycle {
+    fn at(&self, at: Millis) -> Batch {
+        let (elapsed, &[.., length]) = (at.saturating_sub(self.first), &self.ends);
+        let began = self.first + elapsed / length * length;
+        let index = self.ends.partition_point(|end| *end <= elapsed % length);
+        let end_of = |index: Option<usize>| {
+            began + index.and_then(|index| self.ends.get(index)).unwrap_or(&0)
+        };
+        Batch {
+            start: end_of(index.checked_sub(1)),
+            end: end_of(Some(index)),
+            is_odd: index % 2 == 1,
+        }
+    }
+}
+
+impl Batch {
+    /// The batch at a time, if all have one length.
+    pub(super) const fn regular(first: Millis, interval: Millis, at: Millis) -> Self {
+        let index = at.saturating_sub(first) / interval;
+        let start = first + index * interval;
+        Self {
+            start,
+            end: start + interval,
+            is_odd: index % 2 == 1,
+        }
     }
 }
 

@@ -14,6 +14,8 @@ impl Consumer {
             return Vec::from_iter(self.transact(cluster));
         }
         self.finish_listener(cluster.now);
+        self.batches
+            .prepare(self.polls_since, self.settings.poll_ms.into());
         self.expire_requests(cluster.now);
         self.refresh(cluster);
         let mut outbox = self.continue_close(cluster.now);
@@ -171,8 +173,11 @@ impl Consumer {
     /// Returns the batch at a time, or `None` if the application polls continuously.
     pub(super) fn batch(&self, at: Millis) -> Option<Batch> {
         let interval = Some(self.poll_interval()).filter(|ms| *ms > 0)?;
-        let batches = self.batches.unless(self.is_idle());
-        Some(batches.at(self.polls_since, interval, at))
+        // An idle application has no batches that could vary.
+        Some(match self.is_idle() {
+            true => Batch::regular(self.polls_since, interval, at),
+            false => self.batches.at(self.polls_since, interval, at),
+        })
     }
 
     /// Returns whether the application stays in `poll` because it fetches from no partition.
