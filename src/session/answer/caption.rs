@@ -175,11 +175,9 @@ impl Session {
         if self.is_within_phases() {
             ended.seek_action(self.actions_started());
         }
-        let run_summary = ended.slide_summary(false, None);
-        (run_summary
-            .into_iter()
-            .flat_map(|own| own.exposed.into_keys()))
-        .collect()
+        let scope = ended.slide_scope(false);
+        let exposed = scope.map(|scope| RunSummary::exposed_in(&ended, ended.primary(), &scope));
+        exposed.unwrap_or_default().into_keys().collect()
     }
 
     fn slide_summary(&self, is_total: bool, group: Option<&str>) -> Option<RunSummary> {

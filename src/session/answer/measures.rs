@@ -45,7 +45,14 @@ impl Session {
             metrics.contains(&metric)
         });
         let at_risk = |committer| {
-            let exposed = exposed_groups(self, run, actions.clone(), Some(committer));
+            // Without simulated consumers, the summary has assumed the same.
+            let is_known = committer == Committer::Assigned
+                && summary.is_measured
+                && run.playback().last_state().clients().is_empty();
+            let exposed = match is_known {
+                true => summary.exposed.clone(),
+                false => exposed_groups(self, run, actions.clone(), Some(committer)),
+            };
             let mut groups = BTreeSet::from_iter(exposed.into_keys());
             groups.extend(summary.harms.lost.iter().cloned());
             groups.len()

@@ -23,6 +23,7 @@ use super::measures::busiest;
 use super::scope::{Extent, Scope};
 use super::words::{count, sentences, time, title};
 use crate::effects::early_commits;
+use crate::effects::offsets_overwritten;
 use crate::{ActionKind, Outcome, Run, Session, keys};
 
 #[derive(Clone)]
@@ -62,25 +63,65 @@ pub(super) struct RunSummary {
     pub(super) had_no_broker: bool,
 }
 
+/// The run with the start of the scope as its baseline, the actions that the scope names, and their outcome.
+fn scoped(session: &Session, run: &Run, scope: &Scope) -> (Run, Vec<usize>, Outcome) {
+    let mut run = run.clone();
+    let [kaas, kafka] = session.timeline.frames_before(scope.first);
+    let is_first = run.flavor() == session.primary().flavor();
+    run.seek(run.position(), if is_first { kaas } else { kafka });
+    let named = match &scope.extent {
+        Extent::Action => session.overlapping_actions(),
+        Extent::Restart(actions) => actions.clone().collect(),
+        Extent::Run(named) => named.clone(),
+    };
+    let outcome = session.outcome_of(&run, &named, matches!(scope.extent, Extent::Run(_)));
+    (run, named, outcome)
+}
+
+fn is_measured(session: &Session, outcome: &Outcome) -> bool {
+    outcome.finished && !session.is_playing()
+}
+
+/// The groups that can lose offsets, and have not lost any in this run.
+fn still_exposed(
+    session: &Session,
+    run: &Run,
+    scope: &Scope,
+    outcome: &Outcome,
+) -> BTreeMap<Arc<str>, Loss> {
+    if !is_measured(session, outcome) {
+        return BTreeMap::new();
+    }
+    let mut exposed = exposed_groups(session, run, scope.first..session.actions_started(), None);
+    for id in offsets_overwritten(run.simulation(), scope.start) {
+        exposed.remove(&id);
+    }
+    exposed
+}
+
 impl RunSummary {
+    /// Only its [`exposed`](Self::exposed) groups, which need no measurement of the consumers.
+    pub(super) fn exposed_in(
+        session: &Session,
+        run: &Run,
+        scope: &Scope,
+    ) -> BTreeMap<Arc<str>, Loss> {
+        let (run, _, outcome) = scoped(session, run, scope);
+        still_exposed(session, &run, scope, &outcome)
+    }
+
     pub(super) fn new(session: &Session, run: &Run, scope: &Scope) -> Self {
-        let (mut run, started) = (run.clone(), session.actions_started());
-        let [kaas, kafka] = session.timeline.frames_before(scope.first);
-        let is_first = run.flavor() == session.primary().flavor();
-        run.seek(run.position(), if is_first { kaas } else { kafka });
-        let named = match &scope.extent {
-            Extent::Action => session.overlapping_actions(),
-            Extent::Restart(actions) => actions.clone().collect(),
-            Extent::Run(named) => named.clone(),
-        };
-        let is_whole = matches!(scope.extent, Extent::Run(_));
-        let mut outcome = session.outcome_of(&run, &named, is_whole);
+        let (run, named, mut outcome) = scoped(session, run, scope);
+        let (started, is_whole) = (
+            session.actions_started(),
+            matches!(scope.extent, Extent::Run(_)),
+        );
         let is_series = named
             .last()
             .is_some_and(|last| scope.first < session.timeline.baseline(last + 1))
             || session.restarted_brokers(scope).is_some();
         outcome.skipped.take_if(|_| is_series);
-        let is_measured = outcome.finished && !session.is_playing();
+        let is_measured = is_measured(session, &outcome);
         let (scene, now) = (run.scene(), run.simulation());
         let mut harms = match is_measured {
             true => Harms::of_run(&run, scope.start, is_whole),
@@ -96,13 +137,7 @@ impl RunSummary {
         };
         let outage_ms = if is_measured { outage() } else { 0 };
         let early_commits = early_commits(run.events(), scope.start);
-        let mut exposed = BTreeMap::new();
-        if is_measured {
-            exposed = exposed_groups(session, &run, scope.first..started, None);
-            for id in &harms.lost {
-                exposed.remove(id);
-            }
-        }
+        let exposed = still_exposed(session, &run, scope, &outcome);
         harms.trace.can_skip_more = !exposed.is_empty();
         let skipped = run.skipped().into_iter();
         let skipped = skipped.filter(|(action, _)| (scope.first..started).contains(action));
