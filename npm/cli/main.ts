@@ -55,7 +55,11 @@ async function loadCommands(name: string): Promise<Command[]> {
   // V8 compiles a Wasm function when it is first called, but would validate all of them now.
   setFlagsFromString("--wasm-lazy-validation");
   // The lab has a Wasm module of its own.
-  if (name !== "lab") await import("./library.ts");
+  if (name !== "lab") {
+    // V8 optimizes a function after it has run this long. With its default, a short command optimizes code that it no longer needs.
+    setFlagsFromString("--wasm-tiering-budget=50000000");
+    await import("./library.ts");
+  }
   const named = COMMANDS.filter((command) => command.name === name);
   const wanted = named.length > 0 ? named : COMMANDS;
   return Promise.all(wanted.map(async ({ use, load }) => (await load()).helpGroup(sentence("help-group", { use }))));
