@@ -42,15 +42,21 @@ export interface RunReport {
   stopped: boolean;
 }
 
+interface RunOptions extends ScenarioContext {
+  file: string;
+  seed?: number;
+  /** Gets the virtual time, and that of the last step. */
+  onTime?: (now: number, end: number) => void;
+}
+
 interface Scenarios {
   play(
     text: string,
-    options: ScenarioContext &
-      Api.AnswerOptions & { file: string; seed?: number; trace?: boolean; lines?: boolean; impact?: boolean },
+    options: RunOptions & Api.AnswerOptions & { trace?: boolean; lines?: boolean; impact?: boolean },
   ): RunReport & { json: string; trace: string };
   answer(
     text: string,
-    options: ScenarioContext & { file: string; seed?: number; lang: string },
+    options: RunOptions & { lang: string },
   ): { report: RunReport; output: Glue.Output; phases: [time: string, text: string][] };
   record(text: string, all: boolean, context: ScenarioContext): string;
   refuseWrong(text: string): void;

@@ -31,7 +31,7 @@ export function figure(subject, style = {}) {
       return explainFigure(subject, text);
     case "plan":
       return withHandle(
-        openPlan(subject.files, subject.changes, subject.options, text).output,
+        openPlan(subject.files, subject.changes, subject.options, { style: text, isBrief: true }).output,
         (own) => own.svg() ?? "",
       );
     case "deploy":

@@ -18,10 +18,13 @@ export const plan = /** @type {typeof import("./types.js").plan} */ (
  * @param {Parameters<typeof plan>[0]} files
  * @param {Parameters<typeof plan>[1]} changes
  * @param {Parameters<typeof plan>[2]} settings
- * @param {string} [style] The figure's options as JSON text. Without them there is no figure.
+ * @param {object} [more]
+ * @param {string} [more.style] The figure's options as JSON text. Without them there is no figure.
+ * @param {boolean} [more.isBrief] Leaves out `wrong` and `order`, which take most of the time.
+ * @param {(steps: number) => void} [more.onStep]
  * @returns {import("./output.js").Opened<Plan>}
  */
-export function openPlan(files, changes, settings, style) {
+export function openPlan(files, changes, settings, { style, isBrief = false, onStep } = {}) {
   const options = check.options(settings, "options", [
     "active",
     "rules",
@@ -60,6 +63,8 @@ export function openPlan(files, changes, settings, style) {
       paths,
       style,
       language,
+      isBrief,
+      onStep,
     );
   const written = { files: volume.written, changes: steps.written, rules: rules.written };
   const output = ask(() => withHandle(tables ?? loaded(volume.files), compute), written);

@@ -12,17 +12,17 @@ export function record(scenario, all, { snapshot }) {
 }
 
 /** Plays a scenario: the report as JSON, with the trace if asked, and as text, the trace in lines, and what the exit code depends on. */
-export function play(scenario, { seed, snapshot, file, trace = false, lines = true, impact = false, lang }) {
+export function play(scenario, { seed, snapshot, file, trace = false, lines = true, impact = false, lang, onTime }) {
   const { text, written } = check.json(scenario, "scenario");
   const number = seed === undefined ? undefined : BigInt(check.integer(seed, "seed", 0, Number.MAX_SAFE_INTEGER));
   const files = filesOf(text, snapshot);
-  return ask(() => core().playScenario(text, number, files, file, trace, lines, impact, lang), { scenario: written });
+  return ask(() => core().playScenario(text, number, files, file, trace, lines, impact, lang, onTime), { scenario: written });
 }
 
 /** Plays a scenario: the report as text, the answer and the phases. */
-export function answer(text, { seed, snapshot, file, lang }) {
+export function answer(text, { seed, snapshot, file, lang, onTime }) {
   const number = seed === undefined ? undefined : BigInt(seed);
-  const [report, phases, output] = ask(() => core().answerScenario(text, number, filesOf(text, snapshot), file, lang), { scenario: true });
+  const [report, phases, output] = ask(() => core().answerScenario(text, number, filesOf(text, snapshot), file, lang, onTime), { scenario: true });
   return { report, phases, output };
 }
 

@@ -20,11 +20,12 @@ export function exportWalkthrough(scenario, settings) {
  * @param {Parameters<typeof exportWalkthrough>[0]} scenario
  * @param {unknown} snapshot
  * @param {string} [file] Names the scenario in the run's report.
+ * @param {(step: number, steps: number) => void} [onStep]
  */
-export function walkthroughWithRun(scenario, snapshot, file) {
+export function walkthroughWithRun(scenario, snapshot, file, onStep) {
   const { text, written } = check.json(scenario, "scenario");
   const volume = filesOf(text, snapshot);
   /** @type {[[string, string][], string[], Run]} */
-  const [files, warnings, run] = ask(() => core().walkthroughFiles(text, volume, file), { scenario: written });
+  const [files, warnings, run] = ask(() => core().walkthroughFiles(text, volume, file, onStep), { scenario: written });
   return { files: files.map(([name, text]) => ({ name, text })), warnings, run };
 }

@@ -1,8 +1,10 @@
 //! Figures as SVG. That of a plan is next to its result.
 
+use js_sys::Function;
 use orrery_figure as figure;
 use orrery_figure::Options;
 use orrery_figure::walkthrough::export;
+use orrery_model::base::cast::u64_of;
 use orrery_scenario as scenario;
 use orrery_scenario::ParseOptions;
 use wasm_bindgen::prelude::*;
@@ -13,6 +15,7 @@ use crate::files::{JsFile, contents};
 use crate::localize::texts;
 use crate::messages::locale;
 use crate::output::thrown;
+use crate::progress;
 use crate::report::Lookup;
 use crate::scenarios::RunResult;
 use crate::snapshot::Snapshot;
@@ -89,6 +92,7 @@ pub fn walkthrough_files(
     text: &str,
     snapshot: Vec<JsFile>,
     file: Option<String>,
+    on_step: Option<Function>,
 ) -> Result<JsValue, JsValue> {
     let snapshot = contents(snapshot);
     let options = ParseOptions {
@@ -96,7 +100,9 @@ pub fn walkthrough_files(
         ..ParseOptions::default()
     };
     let scenario = scenario::parse_with(text, options).map_err(in_argument("scenario"))?;
-    let (export, report) = export::checked(&scenario, locale()).map_err(in_argument("scenario"))?;
+    let on_step = |number, steps| progress::report(on_step.as_ref(), u64_of(number), u64_of(steps));
+    let (export, report) =
+        export::checked(&scenario, locale(), &on_step).map_err(in_argument("scenario"))?;
     let run = RunResult::new(
         &report,
         file.as_deref(),

@@ -23,6 +23,7 @@ mod names;
 mod output;
 mod plan;
 mod policy;
+mod progress;
 mod recompute;
 mod report;
 mod review;

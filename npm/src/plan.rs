@@ -1,10 +1,12 @@
 //! Rollout plans. A plan can hold a million moves that mostly differ only in the group, so group
 //! ids and handovers are encoded to JavaScript once each and referenced by index.
 
+use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::mem;
 use std::sync::Arc;
 
+use js_sys::Function;
 use orrery::{Changes, Locale, Plan};
 use orrery_analysis::answer::{Command, Target};
 use orrery_analysis::arguments::ArgumentError;
@@ -22,6 +24,7 @@ use crate::error::in_argument;
 use crate::files::{JsFile, accepted_assignment, read_volume};
 use crate::messages::locale;
 use crate::output::{Output, thrown};
+use crate::progress;
 use crate::report::parse_ignore;
 use crate::rules::parse_rules;
 use crate::snapshot::Snapshot;
@@ -44,10 +47,13 @@ pub fn plan(
     paths: Vec<String>,
     style: Option<String>,
     language: &str,
+    skips_alternatives: bool,
+    on_step: Option<Function>,
 ) -> Result<Output, JsValue> {
     let options = orrery::PlanOptions {
         assumptions: PlanOptions {
             rules: parse_rules(rules)?,
+            skips_alternatives,
             ..parse_options(active, consumers, &limits)?
         },
         ignore: parse_ignore(&ignore, redact)?,
@@ -62,10 +68,13 @@ pub fn plan(
             .transpose()?,
         None,
     );
+    let steps = Cell::new(0);
+    let on_step = || progress::report(on_step.as_ref(), steps.replace(steps.get() + 1) + 1, 0);
     let plan = plan_with(
         &snapshot.0,
         &Changes::from_json(changes),
         options,
+        &on_step,
         |planned| {
             svg = style.map(|style| {
                 orrery_figure::plan::image(

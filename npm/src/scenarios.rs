@@ -1,10 +1,12 @@
 //! Running, recording and translating scenarios.
 
+use js_sys::Function;
 use orrery_analysis::ownership::impact::RunImpact;
 use orrery_model::base::duration::Clock;
+use orrery_model::sim::Simulation;
 use orrery_results::simulation::{self, Impact};
 use orrery_scenario as scenario;
-use orrery_scenario::{Outcome, ParseOptions, RunReport, Scenario};
+use orrery_scenario::{Outcome, ParseOptions, RunOptions, RunReport, Scenario};
 use orrery_session::ScenarioAnswer;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
@@ -15,6 +17,7 @@ use crate::files::{JsFile, contents};
 use crate::impact::no_failover;
 use crate::messages::locale;
 use crate::output::{Output, answer};
+use crate::progress;
 
 /// Runs a scenario on top of the files of its snapshot.
 ///
@@ -35,9 +38,10 @@ pub fn play_scenario(
     with_lines: bool,
     with_impact: bool,
     answer_language: Option<String>,
+    on_time: Option<Function>,
 ) -> Result<JsValue, JsValue> {
     let scenario = parse(text, snapshot)?;
-    let (mut report, mut last) = scenario::run_to_end(&scenario, seed);
+    let (mut report, mut last) = run(&scenario, seed, with_trace || with_lines, on_time.as_ref());
     let continues =
         (with_trace || with_lines) && answer_language.is_some() && report.stopped.is_none();
     let traced = last.as_ref().filter(|_| continues).cloned();
@@ -78,9 +82,10 @@ pub fn answer_scenario(
     snapshot: Vec<JsFile>,
     file: Option<String>,
     language: &str,
+    on_time: Option<Function>,
 ) -> Result<Vec<JsValue>, JsValue> {
     let scenario = parse(text, snapshot)?;
-    let (report, last) = scenario::run_to_end(&scenario, seed);
+    let (report, last) = run(&scenario, seed, false, on_time.as_ref());
     let run = ScenarioAnswer::of_run(&scenario, seed, &report, last);
     let phases = run.phases().into_iter();
     let phases = phases.map(|(at, text)| [Clock::Tenths.format(at), text.text_in(locale())]);
@@ -102,6 +107,21 @@ pub fn answer_twins(text: &str, language: &str) -> Result<Output, JsValue> {
     let scenario = scenario::parse(text).map_err(in_argument("scenario"))?;
     let answer = answer(ScenarioAnswer::of_both_systems(&scenario), language);
     Output::new(&answer, &answer, Vec::new())
+}
+
+/// `on_time` gets the virtual time, and that of the last step.
+fn run(
+    scenario: &Scenario,
+    seed: Option<u64>,
+    is_traced: bool,
+    on_time: Option<&Function>,
+) -> (RunReport, Option<Simulation>) {
+    let end = scenario.steps.last().map_or(0, |step| step.at);
+    let options = RunOptions {
+        drops_traffic: !is_traced,
+        on_time: Some(&|now| progress::report(on_time, now, end.max(now))),
+    };
+    scenario::run_with(scenario, seed, options)
 }
 
 fn parse(text: &str, snapshot: Vec<JsFile>) -> Result<Scenario, JsValue> {

@@ -195,7 +195,7 @@ impl Plan {
 /// # Errors
 /// The snapshot does not show the brokers, or a change or an option is invalid.
 pub fn plan(snapshot: &Snapshot, changes: &Changes, options: PlanOptions) -> Result<Plan, Error> {
-    plan_with(snapshot, changes, options, |_| ())
+    plan_with(snapshot, changes, options, &|| (), |_| ())
 }
 
 /// Like [`plan`]. `inspect` sees the plan before it becomes a result, to draw it.
@@ -206,6 +206,7 @@ pub fn plan_with(
     snapshot: &Snapshot,
     Changes(changes): &Changes,
     options: PlanOptions,
+    on_step: &dyn Fn(),
     inspect: impl FnOnce(&AnsweredRollout),
 ) -> Result<Plan, Error> {
     let (extras, redact) = (snapshot.extras(), options.redact);
@@ -226,6 +227,7 @@ pub fn plan_with(
                     &assumptions,
                     &mut ignore,
                     redaction.as_mut(),
+                    on_step,
                 )
             });
             let hidden = |error: ArgumentError| {
@@ -248,7 +250,7 @@ pub fn plan_with(
                 Flavor::Kafka,
                 Vec::new(),
                 planner
-                    .answered_rollout(&assumptions, redact)
+                    .answered_rollout(&assumptions, redact, on_step)
                     .map_err(Error::of("consumers"))?,
             )
         }

@@ -133,14 +133,18 @@ impl VolumeSnapshot {
 
     fn planned(&self) -> Option<Answer> {
         let changes = plan::parse_changes(r#"{"restart":"all"}"#, self.volume.accepted()?).ok()?;
-        let (options, mut ignore) = (PlanOptions::default(), Ignore::default());
+        let options = PlanOptions {
+            skips_alternatives: true,
+            ..PlanOptions::default()
+        };
         let planned = plan::answered_rollout(
             &self.volume,
             &self.extras,
             &changes,
             &options,
-            &mut ignore,
+            &mut Ignore::default(),
             None,
+            &|| (),
         );
         Some(planned.ok()?.answer.at(self.target(&["snapshot.tar.gz"])))
     }

@@ -437,3 +437,19 @@ fn the_design_document_is_current() {
     }
     golden("../docs/reference/DESIGN.md", &document);
 }
+
+#[test]
+fn steps_that_share_a_history_are_drawn_as_if_each_were_alone() {
+    let step =
+        |at, figure| json!({"at": at, "title": "A step", "group": "search", "figure": figure});
+    let steps = [
+        step(9_000, "chart"),
+        step(12_000, "group"),
+        step(30_000, "chart"),
+    ];
+    let together = show_all(&session(json!(steps))).unwrap();
+    for (shown, step) in together.iter().zip(steps) {
+        let alone = show_all(&session(json!([step]))).unwrap().remove(0);
+        assert_eq!(shown.svg(Locale::English), alone.svg(Locale::English));
+    }
+}

@@ -36,11 +36,11 @@ async function claims(id: string | undefined, options: Options): Promise<void> {
   if (id === undefined) {
     const chosen = orrery.claims().filter(({ verdict }) => verdicts.includes(verdict));
     await printResult(options, { claims: chosen }, () => claimsDocument(chosen, language));
-    chosen.forEach(recheck);
+    recheck(chosen);
   } else {
     const claim = findClaim(id);
     await printResult(options, claim, () => claimDocument(claim, language));
-    recheck(claim);
+    recheck([claim]);
   }
 }
 
@@ -59,12 +59,13 @@ function findScenario({ evidence }: Claim, name: string): string {
   return text;
 }
 
-function recheck(claim: Claim): void {
-  progress("progress-simulating");
-  const refuted = orrery.recheck(claim);
-  clearProgress();
-  for (const evidence of refuted) {
-    warn(sentence("refuted", { id: claim.id, evidence: told(evidence, currentLanguage()) }));
-    process.exitCode = ExitCode.checkFailed;
+function recheck(claims: Claim[]): void {
+  for (const [index, claim] of claims.entries()) {
+    progress("progress-claims", { done: index + 1, total: claims.length });
+    for (const evidence of orrery.recheck(claim)) {
+      warn(sentence("refuted", { id: claim.id, evidence: told(evidence, currentLanguage()) }));
+      process.exitCode = ExitCode.checkFailed;
+    }
   }
+  clearProgress();
 }

@@ -9,6 +9,7 @@ import { inFile, loadPageDocument, loadScenario } from "../input.ts";
 import { scenarios } from "../library.ts";
 import { ExitCode, print, warn } from "../output.ts";
 import { singleFile } from "../single-file.js";
+import { progress } from "../terminal.ts";
 import { UsageError } from "../usage.ts";
 import { writeWalkthrough } from "../walkthrough-files.ts";
 
@@ -45,7 +46,8 @@ async function exportMarkdown(path: string, directory: string): Promise<void> {
 
 function exported(file: string, text: string, snapshot?: VolumeFile[]): ReturnType<typeof walkthroughWithRun> {
   try {
-    return walkthroughWithRun(text, snapshot, file);
+    progress("progress-simulating");
+    return walkthroughWithRun(text, snapshot, file, (done, total) => progress("progress-drawing", { done, total }));
   } catch (error) {
     throw inFile(error, file);
   }

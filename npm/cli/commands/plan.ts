@@ -92,12 +92,13 @@ async function runPlan(paths: string[], steps: Step[], options: Options): Promis
   const flavor = volume.tables && ("kafka" as const);
   const active = await loadActive(options.active, volume.files);
 
-  progress("plan-progress");
+  const onStep = (steps: number) => progress("plan-progress", { steps });
+  const isBrief = !options.all && options.format !== "json" && options.format !== "md";
   const style = options.format === "svg" ? "{}" : undefined;
   const planned = withVolume(volume, (files) => {
     try {
       const settings = { active, consumers, failOn, ignore, redact, flavor, version, lang, paths };
-      return openPlan(files, changes, settings, style);
+      return openPlan(files, changes, settings, { style, isBrief, onStep });
     } catch (error) {
       if (!(error instanceof orrery.OrreryError) || error.file !== undefined) throw error;
       if (flavor === "kafka" || changes.length === 1) throw error;

@@ -113,10 +113,14 @@ function isScenarioName(name: string): boolean {
   return /\.json$/i.test(name) && !name.startsWith("._") && !isSecret(name);
 }
 
+function onTime(now: number, end: number): void {
+  progress("progress-simulated", { percent: Math.floor((100 * now) / Math.max(end, 1)) });
+}
+
 /** Failed expectations come last, so that they stay in view. */
 async function answerFile(file: string, seed: number | undefined, all: boolean): Promise<RunReport> {
   const { text, ...context } = await loadScenario(file);
-  const { report, output, phases } = scenarios.answer(text, { ...context, file, seed, lang: language() });
+  const { report, output, phases } = scenarios.answer(text, { ...context, file, seed, lang: language(), onTime });
   if (!report.stopped) await printResult({}, {}, () => output.document(all, false, [sentence("run-simulated")]));
   if (phases.length > 0) {
     print("\n");
@@ -136,6 +140,7 @@ async function runFile(
     ...context,
     file,
     seed,
+    onTime,
     ...traces,
     ...(trace && { lang }),
     ...(format === "json" && { impact: true, lang }),

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use orrery_model::base::cast::usize_of;
 use orrery_model::client::State;
-use orrery_model::sim::{Progress, Simulation};
+use orrery_model::sim::{Progress, Retention, Simulation};
 
 use super::script::Records;
 use super::{Options, Outcome, RebalanceProtocol, Restart, RunRecord};
@@ -55,7 +55,7 @@ pub(super) async fn repeats<P: Progress>(
     }
     let scenario = deployment.scenario(outcome.protocol, phase, &options, Records::Counted)?;
     let [before, after] = scenario
-        .play_across(deployment.settling_ms(), progress)
+        .play_across(deployment.settling_ms(), Retention::Changes, progress)
         .await?
         .map(|simulation| RunImpact::of(&simulation).total.repeated_records);
     Ok(after
@@ -75,7 +75,7 @@ async fn run<P: Progress>(
     // The last step allows for the slowest listeners. Nothing is added once the group is quiet.
     let end = scenario.steps.pop().map_or(0, |last| last.at);
     let [before, mut simulation] = scenario
-        .play_across(deployment.settling_ms(), progress)
+        .play_across(deployment.settling_ms(), Retention::Changes, progress)
         .await?;
     let mut is_quiet = false;
     while !is_quiet && simulation.now() < end {

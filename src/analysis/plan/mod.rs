@@ -167,6 +167,8 @@ pub struct PlanOptions {
     pub limits: Vec<Limit>,
     /// Whether the plan fails unless it may begin at once. By default it does, except for a proposal.
     pub requires_go: Option<bool>,
+    /// Whether a rollout leaves out the faulty rules and the other orders, which take most of its time.
+    pub skips_alternatives: bool,
 }
 
 /// A plan and its assessment.

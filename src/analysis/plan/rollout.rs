@@ -8,6 +8,7 @@ use orrery_model::base::error::ModelError;
 use orrery_model::base::messages::Message;
 use orrery_model::localize_fields;
 use orrery_model::protocol::rules::{Rules, faulty_variants};
+use orrery_model::sim::Reporting;
 use orrery_model::sim::{Progress, Uninterrupted, complete};
 use serde::Serialize;
 
@@ -175,6 +176,7 @@ pub fn rollout_of_volume(
         options,
         &mut Ignore::default(),
         None,
+        &|| (),
     )?
     .rollout)
 }
@@ -187,11 +189,13 @@ pub fn answered_rollout(
     options: &PlanOptions,
     ignore: &mut Ignore,
     redaction: Option<&mut Redaction>,
+    on_step: &dyn Fn(),
 ) -> Result<AnsweredRollout, ArgumentError> {
     assignment_of(volume)?;
     let mut start = PlanStart::of(Snapshot::of_volume(volume, extras), ignore)
         .ok_or(Message::new(keys::REQUEST_ASSIGNMENT_MISSING))?;
-    let (mut rollout, mut facts) = complete(compare(&start, changes, options, &Uninterrupted))?;
+    let (mut rollout, mut facts) =
+        complete(compare(&start, changes, options, &Reporting(on_step)))?;
     let (mut draining, is_redacted) = (start.draining(), redaction.is_some());
     if let Some(redaction) = redaction {
         redaction.plan(&mut rollout);
@@ -246,6 +250,9 @@ async fn compare<P: Progress>(
     let design = rules;
     let groups = &Groups::of(start, options);
     let (plan, facts) = predict(groups, changes, options, progress).await?;
+    if options.skips_alternatives {
+        return Ok((Rollout::of(plan, &options.consumers), facts));
+    }
     let rollout = Rollout {
         wrong: compare_variants(groups, changes, design, &plan, progress).await?,
         order: search_orders(groups, changes, design, progress).await?,

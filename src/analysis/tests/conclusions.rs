@@ -57,7 +57,7 @@ fn kafka_plan(names: &[&str], changes: &str) -> (Verdict, Answer) {
     let tables = kafka(names);
     let planner = KafkaPlanner::new(&tables, &json::parse(changes).unwrap()).unwrap();
     let planned = planner
-        .answered_rollout(&PlanOptions::default(), false)
+        .answered_rollout(&PlanOptions::default(), false, &|| ())
         .unwrap();
     (planned.rollout.verdict, planned.answer)
 }

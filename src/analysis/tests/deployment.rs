@@ -505,8 +505,12 @@ fn ending_a_quiet_run_early_leaves_out_no_unconsumed_time() {
     let options = r#"{"consumers": 2, "partitions": 2, "assignMs": 30000, "kill": true, "compareStatic": true, "pollMs": 0, "manualCommits": true}"#;
     for outcome in compared(options).outcomes {
         let whole = scenario::parse(&outcome.scenario).unwrap();
-        let [before, after] =
-            complete(whole.play_across(outcome.restarts()[0].stop, &Uninterrupted)).unwrap();
+        let [before, after] = complete(whole.play_across(
+            outcome.restarts()[0].stop,
+            orrery_model::sim::Retention::Everything,
+            &Uninterrupted,
+        ))
+        .unwrap();
         assert_eq!(
             after.impact_since(&before).unconsumed_ms,
             outcome.unconsumed_ms

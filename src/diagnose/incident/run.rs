@@ -12,7 +12,7 @@ use orrery_model::client::State;
 use orrery_model::protocol::Timer;
 use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::protocol::group::GroupState;
-use orrery_model::sim::{Simulation, Uninterrupted, complete};
+use orrery_model::sim::{Retention, Simulation, Uninterrupted, complete};
 use orrery_scenario::{self as scenario, ParseOptions};
 use serde_json::Value;
 
@@ -86,8 +86,9 @@ impl Incident {
                         .collect(),
                 )
             })?;
-        let [mut before, mut simulation] = complete(scenario.play_across(FAULT_AT, &Uninterrupted))
-            .map_err(|error| invalid(vec![error.message()]))?;
+        let [mut before, mut simulation] =
+            complete(scenario.play_across(FAULT_AT, Retention::Everything, &Uninterrupted))
+                .map_err(|error| invalid(vec![error.message()]))?;
         let events = simulation.drain_events();
         let (trace, lag_source) = self.trace(&mut before, &simulation, &events);
         let mut run = Run {

@@ -80,13 +80,14 @@ impl Recorded {
         let planned = match &self.0 {
             Contents::Volume(volume) => {
                 let changes = plan::parse_changes(restart, volume.accepted()?).ok()?;
-                plan::answered_rollout(volume, &self.1, &changes, &options, none, None).ok()?
+                plan::answered_rollout(volume, &self.1, &changes, &options, none, None, &|| ())
+                    .ok()?
             }
             Contents::Tables(tables) => {
                 let planner =
                     KafkaPlanner::of_copy(tables, &self.1, &json::parse(restart).unwrap(), none)
                         .ok()?;
-                planner.answered_rollout(&options, false).ok()?
+                planner.answered_rollout(&options, false, &|| ()).ok()?
             }
         };
         Some(planned.answer)

@@ -127,6 +127,10 @@ impl Track {
         Self { stretch, ..self }
     }
 
+    pub(crate) fn titled(self, title: String) -> Self {
+        Self { title, ..self }
+    }
+
     /// The group's lag at a time: exact for a small group, and otherwise the latest sample.
     fn lag_at(&self, now: Millis) -> Option<u64> {
         let (ownership, (_, sample)) = (

@@ -251,7 +251,13 @@ impl ShownStep {
                         (None, true) => shown(group),
                         (title, _) => title.unwrap_or_else(|| frame.say(chart::title_of(group))),
                     };
-                    let mut track = Track::new(title, self.ownership(run), workload);
+                    let untitled = || Track::new(String::new(), self.ownership(run), workload);
+                    let mut track = run
+                        .history
+                        .track
+                        .get_or_init(untitled)
+                        .clone()
+                        .titled(title);
                     // The costs count the records, or say that they are unknown.
                     if self.has_costs() {
                         track = track.without_record_counts();

@@ -7,7 +7,7 @@ use orrery_model::base::doc::Block;
 use orrery_model::base::markdown;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names::visible;
-use orrery_scenario::{Outcome, RunReport, Scenario};
+use orrery_scenario::{Outcome, RunOptions, RunReport, Scenario};
 use orrery_session::{Job, Session};
 
 use super::caption::readable;
@@ -26,7 +26,7 @@ pub const SIZE: (i32, i32) = (1160, 620);
 /// # Errors
 /// The scenario has no walkthrough or exceeds a limit, or a step cannot be shown.
 pub fn of_scenario(scenario: &Scenario, locale: Locale) -> Result<Vec<(String, String)>, Message> {
-    Ok(with_warnings(scenario, locale)?.files)
+    Ok(with_warnings(scenario, locale, &|_, _| ())?.files)
 }
 
 /// An exported walkthrough.
@@ -38,11 +38,15 @@ pub struct Export {
     pub warnings: Vec<Message>,
 }
 
-/// Like [`of_scenario`], and names the placeholders that stay unfilled.
+/// Like [`of_scenario`], and names the placeholders that stay unfilled. `on_step` gets the number of each step, and the total.
 ///
 /// # Errors
 /// As for [`of_scenario`].
-pub fn with_warnings(scenario: &Scenario, locale: Locale) -> Result<Export, Message> {
+pub fn with_warnings(
+    scenario: &Scenario,
+    locale: Locale,
+    on_step: &dyn Fn(usize, usize),
+) -> Result<Export, Message> {
     if scenario.walkthrough().is_empty() {
         return Err(keys::WALKTHROUGH_NONE.into());
     }
@@ -59,7 +63,14 @@ pub fn with_warnings(scenario: &Scenario, locale: Locale) -> Result<Export, Mess
     });
     Ok(Export {
         warnings: warnings.collect(),
-        files: files(&scenario.head.title, &steps, locale),
+        files: files(
+            &scenario.head.title,
+            (1..).zip(&steps).map(|(number, step)| {
+                on_step(number, steps.len());
+                step
+            }),
+            locale,
+        ),
     })
 }
 
@@ -67,9 +78,17 @@ pub fn with_warnings(scenario: &Scenario, locale: Locale) -> Result<Export, Mess
 ///
 /// # Errors
 /// As for [`of_scenario`].
-pub fn checked(scenario: &Scenario, locale: Locale) -> Result<(Export, RunReport), Message> {
-    let mut export = with_warnings(scenario, locale)?;
-    let report = orrery_scenario::run(scenario, None);
+pub fn checked(
+    scenario: &Scenario,
+    locale: Locale,
+    on_step: &dyn Fn(usize, usize),
+) -> Result<(Export, RunReport), Message> {
+    let mut export = with_warnings(scenario, locale, on_step)?;
+    let options = RunOptions {
+        drops_traffic: true,
+        on_time: None,
+    };
+    let (report, _) = orrery_scenario::run_with(scenario, None, options);
     let document = export.files.iter_mut().find(|(name, _)| name == DOCUMENT);
     if let Some((_, text)) = document
         && report.outcome() != Outcome::Passed
@@ -82,7 +101,11 @@ pub fn checked(scenario: &Scenario, locale: Locale) -> Result<(Export, RunReport
 
 /// The name and text of the document, and then of each figure.
 #[must_use]
-pub fn files(title: &str, steps: &[ShownStep], locale: Locale) -> Vec<(String, String)> {
+pub fn files<'s>(
+    title: &str,
+    steps: impl IntoIterator<Item = &'s ShownStep>,
+    locale: Locale,
+) -> Vec<(String, String)> {
     let start = [
         Block::title(readable(title), None),
         Block::line(

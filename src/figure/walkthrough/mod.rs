@@ -49,6 +49,7 @@ pub use self::{
     picture::{guarantee_slides, review_slides},
     slides::plain,
 };
+use crate::chart::Track;
 use crate::cluster::ClusterState;
 use crate::keys;
 
@@ -77,8 +78,15 @@ pub struct ShownStep {
 #[derive(Clone, Debug)]
 struct ShownRun {
     session: Session,
-    ownership: Arc<OnceLock<Arc<Ownership>>>,
+    history: Arc<GroupHistory>,
     at_risk: Arc<OnceLock<BTreeSet<Arc<str>>>>,
+}
+
+/// Caches what the step's group goes through in a whole run.
+#[derive(Debug, Default)]
+struct GroupHistory {
+    ownership: OnceLock<Arc<Ownership>>,
+    track: OnceLock<Track>,
 }
 
 /// Simulates the compared runs and shows every step.
@@ -87,9 +95,9 @@ struct ShownRun {
 /// The first error of [`ShownStep::new`].
 pub fn show_all(session: &Session) -> Result<Vec<ShownStep>, Message> {
     let mut known = Vec::<(Comparison, Session)>::new();
-    let mut all = Vec::new();
+    let mut all = Vec::<ShownStep>::new();
     for (index, step) in session.walkthrough().iter().enumerate() {
-        all.push(ShownStep::new(session, index, step, &mut |other| {
+        let mut shown = ShownStep::new(session, index, step, &mut |other| {
             if let Some((_, run)) = known.iter().find(|(same, _)| same == other) {
                 return Ok(run.clone());
             }
@@ -97,7 +105,13 @@ pub fn show_all(session: &Session) -> Result<Vec<ShownStep>, Message> {
             let run = run.map_err(|error| error.0)?;
             known.push((other.clone(), run.clone()));
             Ok(run)
-        })?);
+        })?;
+        if let Some(earlier) = all.iter().rfind(|earlier| earlier.has_histories_of(&shown)) {
+            for (run, same) in shown.runs.iter_mut().zip(&earlier.runs) {
+                run.history = same.history.clone();
+            }
+        }
+        all.push(shown);
     }
     Ok(all)
 }
@@ -154,7 +168,7 @@ impl ShownStep {
         }
         let runs = sessions.into_iter().map(|session| ShownRun {
             session,
-            ownership: Arc::default(),
+            history: Arc::default(),
             at_risk: Arc::default(),
         });
         let shown = Self {
@@ -308,6 +322,16 @@ impl ShownStep {
         others.any(|other| other.scenario.contains_key("steps"))
     }
 
+    /// Whether both show one group in the same runs.
+    fn has_histories_of(&self, other: &Self) -> bool {
+        let is_same = |(one, other): (&ShownRun, &ShownRun)| {
+            Arc::ptr_eq(one.run().playback(), other.run().playback())
+        };
+        self.group == other.group
+            && self.runs.len() == other.runs.len()
+            && self.runs.iter().zip(&other.runs).all(is_same)
+    }
+
     fn group_id(&self) -> &str {
         self.group.as_deref().unwrap_or_default()
     }
@@ -319,7 +343,7 @@ impl ShownStep {
             1 => Arc::new(Ownership::with_recovery(playback, group)),
             _ => Arc::new(Ownership::of(playback, group)),
         };
-        run.ownership.get_or_init(history).clone()
+        run.history.ownership.get_or_init(history).clone()
     }
 
     /// The run under kaas' own rules, against which a faulty variant's moves are judged.

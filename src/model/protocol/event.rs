@@ -598,6 +598,15 @@ impl EventKind {
     pub fn name(&self) -> &'static str {
         self.into()
     }
+
+    /// Whether it reports a response or a write. Running consumers cause these even while nothing changes.
+    #[must_use]
+    pub const fn is_traffic(&self) -> bool {
+        matches!(
+            self,
+            Self::Answered { .. } | Self::OffsetsStored { .. } | Self::FileWritten { .. }
+        )
+    }
 }
 
 impl Cause {

@@ -61,7 +61,19 @@ impl Progress for Uninterrupted {
     }
 }
 
-/// Runs work that reports to [`Uninterrupted`], which completes in the first poll.
+/// Calls a function at each step, and never suspends or cancels.
+pub struct Reporting<'f>(pub &'f dyn Fn());
+
+impl Progress for Reporting<'_> {
+    type Error = ModelError;
+
+    async fn step(&self) -> Result<(), ModelError> {
+        (self.0)();
+        Ok(())
+    }
+}
+
+/// Runs work that never suspends, and so completes in the first poll.
 pub fn complete<T>(work: impl Future<Output = T>) -> T {
     let mut work = pin!(work);
     loop {

@@ -34,6 +34,20 @@ pub struct Simulation {
     deadlines_run: u64,
     /// See [`Simulation::stop_at_transitions`].
     stops_at_transitions: bool,
+    #[borsh(skip)]
+    retention: Retention,
+}
+
+/// What a simulation keeps of its past. It does not affect the future.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Retention {
+    /// All events, and the log of all requests.
+    #[default]
+    Everything,
+    /// All events, and the log of scripted requests.
+    Events,
+    /// The events that are not [traffic](EventKind::is_traffic), and the log of scripted requests. Quiet time then takes no memory.
+    Changes,
 }
 
 /// When a simulation next has work, and why.
@@ -87,6 +101,7 @@ impl Simulation {
             responses: Vec::new(),
             deadlines_run: 0,
             stops_at_transitions: false,
+            retention: Retention::default(),
         })
     }
 
@@ -200,6 +215,10 @@ impl Simulation {
         self.deadlines_run = 0;
     }
 
+    pub const fn set_retention(&mut self, retention: Retention) {
+        self.retention = retention;
+    }
+
     /// Sets whether observers get [`Output::states`], which costs a clone per change.
     pub fn keep_intermediate_states(&mut self, keep: bool) {
         self.system.keep_intermediate_states(keep);
@@ -306,6 +325,11 @@ impl Simulation {
             self.system.cluster_mut().run_next(next.at);
         }
         self.settle(observer);
+        if self.retention == Retention::Changes
+            && self.deadlines_run.is_multiple_of(DEADLINES_PER_COLLECTION)
+        {
+            self.collect_broker_events();
+        }
         self.check_size()?;
         Ok(true)
     }
@@ -387,10 +411,12 @@ impl Simulation {
         while let Some((in_flight, message)) = self.clients.next_request() {
             has_requests = true;
             // A request to an unknown broker gets no response, and the client times out.
-            if let Ok(id) = self
-                .network
-                .send_from_client(message, self.system.cluster_mut())
-            {
+            let cluster = self.system.cluster_mut();
+            let sent = match self.retention {
+                Retention::Everything => self.network.send_from_client(message, cluster),
+                Retention::Events | Retention::Changes => cluster.send(message),
+            };
+            if let Ok(id) = sent {
                 self.clients.sent(id, in_flight);
             }
         }
@@ -398,7 +424,10 @@ impl Simulation {
     }
 
     fn collect_broker_events(&mut self) {
-        let events = self.system.cluster_mut().drain_events();
+        let mut events = self.system.cluster_mut().drain_events();
+        if self.retention == Retention::Changes {
+            events.retain(|event| !event.what.is_traffic());
+        }
         if self.events.is_empty() {
             self.events = events;
         } else {
@@ -408,6 +437,7 @@ impl Simulation {
 }
 
 const DEADLINES: &str = "timer expirations";
+const DEADLINES_PER_COLLECTION: u64 = 1 << 6;
 const DEADLINES_PER_PROJECTION: u64 = 1 << 14;
 
 fn metadata(system: &System) -> ClusterMetadata<'_> {

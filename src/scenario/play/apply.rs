@@ -12,7 +12,7 @@ use orrery_model::kafka;
 use orrery_model::protocol::api::{self, Bytes, Response};
 use orrery_model::protocol::handler;
 use orrery_model::sim::{
-    Command, Exchange, Observer, Progress, ScriptedRequest, Setup, Simulation, System,
+    Command, Exchange, Observer, Progress, Retention, ScriptedRequest, Setup, Simulation, System,
 };
 
 use super::resolve::{Usage, resolve};
@@ -73,9 +73,11 @@ impl Scenario {
     pub async fn play_across<P: Progress>(
         &self,
         time: Millis,
+        retention: Retention,
         progress: &P,
     ) -> Result<[Simulation; 2], P::Error> {
         let mut simulation = self.start(None)?;
+        simulation.set_retention(retention);
         let (earlier, later) = self
             .steps
             .split_at(self.steps.partition_point(|step| step.at < time));

@@ -18,11 +18,18 @@ use crate::Scenario;
 use crate::step::{Action, CountQuery, RequestFilter, StateQuery, TimelineQuery};
 use crate::value::{NULL, array, member, number, string, string_or_null};
 
+/// A log without old traffic keeps at least this many of the latest events, so a short run is whole.
+const RECENT_EVENTS: usize = 1 << 14;
+
 /// All events so far, and the changes of each value that a timeline names.
 #[derive(Debug, Default)]
 pub(crate) struct EventLog {
     /// Oldest first.
     pub(crate) events: Vec<Event>,
+    /// If old traffic is dropped, the number of events at the start that have none left.
+    thinned: Option<usize>,
+    /// The number of events that were dropped.
+    pub(crate) omitted: u64,
     timelines: Vec<(TimelineQuery, Vec<(Millis, Json)>)>,
     /// The clients' revision at the last sample.
     revision: u64,
@@ -44,6 +51,11 @@ impl EventLog {
         log
     }
 
+    /// Drops old events of traffic from now on, which no expectation counts.
+    pub(crate) const fn drop_old_traffic(&mut self) {
+        self.thinned = Some(0);
+    }
+
     /// Whether any value is tracked.
     pub(crate) const fn has_timelines(&self) -> bool {
         !self.timelines.is_empty()
@@ -57,6 +69,14 @@ impl EventLog {
         simulation: &Simulation,
     ) {
         self.events.extend(events);
+        if let Some(thinned) = &mut self.thinned
+            && self.events.len() > *thinned + 2 * RECENT_EVENTS
+        {
+            let old = *thinned..self.events.len() - RECENT_EVENTS;
+            let traffic = self.events.extract_if(old, |event| event.what.is_traffic());
+            self.omitted += u64_of(traffic.count());
+            *thinned = self.events.len() - RECENT_EVENTS;
+        }
         for state in states.iter().chain([simulation.system()]) {
             self.sample(state, simulation.clients());
         }

@@ -10,7 +10,7 @@ use orrery_model::protocol::event::{Event, Inputs};
 use orrery_model::protocol::handler::ResponseEnvelope;
 use orrery_model::protocol::rules::Verdict;
 use orrery_model::protocol::version::Version;
-use orrery_model::sim::Simulation;
+use orrery_model::sim::{Retention, Simulation};
 use serde::Serialize;
 use ts_rs::TS;
 
@@ -83,9 +83,11 @@ impl Interpreter {
         version: Version,
     ) -> Result<Self, RunError> {
         let start = without_steps(in_version(read_json(head)?, version), files)?;
+        let mut simulation = start.start(None)?;
+        simulation.set_retention(Retention::Events);
         Ok(Self {
             parser: StepParser::new(&start.head),
-            simulation: start.start(None)?,
+            simulation,
             journal: Journal::new(start),
         })
     }

@@ -31,6 +31,6 @@ pub use playback::{AssignmentChange, Divergence, Frame, Playback, SETTLE_MS, Str
 pub use record::record;
 pub use report::{Failure, Outcome, RunReport, total, total_of};
 pub use run::run;
-pub use run::run_to_end;
+pub use run::{RunOptions, run_to_end, run_with};
 pub use translate::equivalent_step;
 pub use translate::{ELECTED_AFTER_MS, Translation, translate};

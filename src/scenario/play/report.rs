@@ -23,8 +23,10 @@ pub struct RunReport {
     pub failures: Vec<Failure>,
     /// Why the run ended early, such as a limit.
     pub stopped: Option<Message>,
-    /// All events, in order.
+    /// The events, in order.
     pub events: Vec<Event>,
+    /// The number of events that [`RunOptions::drops_traffic`](crate::RunOptions::drops_traffic) has left out.
+    pub omitted_events: u64,
     /// The number of steps that ran.
     pub played: u32,
     /// The impact of failovers and rebalances on each group's simulated consumers.
@@ -68,6 +70,7 @@ impl RunReport {
             failures: Vec::new(),
             stopped: None,
             events: Vec::new(),
+            omitted_events: 0,
             played: 0,
             bills: BTreeMap::new(),
         }

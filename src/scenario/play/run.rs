@@ -8,7 +8,7 @@ use orrery_model::base::limits::EVENTS_MAX;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::event::{Event, EventKind};
-use orrery_model::sim::{Exchange, Observer, Output, Simulation, System};
+use orrery_model::sim::{Exchange, Observer, Output, Retention, Simulation, System};
 
 use super::apply::AppliedStep;
 use super::event_log::EventLog;
@@ -20,11 +20,14 @@ use super::resolve::{Usage, resolve, response_json, response_json_for};
 use crate::Scenario;
 use crate::keys;
 use crate::pattern::differences;
-use crate::step::{Action, Answer, Expectation, ExpectedResponse, Moment, StateQuery, Step, Until};
+use crate::step::{
+    Action, Answer, CountQuery, Expectation, ExpectedResponse, Moment, StateQuery, Step, Until,
+};
 use crate::value::{NULL, OneLine, number, string};
 
 /// How many related events a failure lists.
 const EVENTS_SHOWN: usize = 5;
+const OBSERVATIONS_PER_REPORT: u64 = 1 << 10;
 
 /// Runs a scenario to its end and reports the expectations that failed.
 ///
@@ -36,6 +39,24 @@ pub fn run(scenario: &Scenario, seed: Option<u64>) -> RunReport {
 
 /// Like [`run`], with the final state if the cluster could start.
 pub fn run_to_end(scenario: &Scenario, seed: Option<u64>) -> (RunReport, Option<Simulation>) {
+    run_with(scenario, seed, RunOptions::default())
+}
+
+/// The options of [`run_with`].
+#[derive(Clone, Copy, Default)]
+pub struct RunOptions<'f> {
+    /// Whether the report of a run without failures leaves out old events of traffic, so that quiet time takes no memory.
+    pub drops_traffic: bool,
+    /// Now and then it gets the virtual time.
+    pub on_time: Option<&'f dyn Fn(Millis)>,
+}
+
+/// Like [`run_to_end`], with options.
+pub fn run_with(
+    scenario: &Scenario,
+    seed: Option<u64>,
+    options: RunOptions<'_>,
+) -> (RunReport, Option<Simulation>) {
     let mut report = RunReport::new(&scenario.head.name);
     let mut simulation = match scenario.start(seed) {
         Ok(simulation) => simulation,
@@ -46,9 +67,27 @@ pub fn run_to_end(scenario: &Scenario, seed: Option<u64>) -> (RunReport, Option<
     };
     let mut assertions = Assertions {
         log: EventLog::of(scenario, simulation.system()),
+        on_time: options.on_time,
         ..Assertions::default()
     };
+    if options.drops_traffic {
+        assertions.log.drop_old_traffic();
+        if !scenario.steps.iter().any(Step::counts_requests) {
+            simulation.set_retention(Retention::Events);
+        }
+    }
     let result = play(scenario, &mut simulation, &mut assertions);
+    if assertions.log.omitted > 0 && !assertions.failures.is_empty() {
+        // A failure lists its last related events, which may be old traffic.
+        return run_with(
+            scenario,
+            seed,
+            RunOptions {
+                drops_traffic: false,
+                ..options
+            },
+        );
+    }
     assertions.failures.sort_by_key(|failure| failure.step);
     for failure in &mut assertions.failures {
         failure.step = u32_of(scenario.written_index(usize_of(failure.step)));
@@ -57,6 +96,7 @@ pub fn run_to_end(scenario: &Scenario, seed: Option<u64>) -> (RunReport, Option<
         failures: assertions.failures,
         stopped: result.err().map(|aborted| aborted.reason),
         events: assertions.log.events,
+        omitted_events: assertions.log.omitted,
         played: assertions.steps_run,
         bills: simulation.impact(),
         ..report
@@ -74,6 +114,8 @@ struct Assertions<'s> {
     pending_watches: Vec<PendingWatch<'s>>,
     failures: Vec<Failure>,
     steps_run: u32,
+    on_time: Option<&'s dyn Fn(Millis)>,
+    observations: u64,
 }
 
 /// An `always` or `never` expectation whose interval is still open.
@@ -97,6 +139,12 @@ impl Observer for Assertions<'_> {
         self.log.append(output.events, &output.states, simulation);
         self.check_state_watches(&output.states, simulation);
         self.check_pending_watches(simulation);
+        self.observations += 1;
+        if let Some(on_time) = self.on_time
+            && self.observations.is_multiple_of(OBSERVATIONS_PER_REPORT)
+        {
+            on_time(simulation.now());
+        }
     }
 }
 
@@ -136,7 +184,7 @@ impl<'s> StepObserver<'s> for Assertions<'s> {
             self.fail(indexed, mismatch, None, |_| false);
         }
         self.steps_run = u32_of(index + applied.steps);
-        if u64_of(self.log.events.len()) > EVENTS_MAX {
+        if u64_of(self.log.events.len()) + self.log.omitted > EVENTS_MAX {
             return Err(Message::new(keys::SCENARIO_RUN_EVENTS).with("limit", EVENTS_MAX));
         }
         Ok(())
@@ -365,6 +413,19 @@ impl Until {
 }
 
 impl Step {
+    const fn counts_requests(&self) -> bool {
+        matches!(
+            &self.action,
+            Action::Expect(Expectation {
+                query: StateQuery::Count {
+                    what: CountQuery::Requests(_),
+                    ..
+                },
+                ..
+            })
+        )
+    }
+
     /// Kind of the step, e.g. `expectOwner`.
     #[must_use]
     pub fn kind(&self) -> &'static str {

@@ -14,4 +14,5 @@
 
 mod format;
 mod playback;
+mod retention;
 mod scenarios;

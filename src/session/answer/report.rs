@@ -55,7 +55,8 @@ impl ScenarioAnswer {
                 replayed: None,
             };
         };
-        let (mut answer, replayed) = if u64_of(report.events.len()) <= BUDGET / 2
+        let (mut answer, replayed) = if u64_of(report.events.len()) + report.omitted_events
+            <= BUDGET / 2
             && let Some(session) = replay(scenario, None, seed)
             && let Some(headline) = session.headline(None)
         {

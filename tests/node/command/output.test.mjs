@@ -71,6 +71,23 @@ test("--lang applies to help, errors and results, but not to JSON", () => {
   assert.equal(run(2, `analyze ${FROZEN} --lang fr`).status, 2);
 });
 
+test("the progress of long work has a number that can advance", () => {
+  const [directory, env] = [folder(), onTerminal(80)];
+  const steps = [
+    { client: "start", id: "c", count: 2, group: "g" },
+    { at: 3_600_000, client: "stop", id: "c-1" },
+  ];
+  const scenario = join(directory, "s.json");
+  writeFileSync(
+    scenario,
+    JSON.stringify({ scenario: 1, name: "s", title: "s", flavor: "kafka", steps, walkthrough: [{ title: "One" }] }),
+  );
+  assert.match(run(0, `run ${scenario}`, env).stderr, /Simulating: \d+ %/);
+  assert.match(run(0, `export ${scenario} --markdown ${directory}/out`, env).stderr, /Drawing step 1 of 1/);
+  assert.match(run(1, `plan ${HEALTHY} --restart all`, env).stderr, /Simulating the plan: step 1/);
+  assert.match(run(0, "claims --verdict false", env).stderr, /Checking claim 1 of \d+/);
+});
+
 test("a terminal gets colour, wrapped lines and progress", () => {
   const env = onTerminal(80);
   const coloured = run(0, `analyze ${FROZEN}`, env);

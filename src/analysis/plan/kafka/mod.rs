@@ -22,7 +22,8 @@ use orrery_model::base::messages::Message;
 use orrery_model::kaas::movement::{Handover, Move};
 use orrery_model::kafka::rules;
 use orrery_model::protocol::rules::RuleId;
-use orrery_model::sim::{Progress, Uninterrupted, complete};
+use orrery_model::sim::Reporting;
+use orrery_model::sim::{Progress, complete};
 
 use self::availability::{Cause, FailureSeverity};
 use self::failover::Estimates;
@@ -163,7 +164,7 @@ impl<'t> KafkaPlanner<'t> {
     /// # Errors
     /// Consumers with these settings do not recover from a failover.
     pub fn rollout(&self, options: &PlanOptions, redact: bool) -> Result<Rollout, ModelError> {
-        Ok(self.answered_rollout(options, redact)?.rollout)
+        Ok(self.answered_rollout(options, redact, &|| ())?.rollout)
     }
 
     /// Like [`Self::rollout`], with the answer.
@@ -171,8 +172,9 @@ impl<'t> KafkaPlanner<'t> {
         &self,
         options: &PlanOptions,
         redact: bool,
+        on_step: &dyn Fn(),
     ) -> Result<AnsweredRollout, ModelError> {
-        let mut prediction = complete(self.simulate(options, &Uninterrupted))?;
+        let mut prediction = complete(self.simulate(options, &Reporting(on_step)))?;
         let facts = self.facts(&prediction, options, redact);
         let mut problems = Cow::Borrowed(&self.problems);
         if redact {
