@@ -9,10 +9,13 @@ import { pathToFileURL } from "node:url";
 import { chromium } from "playwright-core";
 
 import { executable, FLAGS } from "../tests/e2e/support.mjs";
+import { host } from "./host.mjs";
 import { rollingRestart } from "./restart.mjs";
 
 const ROUNDS = 11;
 const HEARTBEATS = 2_000;
+/** 50 Mbit/s. */
+const CONNECTION = { offline: false, latency: 20, downloadThroughput: 50e6 / 8, uploadThroughput: -1 };
 
 const otherCheckout = process.argv[2];
 if (otherCheckout === undefined) {
@@ -37,12 +40,13 @@ await compare("rolling restart, 250 consumers", async (root) => {
   const { runScenario } = await library(root);
   return time(() => assert.ok(runScenario(rollingRestart(25)).ok));
 });
-const browser = await chromium.launch({ executablePath: executable(), args: FLAGS });
-try {
-  await compare("time to a usable page", pageTime);
-} finally {
-  await browser.close();
-}
+await compare("usable page, from a file", (root) => pageTime(new URL("dist/orrery.html", root).href));
+await using ourSite = await host(thisRoot);
+await using theirSite = await host(otherRoot);
+/** @param {URL} root */
+const site = (root) => (root === thisRoot ? ourSite : theirSite).url;
+await compare("usable page, hosted", (root) => pageTime(site(root)));
+await compare("the same, second visit", (root) => pageTime(site(root), 2));
 
 /**
  * @param {string} name
@@ -112,17 +116,23 @@ function importTime(root, entry) {
 }
 
 /**
- * From navigation until the single-file page shows its first buttons, with an empty cache.
- * @param {URL} root
+ * From navigation until the page shows its first buttons. The first visit has an empty cache.
+ * @param {string} url
  */
-async function pageTime(root) {
+async function pageTime(url, visits = 1) {
+  // Without a profile, the cache is in memory and too small for the module.
+  await using browser = await chromium.launchPersistentContext("", { executablePath: executable(), args: FLAGS });
   const page = await browser.newPage();
+  await (await browser.newCDPSession(page)).send("Network.emulateNetworkConditions", CONNECTION);
   await page.addInitScript(`globalThis.usable = new Promise((resolve) => {
     new MutationObserver(() => document.querySelector("main button") && resolve(performance.now()))
       .observe(document, { childList: true, subtree: true });
   })`);
-  await page.goto(new URL("dist/orrery.html", root).href);
-  const elapsed = Number(await page.evaluate("usable"));
-  await page.close();
+  let elapsed = 0;
+  for (let visit = 0; visit < visits; visit += 1) {
+    await page.goto("about:blank");
+    await page.goto(url);
+    elapsed = Number(await page.evaluate("usable"));
+  }
   return elapsed;
 }
