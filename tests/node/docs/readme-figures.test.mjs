@@ -126,6 +126,7 @@ const excess = Math.max(
 );
 
 test("each figure of the README is that of its source", () => {
+  const [excerpts, right, , missed] = reports();
   const shown = table(read("README.md"), "| What | Result |").map(([link, ...cells]) => [
     link.match(/\(docs\/(.*)\)$/)[1],
     numbers(cells.join(" ")),
@@ -135,7 +136,7 @@ test("each figure of the README is that of its source", () => {
     ["EVIDENCE.md#simulated-consumers", schedules()],
     ["EVIDENCE.md#rolling-deployments", [within, heldOut.length, excess]],
     ["EVIDENCE.md#the-three-questions", unseenTrials()],
-    ["EVIDENCE.md#bug-reports", [...reports(), ...later]],
+    ["EVIDENCE.md#bug-reports", [excerpts + later[0], right + later[1], missed + later[3]]],
     ["EVIDENCE.md#runbook", stated(evidence, /Of \d+ unseen questions, \d+ had/).reverse()],
     ["BENCHMARKS.md#logs", logSpeed()],
   ]);
