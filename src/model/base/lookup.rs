@@ -5,7 +5,7 @@ use std::borrow::Borrow;
 use std::hash::Hash;
 
 use borsh::{BorshDeserialize, BorshSerialize};
-use fnv::FnvHashMap;
+use rustc_hash::FxHashMap;
 
 /// A lookup-only hash map. Use a `Vec` or a `BTreeMap` to iterate.
 #[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
@@ -14,12 +14,12 @@ pub struct Lookup<Key, Value>(
         serialize = "Key: BorshSerialize + Ord, Value: BorshSerialize",
         deserialize = "Key: BorshDeserialize + Ord + Hash, Value: BorshDeserialize"
     ))]
-    FnvHashMap<Key, Value>,
+    FxHashMap<Key, Value>,
 );
 
 impl<Key, Value> Default for Lookup<Key, Value> {
     fn default() -> Self {
-        Self(FnvHashMap::default())
+        Self(FxHashMap::default())
     }
 }
 
@@ -27,7 +27,7 @@ impl<Key: Eq + Hash, Value> Lookup<Key, Value> {
     /// Creates an empty map with capacity for `keys` entries.
     #[must_use]
     pub fn with_capacity(keys: usize) -> Self {
-        Self(FnvHashMap::with_capacity_and_hasher(
+        Self(FxHashMap::with_capacity_and_hasher(
             keys,
             Default::default(),
         ))
@@ -46,5 +46,20 @@ impl<Key: Eq + Hash, Value> Lookup<Key, Value> {
     /// Inserts a value and returns the previous one.
     pub fn insert(&mut self, key: Key, value: Value) -> Option<Value> {
         self.0.insert(key, value)
+    }
+
+    /// Removes a key and returns its value.
+    pub fn remove<Q>(&mut self, key: &Q) -> Option<Value>
+    where
+        Key: Borrow<Q>,
+        Q: Eq + Hash + ?Sized,
+    {
+        self.0.remove(key)
+    }
+}
+
+impl<Key: Eq + Hash, Value> FromIterator<(Key, Value)> for Lookup<Key, Value> {
+    fn from_iter<Pairs: IntoIterator<Item = (Key, Value)>>(pairs: Pairs) -> Self {
+        Self(pairs.into_iter().collect())
     }
 }

@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 
+use crate::base::lookup::Lookup;
 use crate::base::time::TimerId;
 use crate::protocol::api::{Bytes, JoinedMember, Protocol};
 use crate::protocol::consumer_protocol::Subscription;
@@ -68,7 +69,7 @@ pub(crate) struct Member {
 pub(crate) struct Members {
     /// Checkpoints share the unchanged members, and the indexes while no member joins or leaves.
     by_age: BTreeMap<u64, Arc<Member>>,
-    ages: Arc<BTreeMap<Arc<str>, u64>>,
+    ages: Arc<Lookup<Arc<str>, u64>>,
     added: u64,
     /// The number of members with a pending JoinGroup.
     joining: u64,
