@@ -85,6 +85,15 @@ pub struct Partition {
     pub partition: i32,
 }
 
+impl Partition {
+    pub(crate) fn new(topic: &Arc<str>, partition: i32) -> Self {
+        Self {
+            topic: topic.clone(),
+            partition,
+        }
+    }
+}
+
 /// By topic, then by number. Partitions often share the topic's name, which then needs no comparison.
 impl Ord for Partition {
     #[inline]

@@ -7,6 +7,7 @@ use super::context::HandlerContext;
 use super::coordinator::Topics;
 use super::shard::Shard;
 use super::store::Offset;
+use crate::assignor::Partition;
 use crate::base::error::ModelError;
 use crate::protocol::event::Cause;
 
@@ -30,7 +31,7 @@ impl Cluster {
             let first = topics
                 .keys()
                 .next()
-                .map(|topic| ((topic.clone(), 0), offset));
+                .map(|topic| (Partition::new(topic, 0), offset));
             shard.store.put_offsets(group, first, None);
         })
     }

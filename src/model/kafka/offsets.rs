@@ -7,7 +7,8 @@ use std::sync::Arc;
 use super::context::HandlerContext;
 use super::rules;
 use super::shard::Shard;
-use super::store::{Offset, TopicPartition};
+use super::store::Offset;
+use crate::assignor::Partition;
 use crate::protocol::event::{EventKind, PartitionOffset};
 use crate::protocol::group::GroupState;
 
@@ -36,7 +37,10 @@ impl Shard {
         };
         let mut removed = Vec::new();
         for (at, offset) in self.store.offsets(id).iter() {
-            if is_old(offset) && !self.is_subscribed(id, &at.0) && !self.store.is_pending(id, at) {
+            if is_old(offset)
+                && !self.is_subscribed(id, &at.topic)
+                && !self.store.is_pending(id, at)
+            {
                 self.store.remove_offset(id, at);
                 removed.push(partition_offset(at, None));
             }
@@ -60,7 +64,7 @@ impl Shard {
 
 /// Builds the event for committed offsets, or for pending ones if `producer` is set.
 pub(crate) fn offsets_stored<'o>(
-    offsets: impl Iterator<Item = (&'o TopicPartition, &'o Offset)>,
+    offsets: impl Iterator<Item = (&'o Partition, &'o Offset)>,
     producer: Option<i64>,
 ) -> EventKind {
     EventKind::OffsetsStored {
@@ -72,10 +76,10 @@ pub(crate) fn offsets_stored<'o>(
 }
 
 /// Converts a topic partition and offset to the form used in events.
-pub(crate) fn partition_offset(at: &TopicPartition, offset: Option<i64>) -> PartitionOffset {
+pub(crate) fn partition_offset(at: &Partition, offset: Option<i64>) -> PartitionOffset {
     PartitionOffset {
-        topic: at.0.clone(),
-        partition: at.1,
+        topic: at.topic.clone(),
+        partition: at.partition,
         offset,
     }
 }

@@ -96,7 +96,7 @@ impl Shard {
             let all: Vec<_> = visible
                 .keys()
                 .chain(pending)
-                .filter(|at| *at.0 == *topic)
+                .filter(|at| *at.topic == *topic)
                 .cloned()
                 .collect();
             let removed: Vec<_> = all

@@ -10,12 +10,11 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use super::committed::CommittedState;
 use super::consumer::ConsumerGroup;
 use super::group::{Group, Member};
+use crate::assignor::Partition;
 use crate::protocol::api::{Bytes, Protocol};
 
-/// Topic and partition.
-pub(crate) type TopicPartition = (Arc<str>, i32);
 /// Offsets by topic and partition.
-pub(crate) type Offsets = BTreeMap<TopicPartition, Offset>;
+pub(crate) type Offsets = BTreeMap<Partition, Offset>;
 
 /// The content of one offsets partition, compacted.
 #[derive(Clone, Debug, Default, BorshSerialize, BorshDeserialize)]
@@ -105,7 +104,7 @@ impl Store {
     pub(crate) fn put_offsets(
         &mut self,
         group: &Arc<str>,
-        offsets: impl IntoIterator<Item = (TopicPartition, Offset)>,
+        offsets: impl IntoIterator<Item = (Partition, Offset)>,
         producer: Option<i64>,
     ) {
         let mut offsets = offsets.into_iter().peekable();
@@ -131,7 +130,7 @@ impl Store {
     }
 
     /// Removes a partition's committed and pending offsets. Returns whether there were any.
-    pub(crate) fn remove_offset(&mut self, group: &Arc<str>, at: &TopicPartition) -> bool {
+    pub(crate) fn remove_offset(&mut self, group: &Arc<str>, at: &Partition) -> bool {
         let mut removed = self.offsets(group).contains_key(at);
         if removed {
             self.visible(group).remove(at);
@@ -217,7 +216,7 @@ impl Store {
     }
 
     /// Returns whether the group has a pending transactional offset for the partition.
-    pub(crate) fn is_pending(&self, group: &str, at: &TopicPartition) -> bool {
+    pub(crate) fn is_pending(&self, group: &str, at: &Partition) -> bool {
         let mut open = self.pending.values().filter_map(|groups| groups.get(group));
         open.any(|offsets| offsets.contains_key(at))
     }

@@ -10,13 +10,14 @@
 use std::sync::Arc;
 
 use super::respond_unknown_group;
+use crate::assignor::Partition;
 use crate::base::cast::usize_of;
 use crate::base::messages::Arg;
 use crate::kafka::context::{GroupContext, HandlerContext};
 use crate::kafka::offsets::offsets_stored;
 use crate::kafka::rules;
 use crate::kafka::shard::Shard;
-use crate::kafka::store::{Offset, TopicPartition};
+use crate::kafka::store::Offset;
 use crate::protocol::api::{
     CommittedOffset, ErrorCode, Identity, PartitionError, Request, Response, Topic,
 };
@@ -51,11 +52,14 @@ impl Commit<'_> {
 
     fn accepted(
         &self,
-        now: i64,
+        context: &HandlerContext<'_>,
         is_valid: &dyn Fn(&str, &CommittedOffset) -> bool,
-    ) -> Vec<(TopicPartition, Offset)> {
-        let mut offsets = Vec::new();
+    ) -> Vec<(Partition, Offset)> {
+        let (now, mut offsets) = (context.unix_ms, Vec::new());
         for topic in self.topics {
+            // One copy of a topic's name makes its partitions quick to compare.
+            let known = context.env.topics.counts.get_key_value(&topic.name);
+            let name = known.map_or(&topic.name, |(name, _)| name);
             for partition in topic
                 .partitions
                 .iter()
@@ -75,7 +79,7 @@ impl Commit<'_> {
                     },
                     position: 0,
                 };
-                offsets.push(((topic.name.clone(), partition.partition_index), offset));
+                offsets.push((Partition::new(name, partition.partition_index), offset));
             }
         }
         offsets
@@ -128,7 +132,7 @@ impl Shard {
             let metadata = partition.committed_metadata.as_deref().unwrap_or_default();
             metadata.encode_utf16().count() > usize_of(limit)
         };
-        let offsets = request.accepted(context.unix_ms, &|topic, partition| {
+        let offsets = request.accepted(context, &|topic, partition| {
             is_known(topic, partition.partition_index) && !is_too_long(partition)
         });
         if let Err(rejection) = self.admit_commit(context, version, group, request, &offsets) {
@@ -168,13 +172,13 @@ impl Shard {
         version: i16,
         id: &str,
         request: &Commit<'_>,
-        offsets: &[(TopicPartition, Offset)],
+        offsets: &[(Partition, Offset)],
     ) -> Result<(), Rejection> {
         let in_transaction = request.producer.is_some();
         if let Some(group) = self.consumer_group(id) {
             let partitions = offsets
                 .iter()
-                .filter_map(|((topic, index), _)| Some((context.env.topics.id(topic)?, *index)));
+                .filter_map(|(at, _)| Some((context.env.topics.id(&at.topic)?, at.partition)));
             return group.validate_commit(request.who, in_transaction, version, partitions);
         }
         self.with_group(id, context, |handler| {

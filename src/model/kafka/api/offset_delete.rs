@@ -7,6 +7,7 @@
 
 use std::sync::Arc;
 
+use crate::assignor::Partition;
 use crate::base::messages::Arg;
 use crate::kafka::context::HandlerContext;
 use crate::kafka::offsets::partition_offset;
@@ -64,7 +65,7 @@ impl Shard {
                 } else if is_subscribed {
                     ErrorCode::GroupSubscribedToTopic
                 } else {
-                    let at = (topic.name.clone(), partition_index);
+                    let at = Partition::new(&topic.name, partition_index);
                     if self.store.remove_offset(group, &at) {
                         removed.push(partition_offset(&at, None));
                     }

@@ -9,6 +9,7 @@
 
 use std::sync::Arc;
 
+use crate::assignor::Partition;
 use crate::kafka::coordinator::Coordinator;
 use crate::kafka::store::Store;
 use crate::protocol::api::{
@@ -57,7 +58,7 @@ fn fetch(
         Arc::default()
     };
     let one = |topic: &Arc<str>, partition: i32| {
-        let at = (topic.clone(), partition);
+        let at = Partition::new(topic, partition);
         // This applies even if the group no longer exists.
         let is_unstable = require_stable && store.is_pending(&request.group_id, &at);
         let offset = offsets.get(&at).filter(|_| !is_unstable);
@@ -90,7 +91,7 @@ fn fetch(
             }
         })),
         None => {
-            for (topic, partition) in offsets.keys() {
+            for Partition { topic, partition } in offsets.keys() {
                 let offset = one(topic, *partition);
                 match topics.last_mut().filter(|last| last.name == *topic) {
                     Some(last) => last.partitions.push(offset),

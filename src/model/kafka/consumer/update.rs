@@ -9,6 +9,7 @@ use super::member::{CurrentAssignment, HeldPartitions, Member, MemberMetadata};
 use super::reconcile::Reconciliation;
 use super::resident::ConsumerContext;
 use super::timers::Timeout;
+use crate::assignor::Partition;
 use crate::kafka::offsets::partition_offset;
 use crate::kafka::rules;
 use crate::protocol::api::consumer_group::{ReconciliationState, TopicPartitions};
@@ -174,6 +175,6 @@ impl ConsumerContext<'_, '_> {
 fn event_partitions(partitions: &HeldPartitions) -> Vec<PartitionOffset> {
     partitions
         .keys()
-        .map(|(topic, index)| partition_offset(&(topic.name.clone(), *index), None))
+        .map(|(topic, index)| partition_offset(&Partition::new(&topic.name, *index), None))
         .collect()
 }
