@@ -241,9 +241,10 @@ impl Deployment {
         options: &Options,
         records: Records,
     ) -> Vec<Json> {
+        let poll_ms = self.poll_ms_in(phase);
         let start_step = |at, id: &str| {
             let percent = options.poll_variation_percent * u32::from(self.poll_ms > 0);
-            let mut step = self.consumer(id, protocol, phase).varying(percent);
+            let mut step = self.consumer(id, protocol, poll_ms).varying(percent);
             step.auto_commit_interval_ms =
                 (!options.manual_commits).then_some(PositiveOrNull(Some(AUTO_COMMIT_MS)));
             if records == Records::Counted {
@@ -291,7 +292,7 @@ impl Deployment {
         steps
     }
 
-    fn consumer(&self, id: &str, protocol: RebalanceProtocol, phase: u64) -> Start {
+    fn consumer(&self, id: &str, protocol: RebalanceProtocol, poll_ms: u32) -> Start {
         let assignor = protocol.assignor();
         let is_classic = assignor.is_some();
         Start {
@@ -299,7 +300,7 @@ impl Deployment {
             group: GROUP.into(),
             assignor: assignor.map(|one| Assignors(OneOrMany::One(one.as_str().to_owned()))),
             group_protocol: assignor.is_none().then_some(Protocol::Consumer),
-            poll_ms: Some(ShortMs(self.poll_ms_in(phase))),
+            poll_ms: Some(ShortMs(poll_ms)),
             polls_when_idle: (self.poll_ms > 0).then_some(true),
             // A poll that has records returns before the responses of a classic rebalance arrive.
             records_per_second: (self.poll_ms > 0 && self.workload.produced > 0)
