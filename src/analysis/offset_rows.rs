@@ -72,7 +72,7 @@ pub fn stored_offsets(simulation: &Simulation, group: &str) -> Option<BTreeMap<S
                 .collect(),
         );
     };
-    let file = kaas.group_offsets(group, None).file.transpose().ok()?;
+    let file = kaas.offsets_file(group).transpose().ok()?;
     let offsets = file.into_iter().flat_map(|file| file.offsets);
     Some(
         offsets

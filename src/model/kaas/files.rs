@@ -195,6 +195,9 @@ impl Files {
         if group.starts_with('/') || group.contains('\0') || name.len() > NAME_MAX {
             return None;
         }
+        if directories.is_empty() {
+            return Some([OFFSETS, "/", name, ".json"].concat());
+        }
         let mut path = vec![OFFSETS];
         for directory in directories
             .split('/')

@@ -41,7 +41,7 @@ impl Session {
             if commits_before_join(run.events(), first.at, group, broker) {
                 return None;
             }
-            let file = cluster.group_offsets(group, None).file?.ok()?;
+            let file = cluster.offsets_file(group)?.ok()?;
             let [repeated, _, ..] = file.offsets.as_slice() else {
                 return None;
             };

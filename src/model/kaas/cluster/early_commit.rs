@@ -112,7 +112,7 @@ impl Cluster {
         if cached.is_empty() {
             return None;
         }
-        let file = self.group_offsets(group, None).file.and_then(Result::ok);
+        let file = self.offsets_file(group).and_then(Result::ok);
         let mut stored = file.iter().flat_map(|file| &file.offsets);
         Some(match stored.all(|at| cached.contains(&*at.key)) {
             true => Loss::Rewound,

@@ -115,16 +115,34 @@ impl Cluster {
     /// Returns a group's offsets on the volume and, if `broker` is given, in that broker's cache.
     #[must_use]
     pub fn group_offsets(&self, group: &str, broker: Option<&str>) -> GroupOffsets {
-        let broker = broker.and_then(|broker| self.brokers.get(broker));
-        let path = self.files.offsets_path(group);
-        let text = path.and_then(|path| self.files.text(&path));
-        let knows = broker.filter(|broker| broker.offsets.has(group));
+        let known = broker.and_then(|broker| self.brokers.get(broker));
         GroupOffsets {
-            memory: knows.map(|broker| broker.offsets.offsets(group)),
-            pending: broker.map_or_else(Vec::new, |broker| broker.offsets.pending(group)),
-            file: text.map(|text| OffsetsFile::parse(&text)),
-            stamp: broker.map_or_else(Fence::default, Broker::fence),
+            memory: broker.and_then(|broker| self.cached_offsets(group, broker)),
+            pending: broker.map_or_else(Vec::new, |broker| self.pending_offsets(group, broker)),
+            file: self.offsets_file(group),
+            stamp: known.map_or_else(Fence::default, Broker::fence),
         }
+    }
+
+    /// Returns only [`GroupOffsets::memory`].
+    #[must_use]
+    pub fn cached_offsets(&self, group: &str, broker: &str) -> Option<Vec<PartitionOffset>> {
+        let store = &self.brokers.get(broker)?.offsets;
+        store.has(group).then(|| store.offsets(group))
+    }
+
+    /// Returns only [`GroupOffsets::pending`].
+    #[must_use]
+    pub fn pending_offsets(&self, group: &str, broker: &str) -> Vec<(i64, Vec<PartitionOffset>)> {
+        let broker = self.brokers.get(broker);
+        broker.map_or_else(Vec::new, |broker| broker.offsets.pending(group))
+    }
+
+    /// Returns only [`GroupOffsets::file`].
+    #[must_use]
+    pub fn offsets_file(&self, group: &str) -> Option<Result<OffsetsFile, JsonError>> {
+        let text = self.files.text(&self.files.offsets_path(group)?)?;
+        Some(OffsetsFile::parse(&text))
     }
 
     /// Returns whether another broker could take over the group's committed offsets: its id is a

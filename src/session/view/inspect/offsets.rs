@@ -54,7 +54,7 @@ fn add_other_caches(detail: &mut OffsetsDetail, cluster: &Cluster, group: &str) 
     let mut others = cluster.live();
     others.retain(|broker| Some(&**broker) != cluster.coordinator(group));
     for broker in others {
-        let Some(cached) = cluster.group_offsets(group, Some(&broker)).memory else {
+        let Some(cached) = cluster.cached_offsets(group, &broker) else {
             continue;
         };
         for at in cached {

@@ -70,7 +70,7 @@ pub fn offsets_file(
         exists,
         has_problem,
     };
-    let file = match cluster.group_offsets(group, None).file {
+    let file = match cluster.offsets_file(group) {
         None => return summary(named(keys::OFFSETS_FILE_NONE), false, false),
         Some(Err(_)) => return summary(named(keys::OFFSETS_FILE_INVALID), true, true),
         Some(Ok(file)) => file,
