@@ -11,22 +11,24 @@ mod rows;
 pub mod situation;
 mod state;
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::cell::RefCell;
+use std::collections::{BTreeMap, VecDeque};
 
 use orrery_model::base::cast::{u32_of, usize_of};
 use orrery_model::base::json::Json;
+use orrery_model::base::lookup::Lookup;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::api::Response;
 use orrery_model::protocol::rules::Rules;
 use orrery_model::protocol::version::Version;
-use orrery_model::sim::Simulation;
+use orrery_model::sim::{Command, Simulation};
 use orrery_scenario::value::{array, number, object, string, with};
 use orrery_scenario::{Action, RunError, StepParser, scenario_from_head, with_design};
 use serde_json::{Map, Value, json};
 
 use self::event::{BROKERS, Broker, Event, FIRST_OFFSET, Producer, Sender, TOPIC};
-use self::state::{Offsets, Past, State};
+use self::state::{Offsets, Past, State, StoredFiles};
 use crate::explore::{Report, Verdict, failing_scenario, scenario_name};
 use crate::keys;
 use crate::sequence::offset_text;
@@ -55,9 +57,11 @@ pub struct OffsetsSearch {
     home: Broker,
     /// The steps before the first event, with their times.
     setup: Vec<(Millis, Value)>,
-    actions: BTreeMap<Event, Vec<Action>>,
+    /// The commands of each event that has been tried.
+    commands: BTreeMap<Event, Vec<Command>>,
+    files: RefCell<StoredFiles>,
     queue: VecDeque<Branch>,
-    seen: BTreeSet<State>,
+    seen: Lookup<State, ()>,
     /// The number of new states at each depth.
     levels: Vec<u32>,
     changes: u64,
@@ -93,15 +97,16 @@ impl OffsetsSearch {
             producer: Producer::default(),
             home: "",
             setup: Vec::new(),
-            actions: BTreeMap::new(),
+            commands: BTreeMap::new(),
+            files: StoredFiles::new(design.version).into(),
             queue: VecDeque::new(),
-            seen: BTreeSet::new(),
+            seen: Lookup::default(),
             levels: vec![1],
             changes: 0,
             violations: BTreeMap::new(),
         };
         let first = search.prepare(start.start(None)?)?;
-        search.seen.insert(first.state.normalized());
+        search.seen.insert(first.state.normalized(), ());
         search.queue.push_back(first);
         Ok(search)
     }
@@ -124,7 +129,7 @@ impl OffsetsSearch {
     /// The number of states found so far.
     #[must_use]
     pub fn states(&self) -> u32 {
-        u32_of(self.seen.len())
+        self.levels.iter().sum()
     }
 
     /// The results so far, in the order of [`Guarantee::ALL`].
@@ -207,7 +212,8 @@ impl OffsetsSearch {
     fn set_up(&mut self, simulation: &mut Simulation, steps: Vec<Value>) -> Result<(), RunError> {
         let (at, actions) = (simulation.now(), self.parse(&steps)?);
         self.setup.extend(steps.into_iter().map(|step| (at, step)));
-        apply(&actions, simulation)
+        apply(&actions, simulation)?;
+        await_next_event(simulation)
     }
 
     /// Tries every event that can follow. As the last of an order, only those matter that can break a guarantee.
@@ -220,14 +226,15 @@ impl OffsetsSearch {
         for event in events.filter(|event| !is_last || event.can_break_guarantee()) {
             self.changes += 1;
             let mut simulation = order.simulation.clone();
-            if !self.actions.contains_key(&event) {
-                let actions = self.parse(&event.steps(self.producer))?;
-                self.actions.insert(event.clone(), actions);
+            match self.commands.get(&event) {
+                Some(commands) => commands.iter().try_for_each(|one| simulation.apply(one))?,
+                None => {
+                    let actions = self.parse(&event.steps(self.producer))?;
+                    self.commands
+                        .insert(event.clone(), apply(&actions, &mut simulation)?);
+                }
             }
-            apply(
-                self.actions.get(&event).map_or(&[], Vec::as_slice),
-                &mut simulation,
-            )?;
+            await_next_event(&mut simulation)?;
             let mut state = self.state_of(&simulation, order.state.past.clone())?;
             state.record(&order.state, &event);
             let (broken, due) = order.state.judge(&event, &state);
@@ -250,12 +257,14 @@ impl OffsetsSearch {
                 };
                 self.violations.entry(*guarantee).or_insert_with(first);
             }
-            if broken.is_empty() && self.seen.insert(state.normalized()) {
+            let is_candidate = broken.is_empty() && state != order.state;
+            if is_candidate && self.seen.insert(state.normalized(), ()).is_none() {
                 self.levels
                     .get_mut(depth)
                     .into_iter()
                     .for_each(|level| *level += 1);
                 simulation.drain_responses();
+                simulation.forget_past(&|_| false);
                 self.queue.extend((!is_last).then(|| Branch {
                     events: events(),
                     simulation,
@@ -273,7 +282,12 @@ impl OffsetsSearch {
 
     fn state_of(&self, simulation: &Simulation, past: Past) -> Result<State, RunError> {
         let cluster = simulation.system().kaas()?;
-        Ok(State::of(cluster, self.producer.transactional_id, past))
+        Ok(State::of(
+            cluster,
+            self.producer.transactional_id,
+            past,
+            &mut self.files.borrow_mut(),
+        ))
     }
 
     fn verdict(&self, guarantee: Guarantee) -> Verdict {
@@ -364,11 +378,17 @@ fn head(design: Rules) -> Json {
     with_design(head.into(), design)
 }
 
-/// Applies the actions of one event, and waits for the next.
-fn apply(actions: &[Action], simulation: &mut Simulation) -> Result<(), RunError> {
-    for action in actions {
-        action.apply(0, simulation, None)?;
-    }
+/// Applies the actions of one event, and returns their commands.
+fn apply(actions: &[Action], simulation: &mut Simulation) -> Result<Vec<Command>, RunError> {
+    let commands = actions
+        .iter()
+        .map(|action| action.apply(0, simulation, None));
+    Ok(commands
+        .filter_map(Result::transpose)
+        .collect::<Result<_, _>>()?)
+}
+
+fn await_next_event(simulation: &mut Simulation) -> Result<(), RunError> {
     simulation.advance_to(simulation.now() + EVENT_MS)?;
     simulation.drain_events();
     Ok(())

@@ -9,7 +9,7 @@ use orrery_scenario::RunError;
 
 use super::event::{BROKERS, Broker, Event, Sender};
 use super::state::{Offsets, State};
-use super::{EVENT_MS, OffsetsSearch};
+use super::{EVENT_MS, OffsetsSearch, apply};
 
 /// Events, and the broker that coordinates the group before them.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,9 +57,7 @@ impl Player {
                 event.in_state(&present.state, is_swapped),
                 &mut present.simulation,
             );
-            for action in search.parse(&event.steps(search.producer))? {
-                action.apply(0, simulation, None)?;
-            }
+            apply(&search.parse(&event.steps(search.producer))?, simulation)?;
             simulation.advance_to(simulation.now() + EVENT_MS)?;
             let has_read = simulation.drain_events().iter().any(|event| {
                 matches!(event.what, EventKind::OffsetsStored { .. })

@@ -2,10 +2,12 @@
 
 use std::sync::Arc;
 
+use orrery_model::base::lookup::Lookup;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::cluster::Cluster;
-use orrery_model::kaas::offsets::{Fence, parse_key};
+use orrery_model::kaas::offsets::{Fence, OffsetsFile, parse_key};
 use orrery_model::protocol::event::PartitionOffset;
+use orrery_model::protocol::version::Version;
 
 use super::Guarantee;
 use super::event::{BROKERS, Event, GROUP, Sender};
@@ -15,7 +17,7 @@ use super::play::Moment;
 pub(super) type Offsets = [Option<i64>; 2];
 
 /// All that decides what can still happen. Two simulations with the same [`State::normalized`] are searched once.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct State {
     /// `None` while the broker is down.
     brokers: [Option<Memory>; 2],
@@ -28,7 +30,7 @@ pub(super) struct State {
     pub(super) past: Past,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Memory {
     loaded: Assigned,
     cached: Option<Offsets>,
@@ -38,7 +40,7 @@ struct Memory {
 }
 
 /// One version of the assignment.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 struct Assigned {
     version: Fence,
     coordinator: Option<usize>,
@@ -48,7 +50,7 @@ struct Assigned {
 }
 
 /// What the guarantees need to know of earlier events.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Past {
     member: Option<Arc<str>>,
     former_member: Option<Arc<str>>,
@@ -59,7 +61,7 @@ pub(super) struct Past {
     transaction: Transaction,
 }
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 enum Transaction {
     #[default]
     Open,
@@ -71,8 +73,44 @@ enum Transaction {
     Ended,
 }
 
+/// The offsets and the fence in each text of the group's file. Far fewer texts than states occur.
+pub(super) struct StoredFiles {
+    path: String,
+    parsed: Lookup<Arc<str>, (Offsets, Fence)>,
+}
+
+impl StoredFiles {
+    pub(super) fn new(version: Version) -> Self {
+        Self {
+            path: version.offsets_path(GROUP).unwrap_or_default(),
+            parsed: Lookup::default(),
+        }
+    }
+
+    fn of(&mut self, cluster: &Cluster) -> (Offsets, Fence) {
+        let text = cluster.file_text(&self.path).unwrap_or_default();
+        if let Some(known) = self.parsed.get(&text) {
+            return *known;
+        }
+        let file = OffsetsFile::parse(&text).ok();
+        let offsets = [0, 1].map(|partition| {
+            let mut all = file.iter().flat_map(|file| &file.offsets);
+            let own = all.find(|one| parse_key(&one.key).is_some_and(|(_, own)| own == partition));
+            own.map(|one| one.offset)
+        });
+        let stored = (offsets, file.map(|file| file.fence).unwrap_or_default());
+        self.parsed.insert(text, stored);
+        stored
+    }
+}
+
 impl State {
-    pub(super) fn of(cluster: &Cluster, transactional_id: &str, past: Past) -> Self {
+    pub(super) fn of(
+        cluster: &Cluster,
+        transactional_id: &str,
+        past: Past,
+        files: &mut StoredFiles,
+    ) -> Self {
         let assigned = |view: Option<&Arc<orrery_model::kaas::ownership::View>>| {
             view.map_or_else(Assigned::default, |view| Assigned {
                 version: Fence {
@@ -86,34 +124,28 @@ impl State {
                 is_alive: BROKERS.map(|id| view.health(id) == Some(Health::Alive)),
             })
         };
-        let mut file = None;
         let brokers = BROKERS.map(|id| {
             let loaded = assigned(Some(cluster.applied(id)?));
-            let (offsets, group) = (
-                cluster.group_offsets(GROUP, Some(id)),
-                cluster.group(GROUP, Some(id)),
-            );
-            file = offsets.file.and_then(Result::ok);
+            let group = cluster.group(GROUP, Some(id));
             Some(Memory {
                 loaded,
-                cached: offsets.memory.as_deref().map(cached_offsets),
-                has_staged: !offsets.pending.is_empty(),
+                cached: cluster
+                    .cached_offsets(GROUP, id)
+                    .as_deref()
+                    .map(cached_offsets),
+                has_staged: !cluster.pending_offsets(GROUP, id).is_empty(),
                 is_resident: group.is_some(),
                 member: group.and_then(|group| group.members().pop()),
             })
         });
-        let stored = [0, 1].map(|partition| {
-            let mut all = file.iter().flat_map(|file| &file.offsets);
-            let own = all.find(|one| parse_key(&one.key).is_some_and(|(_, own)| own == partition));
-            own.map(|one| one.offset)
-        });
+        let (stored, stored_fence) = files.of(cluster);
         Self {
             brokers,
             controller: cluster.lease().0.as_deref().and_then(index_of),
             assigned: assigned(cluster.file_view()),
             pin: (cluster.file_view()).and_then(|view| index_of(view.entry(GROUP)?)),
             stored,
-            stored_fence: file.map(|file| file.fence).unwrap_or_default(),
+            stored_fence,
             past,
         }
     }
@@ -124,28 +156,24 @@ impl State {
         for partition in [0, 1] {
             let caches = state
                 .brokers
-                .iter_mut()
-                .flatten()
-                .filter_map(|memory| memory.cached.as_mut());
-            let all = caches.chain([&mut state.stored]);
-            let mut offsets =
-                Vec::from_iter(all.filter_map(|offsets| offsets.get_mut(partition)?.as_mut()));
-            if let (0, Transaction::Staged { offset, .. }) =
-                (partition, &mut state.past.transaction)
-            {
-                offsets.push(offset);
-            }
-            replace_by_rank(offsets, |rank| rank);
+                .each_mut()
+                .map(|memory| memory.as_mut()?.cached.as_mut());
+            let [first, second] = caches.map(|cached| cached?.get_mut(partition)?.as_mut());
+            let stored = state.stored.get_mut(partition).and_then(Option::as_mut);
+            let staged = match &mut state.past.transaction {
+                Transaction::Staged { offset, .. } if partition == 0 => Some(offset),
+                _ => None,
+            };
+            replace_by_rank([first, second, stored, staged], |rank| rank);
         }
-        let loaded = state
-            .brokers
-            .iter_mut()
-            .flatten()
-            .map(|memory| &mut memory.loaded.version);
-        let versions = loaded.chain([&mut state.assigned.version, &mut state.stored_fence]);
-        replace_by_rank(versions.collect(), |rank| Fence {
-            controller_epoch: 0,
-            assignment_version: rank,
+        let [first, second] =
+            (state.brokers.each_mut()).map(|memory| Some(&mut memory.as_mut()?.loaded.version));
+        let (assigned, stored) = (&mut state.assigned.version, &mut state.stored_fence);
+        replace_by_rank([first, second, Some(assigned), Some(stored)], |rank| {
+            Fence {
+                controller_epoch: 0,
+                assignment_version: rank,
+            }
         });
         state
     }
@@ -346,14 +374,11 @@ fn cached_offsets(cached: &[PartitionOffset]) -> Offsets {
     [0, 1].map(|partition| cached.iter().find(|one| one.partition == partition)?.offset)
 }
 
-fn replace_by_rank<T: Copy + Ord>(values: Vec<&mut T>, of_rank: impl Fn(i64) -> T) {
-    let mut sorted = Vec::from_iter(values.iter().map(|value| **value));
-    sorted.sort();
-    sorted.dedup();
-    for value in values {
-        let ranks = (0..)
-            .zip(&sorted)
-            .take_while(|(_, other)| **other <= *value);
-        *value = of_rank(ranks.last().map_or(0, |(rank, _)| rank));
+/// The rank of a value is the number of smaller ones.
+fn replace_by_rank<T: Copy + Ord>(values: [Option<&mut T>; 4], of_rank: impl Fn(i64) -> T) {
+    let all = values.each_ref().map(|value| value.as_deref().copied());
+    for value in values.into_iter().flatten() {
+        let smaller = all.iter().flatten().map(|other| i64::from(*other < *value));
+        *value = of_rank(smaller.sum());
     }
 }

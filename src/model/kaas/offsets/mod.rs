@@ -48,7 +48,9 @@ pub struct Committed {
 }
 
 /// A fencing token that identifies an assignment. Ordered by epoch, then version; 0/0 means unset.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Default, Deserialize, Serialize)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Deserialize, Serialize,
+)]
 #[serde(deny_unknown_fields)]
 pub struct Fence {
     /// Controller epoch of the assignment.
