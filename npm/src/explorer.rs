@@ -64,10 +64,18 @@ pub fn explore(
         states: STATES_MAX,
     };
     let remarks = Vec::from_iter(remarks.iter().map(|text| text.text_in(locale())));
-    let release = |design| Release::search(design, bounds, on_progress.as_ref());
-    let own = release(design)?;
-    let other = chosen.in_version(design.version.other()).design;
-    let other = (!has_version).then(|| release(other)).transpose()?;
+    let other = (!has_version).then(|| chosen.in_version(design.version.other()).design);
+    let mut searcher = Searcher {
+        bounds,
+        on_progress,
+        last: None,
+    };
+    // In this order, the searches for ownership that are alike follow each other.
+    let mut own = Release::search(design, &mut searcher)?;
+    let mut other = (other.map(|other| Release::search(other, &mut searcher))).transpose()?;
+    for release in other.iter_mut().chain([&mut own]) {
+        release.compare_with_kaas(&mut searcher)?;
+    }
     let svg = draws
         .then(|| draw(&Vec::from_iter(other.iter().chain([&own])), depth))
         .flatten();
@@ -88,15 +96,16 @@ struct Release {
 }
 
 impl Release {
-    fn search(
-        design: Rules,
-        bounds: Bounds,
-        on_progress: Option<&Function>,
-    ) -> Result<Self, JsValue> {
-        let own = search(design, bounds, on_progress)?;
-        let kaas = (!design.is_kaas()).then(|| search(design.released(), bounds, on_progress));
-        let kaas = kaas.transpose()?;
+    fn search(design: Rules, searcher: &mut Searcher) -> Result<Self, JsValue> {
+        let (own, kaas) = (searcher.search(design)?, None);
         Ok(Self { design, own, kaas })
+    }
+
+    fn compare_with_kaas(&mut self, searcher: &mut Searcher) -> Result<(), JsValue> {
+        if !self.design.is_kaas() {
+            self.kaas = Some(searcher.search(self.design.released())?);
+        }
+        Ok(())
     }
 
     /// The trade in the first `searches` of its searches.
@@ -139,28 +148,38 @@ fn draw(releases: &[&Release], depth: u32) -> Option<String> {
     Some(review::svg(&conclusions.reduce(then)?, &pictures, locale()))
 }
 
-/// The search for lost offsets, and that for ownership.
-fn search(
-    design: Rules,
+struct Searcher {
     bounds: Bounds,
-    on_progress: Option<&Function>,
-) -> Result<[Searched; 2], JsValue> {
-    let report = |states: u32| match on_progress {
-        Some(callback) => callback.call1(&JsValue::NULL, &states.into()).map(drop),
-        None => Ok(()),
-    };
-    let mut ownership = TwoSearches::new(bounds, design).map_err(in_argument("options"))?;
-    while ownership.search(OWNERSHIP_SLICE) {
-        report(ownership.states())?;
+    on_progress: Option<Function>,
+    /// The latest search for ownership. Only one is kept, because it can be large.
+    last: Option<TwoSearches>,
+}
+
+impl Searcher {
+    /// The search for lost offsets, and that for ownership.
+    fn search(&mut self, design: Rules) -> Result<[Searched; 2], JsValue> {
+        let report = |states: u32| match &self.on_progress {
+            Some(callback) => callback.call1(&JsValue::NULL, &states.into()).map(drop),
+            None => Ok(()),
+        };
+        let ownership = match self.last.take().and_then(|last| last.under(design)) {
+            Some(finished) => finished,
+            None => TwoSearches::new(self.bounds, design).map_err(in_argument("options"))?,
+        };
+        let ownership = self.last.insert(ownership);
+        while ownership.search(OWNERSHIP_SLICE) {
+            report(ownership.states())?;
+        }
+        let mut offsets =
+            OffsetsSearch::new(design, self.bounds.depth).map_err(in_argument("head"))?;
+        while offsets.search(OFFSETS_SLICE).map_err(in_argument("head"))? {
+            report(ownership.states() + offsets.states())?;
+        }
+        Ok([
+            Searched::of_offsets(&offsets, design),
+            Searched::of_ownership(ownership.bounded_report(), design),
+        ])
     }
-    let mut offsets = OffsetsSearch::new(design, bounds.depth).map_err(in_argument("head"))?;
-    while offsets.search(OFFSETS_SLICE).map_err(in_argument("head"))? {
-        report(ownership.states() + offsets.states())?;
-    }
-    Ok([
-        Searched::of_offsets(&offsets, design),
-        Searched::of_ownership(ownership.bounded_report(), design),
-    ])
 }
 
 /// Whether no search depends on a rule or timer.

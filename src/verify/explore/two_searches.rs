@@ -4,6 +4,7 @@ use orrery_model::base::error::ModelError;
 use orrery_model::protocol::rules::Rules;
 
 use super::{Bounds, Explorer, Report};
+use crate::search::Subject;
 
 /// The searches of one set of rules, as the page and the command run them.
 pub struct TwoSearches {
@@ -21,6 +22,21 @@ impl TwoSearches {
             bounded: Explorer::new(bounds, design)?,
             exhaustive: Explorer::new(bounds.exhaustive(), design)?,
         })
+    }
+
+    /// Reuses these searches for another design. `None` if that design has other rules of ownership.
+    ///
+    /// All releases of kaas have the same ones.
+    #[must_use]
+    pub fn under(mut self, design: Rules) -> Option<Self> {
+        let own = Rules {
+            version: design.version,
+            ..self.bounded.model.table.design
+        };
+        for explorer in [&mut self.bounded, &mut self.exhaustive] {
+            explorer.model.table.design = design;
+        }
+        (Subject::Ownership.noticed(own) == Subject::Ownership.noticed(design)).then_some(self)
     }
 
     /// Expands up to `states` states of each search, and returns whether more remain. The bounded one goes first.

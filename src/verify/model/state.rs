@@ -6,10 +6,10 @@ use super::table::{BROKERS_MAX, GROUPS_MAX, GroupSet, RuleTable};
 
 /// The state of a cluster, bit-packed because a search stores millions.
 ///
-/// From the lowest bit: the state of each broker, the encoded assignment on disk, and the set of
-/// existing groups.
+/// Each word begins with the states of two brokers. The first then has the encoded assignment on disk, and the
+/// second the set of existing groups. Wasm has no instructions for a `u128`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct State(u128);
+pub struct State(u64, u64);
 
 /// The in-memory state of a broker; the default while it is down.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -40,7 +40,7 @@ impl State {
     }
 
     pub(crate) fn memory(self, broker: u32) -> BrokerState {
-        let bits = self.bits(broker * MEMORY_BITS, MEMORY_BITS);
+        let bits = self.bits(memory_at(broker), MEMORY_BITS);
         let flags = bits >> ASSIGNMENT_BITS;
         let groups = |index: u32| GroupSet::of(flags >> (2 + index * GROUPS_MAX));
         BrokerState {
@@ -84,7 +84,7 @@ impl State {
             .fold(0, |bits, groups| bits << GROUPS_MAX | groups.bits());
         let bits = bits << 2 | u32::from(memory.sweep_pending) << 1 | u32::from(memory.is_behind);
         self.set(
-            broker * MEMORY_BITS,
+            memory_at(broker),
             MEMORY_BITS,
             bits << ASSIGNMENT_BITS | memory.applied,
         )
@@ -99,13 +99,24 @@ impl State {
     }
 
     fn bits(self, at: u32, width: u32) -> u32 {
-        let bits = self.0 >> at & ((1 << width) - 1);
-        u32::try_from(bits).unwrap_or_default()
+        let word = if at < u64::BITS { self.0 } else { self.1 };
+        u32::try_from(word >> (at % u64::BITS) & ((1 << width) - 1)).unwrap_or_default()
     }
 
-    fn set(self, at: u32, width: u32, bits: u32) -> Self {
-        Self(self.0 & !(((1 << width) - 1) << at) | u128::from(bits) << at)
+    fn set(mut self, at: u32, width: u32, bits: u32) -> Self {
+        let word = if at < u64::BITS {
+            &mut self.0
+        } else {
+            &mut self.1
+        };
+        let at = at % u64::BITS;
+        *word = *word & !(((1 << width) - 1) << at) | u64::from(bits) << at;
+        self
     }
+}
+
+const fn memory_at(broker: u32) -> u32 {
+    broker / 2 * u64::BITS + broker % 2 * MEMORY_BITS
 }
 
 /// Enough for four brokers and two groups.
@@ -113,6 +124,8 @@ const ASSIGNMENT_BITS: u32 = 14;
 
 const MEMORY_BITS: u32 = ASSIGNMENT_BITS + 2 + 3 * GROUPS_MAX;
 
-const FILE_AT: u32 = BROKERS_MAX * MEMORY_BITS;
+const FILE_AT: u32 = 2 * MEMORY_BITS;
 
-const EXISTING_AT: u32 = FILE_AT + ASSIGNMENT_BITS;
+const EXISTING_AT: u32 = u64::BITS + FILE_AT;
+
+const _: () = assert!(BROKERS_MAX <= 4 && FILE_AT + ASSIGNMENT_BITS <= u64::BITS);

@@ -5,10 +5,11 @@
 
 use checker::Checked;
 use orrery_model::kaas::routing::Brokers;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::OffsetsLoad;
+use orrery_model::protocol::rules::{Rules, Sweep};
 use orrery_scenario::{self as scenario, Outcome};
 use orrery_testing as support;
-use orrery_verify::explore::{self, Bounds, Explorer, Model, Report};
+use orrery_verify::explore::{self, Bounds, Explorer, Model, Report, TwoSearches};
 use support::{files, golden, golden_table, parse, stem};
 
 use crate::checker;
@@ -230,4 +231,26 @@ fn a_shallow_search_takes_the_deeper_counterexamples_of_an_exhaustive_one() {
             .any(|verdict| verdict.broken_after > Some(4))
     );
     assert!(broken(&both.combined_report()) >= broken(&exhaustive));
+}
+
+#[test]
+fn a_search_serves_the_designs_that_it_cannot_tell_apart() {
+    let bounds = Bounds { depth: 4, ..WIDE };
+    let finished = |mut search: TwoSearches| {
+        while search.search(u32::MAX) {}
+        search
+    };
+    let of = |design| finished(TwoSearches::new(bounds, design).unwrap());
+    let other = Rules {
+        version: Rules::default().version.other(),
+        offsets_load: OffsetsLoad::Always,
+        ..Rules::default()
+    };
+    let adopted = of(Rules::default()).under(other).unwrap();
+    assert_eq!(adopted.combined_report(), of(other).combined_report());
+    let unswept = Rules {
+        sweep: Sweep::None,
+        ..other
+    };
+    assert!(adopted.under(unswept).is_none());
 }
