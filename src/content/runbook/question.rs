@@ -1,13 +1,14 @@
 //! Ranks the entries for a question, by BM25 over their titles and symptoms and over their whole text.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use bm25::{Embedder, EmbedderBuilder, Scorer, Tokenizer};
 use orrery_analysis::answer::System;
+use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Locale;
 
-use super::terms::{self, Word, is_chinese, is_of_kafka};
+use super::terms::{self, Stems, Word, is_chinese, is_of_kafka};
 use super::{RunbookEntry, Scope, entries, paragraphs, symptoms};
 use crate::course;
 
@@ -76,7 +77,7 @@ pub(super) fn rank(question: &str, system: Option<System>) -> Ranking {
     } else {
         &ENGLISH
     };
-    let mut units = terms::units(question);
+    let mut units = Stems::new().units(question);
     units.truncate(UNITS_MAX);
     let is_word = units.len() == 1 && question.chars().all(char::is_alphabetic);
     let units = Vec::from_iter(units.into_iter().map(|unit| index.corrected(unit, is_word)));
@@ -84,7 +85,7 @@ pub(super) fn rank(question: &str, system: Option<System>) -> Ranking {
     if !index.understands(&words, question) {
         return Ranking::default();
     }
-    let terms = joined(&words);
+    let terms = words.concat().join(" ");
     let [lines, summaries, texts] =
         [&index.lines, &index.summaries, &index.texts].map(|field| field.scores(&terms));
     let (weights, mut lines) = (index.weights(&words), lines.into_iter());
@@ -92,9 +93,15 @@ pub(super) fn rank(question: &str, system: Option<System>) -> Ranking {
     let phrase = question.to_lowercase();
     let parts = index.entries.iter().zip(summaries).zip(texts);
     let scores = parts.map(|((own, summary), text)| {
-        let closest = lines.by_ref().take(own.lines.len()).fold(0.0, f32::max);
+        let matching = own
+            .lines
+            .iter()
+            .zip(&mut lines)
+            .filter(|(_, score)| *score > 0.0);
+        let (closest, covered) = matching.fold((0.0, 0.0), |(closest, most), (line, score)| {
+            (score.max(closest), covered(&weights, line).max(most))
+        });
         let is_title = phrase.contains(' ') && own.title.contains(&phrase);
-        let covered = own.covered_by_line(&weights);
         let prior = match own.entry.scope.admits(system) {
             false => 0.0,
             // One of its symptoms is the question, so it no longer matters how common it is.
@@ -140,17 +147,13 @@ pub(super) fn rank(question: &str, system: Option<System>) -> Ranking {
 type Weighted<'a> = (&'a Word, f32);
 
 /// How much of a question the terms have, from 0 to 1.
-fn covered(weights: &[Weighted<'_>], terms: &BTreeSet<String>) -> f32 {
-    let known = weights
-        .iter()
-        .filter(|(word, _)| word.iter().any(|term| terms.contains(term)));
+fn covered(weights: &[Weighted<'_>], terms: &[String]) -> f32 {
+    let known = weights.iter().filter(|(word, _)| has(terms, word));
     known.map(|(_, weight)| weight).sum()
 }
 
-/// How many of the words are among the terms.
-fn shared(words: &[Word], terms: &BTreeSet<String>) -> usize {
-    let is_known = |word: &&Word| word.iter().any(|term| terms.contains(term));
-    words.iter().filter(is_known).count()
+fn has(terms: &[String], word: &Word) -> bool {
+    word.iter().any(|term| terms.contains(term))
 }
 
 struct Index {
@@ -170,11 +173,11 @@ struct Indexed {
     /// In lower case.
     title: String,
     /// The terms of each of its lines.
-    lines: Vec<BTreeSet<String>>,
+    lines: Vec<Vec<String>>,
     /// Those of all its lines.
-    summary: BTreeSet<String>,
-    /// Those and the terms of its text.
-    all: BTreeSet<String>,
+    summary: Vec<String>,
+    /// Those of its text.
+    text: Vec<String>,
 }
 
 impl Indexed {
@@ -204,8 +207,9 @@ impl Indexed {
 
 impl Index {
     fn new(locale: Locale) -> Self {
-        let (mut indexed, mut lines, mut summaries, mut texts) = (vec![], vec![], vec![], vec![]);
-        let mut vocabulary = BTreeMap::new();
+        let (mut indexed, mut stems) = (Vec::new(), Stems::new());
+        let mut terms_of =
+            |text: &str| Vec::from_iter(terms::words_of(&stems.units(text)).into_iter().flatten());
         for entry in entries(locale) {
             // A Chinese question often has English terms.
             let own = symptoms::of(entry.id).lines.iter().copied();
@@ -215,31 +219,21 @@ impl Index {
                 .into_iter()
                 .chain(own)
                 .chain(lessons.map(|lesson| lesson.symptom.get(locale)));
-            let own = Vec::from_iter(own.map(|line| joined(&terms::words(line))));
-            let (summary, text) = (own.join(" "), joined(&terms::words(&text(entry, locale))));
-            let set = |terms: &str| BTreeSet::from_iter(terms.split(' ').map(str::to_owned));
-            let terms = Indexed {
+            let lines = Vec::from_iter(own.map(&mut terms_of));
+            indexed.push(Indexed {
                 entry,
                 title: entry.title.to_lowercase(),
-                lines: own.iter().map(|line| set(line)).collect(),
-                summary: set(&summary),
-                all: set(&format!("{summary} {text}")),
-            };
-            for term in &terms.all {
-                *vocabulary.entry(term.clone()).or_default() +=
-                    u16::from(terms.summary.contains(term));
-            }
-            indexed.push(terms);
-            lines.extend(own);
-            summaries.push(summary);
-            texts.push(text);
+                summary: lines.concat(),
+                lines,
+                text: terms_of(&text(entry, locale)),
+            });
         }
         Self {
-            vocabulary,
+            vocabulary: vocabulary(&indexed),
+            lines: Field::new(indexed.iter().flat_map(|own| &own.lines)),
+            summaries: Field::new(indexed.iter().map(|own| &own.summary)),
+            texts: Field::new(indexed.iter().map(|own| &own.text)),
             entries: indexed,
-            lines: Field::new(&lines),
-            summaries: Field::new(&summaries),
-            texts: Field::new(&texts),
         }
     }
 
@@ -286,9 +280,30 @@ impl Index {
                 .any(|name| question.to_lowercase().contains(name));
         let least = if is_of_field { 2 } else { 3 };
         self.entries.iter().any(|entry| {
-            shared(words, &entry.all) == words.len() || shared(words, &entry.summary) >= least
+            let shared = words.iter().filter(|word| has(&entry.summary, word));
+            shared.count() >= least
+                || words
+                    .iter()
+                    .all(|word| has(&entry.summary, word) || has(&entry.text, word))
         })
     }
+}
+
+/// See [`Index::vocabulary`].
+fn vocabulary(entries: &[Indexed]) -> BTreeMap<String, u16> {
+    let uses = entries.iter().enumerate().flat_map(|(position, own)| {
+        let summary = own.summary.iter().map(move |term| (term, Some(position)));
+        summary.chain(own.text.iter().map(|term| (term, None)))
+    });
+    let count = |(term, mut positions): (&String, Vec<Option<usize>>)| {
+        positions.retain(Option::is_some);
+        positions.dedup();
+        (
+            term.clone(),
+            u16::try_from(positions.len()).unwrap_or(u16::MAX),
+        )
+    };
+    grouped(uses).into_iter().map(count).collect()
 }
 
 /// Documents whose terms are joined with spaces.
@@ -302,12 +317,13 @@ struct Spaces;
 
 impl Tokenizer for Spaces {
     fn tokenize(&self, terms: &str) -> Vec<String> {
-        terms.split_whitespace().map(str::to_owned).collect()
+        terms.split_ascii_whitespace().map(str::to_owned).collect()
     }
 }
 
 impl Field {
-    fn new(documents: &[String]) -> Self {
+    fn new<'a>(documents: impl Iterator<Item = &'a Vec<String>>) -> Self {
+        let documents = Vec::from_iter(documents.map(|terms| terms.join(" ")));
         let corpus = Vec::from_iter(documents.iter().map(String::as_str));
         let embedder = EmbedderBuilder::with_tokenizer_and_fit_to_corpus(Spaces, &corpus).build();
         let mut scorer = Scorer::new();
@@ -326,10 +342,6 @@ impl Field {
         let score = |position| self.scorer.score(&position, &query).unwrap_or(0.0);
         (0..self.count).map(score).collect()
     }
-}
-
-fn joined(words: &[Word]) -> String {
-    words.concat().join(" ")
 }
 
 fn text(entry: &RunbookEntry, locale: Locale) -> String {

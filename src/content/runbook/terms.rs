@@ -1,11 +1,12 @@
 //! Turns a text into the terms that the search compares: stems of English words, pairs of Chinese characters,
 //! and the field's concepts in `synonyms.txt`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use frostem::{Algorithm, Stemmer};
 use orrery_analysis::answer::System;
+use orrery_model::base::lookup::Lookup;
 use orrery_model::protocol::version::Version;
 
 /// English words that say nothing about a problem.
@@ -37,13 +38,13 @@ const CLIENTS: [&str; 5] = ["client", "confluent", "connect", "spring", "streams
 pub(super) type Word = Vec<String>;
 
 /// The phrases of `synonyms.txt`, by their first unit.
-static PHRASES: LazyLock<BTreeMap<String, Vec<Phrase>>> = LazyLock::new(|| {
+static PHRASES: LazyLock<Lookup<String, Vec<Phrase>>> = LazyLock::new(|| {
     let rows = include_str!("synonyms.txt")
         .lines()
         .filter(|line| !line.starts_with('#'));
-    let mut phrases = BTreeMap::<_, Vec<_>>::new();
+    let (mut phrases, mut stems) = (BTreeMap::<_, Vec<_>>::new(), Stems::new());
     for (concept, texts) in rows.filter_map(|row| row.split_once(": ")) {
-        for units in texts.split(", ").map(units) {
+        for units in texts.split(", ").map(|text| stems.units(text)) {
             let (first, concept) = (
                 units.first().cloned().unwrap_or_default(),
                 format!("@{concept}"),
@@ -54,7 +55,7 @@ static PHRASES: LazyLock<BTreeMap<String, Vec<Phrase>>> = LazyLock::new(|| {
                 .push(Phrase { units, concept });
         }
     }
-    phrases
+    phrases.into_iter().collect()
 });
 
 struct Phrase {
@@ -110,12 +111,7 @@ pub(super) fn named_system(question: &str) -> Option<System> {
     }
 }
 
-/// The meanings in a text, in order.
-pub(super) fn words(text: &str) -> Vec<Word> {
-    words_of(&units(text))
-}
-
-/// The same for a text that is already divided into [`units`].
+/// The meanings in the [units](Stems::units) of a text, in order.
 pub(super) fn words_of(units: &[String]) -> Vec<Word> {
     let is_character = |unit: &&String| unit.starts_with(is_chinese);
     let words = units.iter().enumerate().map(|(at, unit)| {
@@ -145,8 +141,37 @@ pub(super) fn words_of(units: &[String]) -> Vec<Word> {
     words.filter(|word| !word.is_empty()).collect()
 }
 
-/// The stems of the English words and the single Chinese characters. Names in code are divided into their words.
-pub(super) fn units(text: &str) -> Vec<String> {
+/// The stem of each word so far, because an index has the same words many times. A stop word has none.
+pub(super) struct Stems(Lookup<String, Option<String>>);
+
+impl Stems {
+    pub(super) fn new() -> Self {
+        Self(
+            STOP_WORDS
+                .split_whitespace()
+                .map(|word| (word.to_owned(), None))
+                .collect(),
+        )
+    }
+
+    /// The stems of the English words and the single Chinese characters. Names in code are divided into their words.
+    pub(super) fn units(&mut self, text: &str) -> Vec<String> {
+        let stem = |word: &str| {
+            self.0.get(word).cloned().unwrap_or_else(|| {
+                let stem = Some(Stemmer::new(Algorithm::English).stem(word).into_owned());
+                self.0.insert(word.to_owned(), stem.clone());
+                stem
+            })
+        };
+        spaced(text)
+            .split_ascii_whitespace()
+            .filter_map(stem)
+            .collect()
+    }
+}
+
+/// The text in lower case, with spaces between its words and around each Chinese character.
+fn spaced(text: &str) -> String {
     let mut spaced = String::new();
     let mut previous = ' ';
     // The release of kaas says nothing about the problem.
@@ -162,16 +187,11 @@ pub(super) fn units(text: &str) -> Vec<String> {
             || mark.is_ascii_digit() != previous.is_ascii_digit()
             || is_chinese(mark)
             || is_chinese(previous);
-        let is_kept = mark.is_alphanumeric() && !STOP_CHARACTERS.contains(mark);
+        let is_kept =
+            mark.is_alphanumeric() && !(is_chinese(mark) && STOP_CHARACTERS.contains(mark));
         spaced.extend((starts_word || !is_kept).then_some(' '));
         spaced.extend(mark.to_lowercase().filter(|_| is_kept));
         previous = mark;
     }
-    static STOP: LazyLock<BTreeSet<&str>> =
-        LazyLock::new(|| STOP_WORDS.split_whitespace().collect());
-    let stemmer = Stemmer::new(Algorithm::English);
-    let words = spaced
-        .split_whitespace()
-        .filter(|word| !STOP.contains(word));
-    words.map(|word| stemmer.stem(word).into_owned()).collect()
+    spaced
 }
