@@ -21,7 +21,7 @@ pub const DOCUMENT: &str = "walkthrough.md";
 /// The room for a figure on paper and in a document.
 pub const SIZE: (i32, i32) = (1160, 620);
 
-/// The [`files`] of a scenario's walkthrough.
+/// The [`Files`] of a scenario's walkthrough.
 ///
 /// # Errors
 /// The scenario has no walkthrough or exceeds a limit, or a step cannot be shown.
@@ -32,7 +32,7 @@ pub fn of_scenario(scenario: &Scenario, locale: Locale) -> Result<Vec<(String, S
 /// An exported walkthrough.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Export {
-    /// Its [`files`].
+    /// Its [`Files`].
     pub files: Vec<(String, String)>,
     /// A warning for each placeholder that has no value.
     pub warnings: Vec<Message>,
@@ -61,16 +61,14 @@ pub fn with_warnings(
                 .with("placeholder", format!("{{{}}}", visible(name)))
         })
     });
+    let mut files = Files::new(&scenario.head.title, locale);
+    for (number, step) in (1..).zip(&steps) {
+        on_step(number, steps.len());
+        files.add(step);
+    }
     Ok(Export {
         warnings: warnings.collect(),
-        files: files(
-            &scenario.head.title,
-            (1..).zip(&steps).map(|(number, step)| {
-                on_step(number, steps.len());
-                step
-            }),
-            locale,
-        ),
+        files: files.finish(),
     })
 }
 
@@ -99,31 +97,49 @@ pub fn checked(
     Ok((export, report))
 }
 
-/// The name and text of the document, and then of each figure.
-#[must_use]
-pub fn files<'s>(
-    title: &str,
-    steps: impl IntoIterator<Item = &'s ShownStep>,
+/// A document and its figures, written step by step.
+pub struct Files {
     locale: Locale,
-) -> Vec<(String, String)> {
-    let start = [
-        Block::title(readable(title), None),
-        Block::line(
-            Message::new(keys::WALKTHROUGH_SIMULATED).text_in(locale),
-            None,
-        ),
-    ];
-    let mut document = markdown::text(start, 1);
-    let mut files = Vec::new();
-    for (number, step) in (1..).zip(steps) {
+    steps: u32,
+    document: String,
+    figures: Vec<(String, String)>,
+}
+
+impl Files {
+    #[must_use]
+    pub fn new(title: &str, locale: Locale) -> Self {
+        let start = [
+            Block::title(readable(title), None),
+            Block::line(
+                Message::new(keys::WALKTHROUGH_SIMULATED).text_in(locale),
+                None,
+            ),
+        ];
+        Self {
+            locale,
+            steps: 0,
+            document: markdown::text(start, 1),
+            figures: Vec::new(),
+        }
+    }
+
+    pub fn add(&mut self, step: &ShownStep) {
+        self.steps += 1;
+        let (number, locale) = (self.steps, self.locale);
         let name = step.has_figure().then(|| format!("step-{number:02}.svg"));
         let heading = Block::heading(format!("{number}. {}", step.title(locale)), None);
-        document += &format!("\n{}", markdown::text([heading], 1));
-        document += &step.markdown(name.as_deref(), locale);
-        files.extend(name.map(|name| (name, step.svg(locale))));
+        self.document += &format!("\n{}", markdown::text([heading], 1));
+        self.document += &step.markdown(name.as_deref(), locale);
+        self.figures
+            .extend(name.map(|name| (name, step.svg(locale))));
     }
-    files.insert(0, (DOCUMENT.to_owned(), document));
-    files
+
+    /// The name and text of the document, and then of each figure.
+    #[must_use]
+    pub fn finish(mut self) -> Vec<(String, String)> {
+        self.figures.insert(0, (DOCUMENT.to_owned(), self.document));
+        self.figures
+    }
 }
 
 /// The files as a zip archive.

@@ -97,7 +97,7 @@ pub fn show_all(session: &Session) -> Result<Vec<ShownStep>, Message> {
     let mut known = Vec::<(Comparison, Session)>::new();
     let mut all = Vec::<ShownStep>::new();
     for (index, step) in session.walkthrough().iter().enumerate() {
-        let mut shown = ShownStep::new(session, index, step, &mut |other| {
+        let shown = ShownStep::new(session, index, step, &mut |other| {
             if let Some((_, run)) = known.iter().find(|(same, _)| same == other) {
                 return Ok(run.clone());
             }
@@ -106,12 +106,7 @@ pub fn show_all(session: &Session) -> Result<Vec<ShownStep>, Message> {
             known.push((other.clone(), run.clone()));
             Ok(run)
         })?;
-        if let Some(earlier) = all.iter().rfind(|earlier| earlier.has_histories_of(&shown)) {
-            for (run, same) in shown.runs.iter_mut().zip(&earlier.runs) {
-                run.history = same.history.clone();
-            }
-        }
-        all.push(shown);
+        all.push(shown.sharing(&all));
     }
     Ok(all)
 }
@@ -330,6 +325,20 @@ impl ShownStep {
         self.group == other.group
             && self.runs.len() == other.runs.len()
             && self.runs.iter().zip(&other.runs).all(is_same)
+    }
+
+    /// Shares its group's history with an earlier step that shows the same group in the same runs.
+    #[must_use]
+    pub fn sharing(mut self, earlier: &[Self]) -> Self {
+        if let Some(earlier) = earlier
+            .iter()
+            .rfind(|earlier| earlier.has_histories_of(&self))
+        {
+            for (run, same) in self.runs.iter_mut().zip(&earlier.runs) {
+                run.history = same.history.clone();
+            }
+        }
+        self
     }
 
     fn group_id(&self) -> &str {

@@ -185,7 +185,9 @@ fn only_a_blank_line_starts_a_paragraph() {
 /// The document, and then each figure.
 fn exported(history: &super::History) -> Vec<String> {
     let (steps, show) = presented(history);
-    let files = export::files("Deck", &Vec::from_iter(steps.iter().map(show)), English);
+    let mut files = export::Files::new("Deck", English);
+    steps.iter().for_each(|step| files.add(&show(step)));
+    let files = files.finish();
     files.into_iter().map(|(_, text)| text).collect()
 }
 

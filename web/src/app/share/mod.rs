@@ -80,8 +80,12 @@ impl Export {
                     return Err(TaskError::Cancelled);
                 };
                 let steps = show_all()?;
-                let files = walkthrough::export::files(&document.deck_title(), &steps, locale());
-                download_zip(&format!("{stem}.zip"), &files)?;
+                let mut files = walkthrough::export::Files::new(&document.deck_title(), locale());
+                for (done, step) in steps.iter().enumerate() {
+                    task.advance(done, steps.len()).await?;
+                    files.add(step);
+                }
+                download_zip(&format!("{stem}.zip"), &files.finish())?;
             }
             Self::Html => browser::download_blob(
                 &format!("{stem}.html"),

@@ -36,8 +36,11 @@ impl Compared {
     }
 
     pub fn show_all(&self, document: &Document) -> Result<Vec<ShownStep>, String> {
-        let indexes = 0..document.walkthrough().len();
-        indexes.map(|index| self.show(document, index)).collect()
+        let mut all = Vec::new();
+        for index in 0..document.walkthrough().len() {
+            all.push(self.show(document, index)?.sharing(&all));
+        }
+        Ok(all)
     }
 }
 
