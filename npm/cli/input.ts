@@ -14,7 +14,7 @@ import { type Run, walkthroughWithRun } from "../lib/walkthrough.js";
 import type { VolumeFile } from "../types.d.ts";
 import { type LoadedVolume, type OpenedVolume, orrery, type ScenarioContext, scenarios, volumes } from "./library.ts";
 import { warn, warnAboutCopy } from "./output.ts";
-import { progress } from "./terminal.ts";
+import { clearProgress, progress } from "./terminal.ts";
 import { reasonOf, UsageError } from "./usage.ts";
 import { safe } from "./words.js";
 
@@ -73,8 +73,9 @@ export function openCluster(paths: string[]): Promise<OpenedVolume> {
   return readCluster(paths, (path) => volumes.openTree(path, undefined, readingProgress(path)));
 }
 
-/** Parses the tables, if it has any. */
+/** Begins the analysis, and parses the tables if it has any. */
 export function snapshotOf({ tables, volume }: OpenedVolume): Snapshot {
+  progress("progress-analyzing");
   return tables ? readInputs(tables) : volume;
 }
 
@@ -85,6 +86,8 @@ export async function readCluster<T extends { tables?: unknown[] }>(
 ): Promise<T> {
   const sources: T[] = [];
   for (const path of new Set(paths)) {
+    // The writer of a pipe may ask for a password.
+    clearProgress();
     const source = await read(path);
     if (paths.length === 1) return source;
     if (source.tables === undefined) throw new UsageError("kafka-one-volume", { path: safe(path) });

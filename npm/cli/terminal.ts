@@ -2,6 +2,7 @@
 import { styleText } from "node:util";
 
 import { sentence } from "../lib/messages.js";
+import { startStopwatch, stopStopwatch } from "./stopwatch.ts";
 import { safe, width } from "./words.js";
 
 const STYLES = { error: "red", warning: "yellow", ok: "green", dim: "dim", strong: "bold", command: "cyan" } as const;
@@ -42,7 +43,10 @@ export function wrap(text: string, indent: number): string[] {
   return [...lines, line];
 }
 
-/** Shows a status line on stderr until the next output. Call it before work that blocks, and as often as you like. */
+/**
+ * Shows a status line on stderr until the next output. Call it before work that blocks, and as often as you like.
+ * A line without arguments has nothing to count, and gets the elapsed time.
+ */
 export function progress(key: string, args: Record<string, unknown> = {}): void {
   if (statusLine.isHidden || !isTerminal(process.stderr)) return;
   const at = performance.now();
@@ -50,10 +54,14 @@ export function progress(key: string, args: Record<string, unknown> = {}): void 
   if (!args.name && visibleProgress?.key === key && at - visibleProgress.at < PROGRESS_INTERVAL_MS) return;
   visibleProgress = { key, at };
   // Automatic wrapping is off meanwhile, because only one row can be erased.
-  process.stderr.write(`${ERASE_LINE}\u001b[?7l${safe(sentence(key, args))}\u001b[?7h`);
+  const [line, end] = [`${ERASE_LINE}\u001b[?7l${safe(sentence(key, args))}`, "\u001b[?7h"];
+  stopStopwatch();
+  process.stderr.write(line + end);
+  if (Object.keys(args).length === 0) startStopwatch(line, end);
 }
 
 export function clearProgress(): void {
+  stopStopwatch();
   if (visibleProgress !== undefined) process.stderr.write(ERASE_LINE);
   visibleProgress = undefined;
 }

@@ -15,7 +15,6 @@ import { sections } from "../findings.js";
 import { type IgnoreFlags, ignoreFileOption, ignoreOption, readIgnored } from "../ignore-options.ts";
 import { openCluster, snapshotOf } from "../input.ts";
 import { type OutputOptions, print, printOpened, REDACTED_PATH, warn, warnAboutCopy } from "../output.ts";
-import { progress } from "../terminal.ts";
 import { allOption, collect, formatOption, parseConditions, redactOption, suggestion, UsageError } from "../usage.ts";
 import { runningVersionOption } from "../version-option.ts";
 import { safe } from "../words.js";
@@ -81,7 +80,6 @@ async function analyze(paths: string[], options: Options): Promise<void> {
   if (cluster.tables) rejectKaasOptions(options);
   // On a terminal, the answer says the same.
   else if (!process.stdout.isTTY) warnAboutCopy(cluster, label, redact);
-  progress("progress-analyzing");
   // A copy is named as a whole, and not by its parts.
   const copies = (redact ? [] : (cluster.tables ?? [])).flatMap(({ path, input }) =>
     input.isArchive() ? path : core().isManifest(path) ? dirname(path) : [],

@@ -9,7 +9,6 @@ import { openCluster, requireAccepted, snapshotOf } from "../input.ts";
 import { type OpenedVolume, volumes } from "../library.ts";
 import { type OutputOptions, printOpened, REDACTED_PATH, reportGate, warnAboutCopy } from "../output.ts";
 import { writeRestore } from "../restore-files.ts";
-import { progress } from "../terminal.ts";
 import {
   allOption,
   collect,
@@ -70,7 +69,6 @@ async function diff(before: string, after: string[], options: Options): Promise<
     sides.push({ name: safe(path), snapshot: snapshotOf(await openSide(path, labels[index], redact)) });
   if (intervalMs !== undefined && !sides.some(({ snapshot }) => snapshot.isTables()))
     throw new UsageError("kafka-interval-option");
-  progress("progress-analyzing");
   const opened = openDiff(sides, { ...settings, intervalMs });
   if (restore && opened.result.restore) await writeRestore(restore, opened.result.restore);
   await printOpened(options, opened, labels, []);

@@ -106,6 +106,7 @@ function explainInKafka(group: string, tables: TableInput[] | null, options: Opt
   if (options.brokers ?? options.dead ?? options.draining) warn(sentence("kafka-brokers-unused"));
   const partitions =
     options.partitions === undefined ? undefined : parseInteger(options.partitions, "--partitions", 1, 2 ** 31 - 1);
+  progress("progress-analyzing");
   return show(tables ? readInputs(tables) : readTables(null), group, { partitions }, options);
 }
 

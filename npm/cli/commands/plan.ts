@@ -92,6 +92,7 @@ async function runPlan(paths: string[], steps: Step[], options: Options): Promis
   const flavor = volume.tables && ("kafka" as const);
   const active = await loadActive(options.active, volume.files);
 
+  progress("progress-analyzing");
   const onStep = (steps: number) => progress("plan-progress", { steps });
   const isBrief = !options.all && options.format !== "json" && options.format !== "md";
   const style = options.format === "svg" ? "{}" : undefined;

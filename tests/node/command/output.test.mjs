@@ -1,6 +1,7 @@
 // The order, language, colour and quoting of what the command prints.
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -8,7 +9,7 @@ import { stripVTControlCharacters } from "node:util";
 
 import { analyze, analyzeVolume, explain, readVolume } from "kaas-orrery";
 import stringWidth from "string-width";
-import { cli, folder, golden, json, tests } from "../../support/node/project.mjs";
+import { cli, folder, golden, home, json, tests } from "../../support/node/project.mjs";
 
 const runs = join(tests, "cases/kaas-runs");
 const HEALTHY = "broker-frozen/snapshots/0-before.tar.gz";
@@ -86,6 +87,25 @@ test("the progress of long work has a number that can advance", () => {
   assert.match(run(0, `export ${scenario} --markdown ${directory}/out`, env).stderr, /Drawing step 1 of 1/);
   assert.match(run(1, `plan ${HEALTHY} --restart all`, env).stderr, /Simulating the plan: step 1/);
   assert.match(run(0, "claims --verdict false", env).stderr, /Checking claim 1 of \d+/);
+});
+
+test("work that blocks and has nothing to count shows its elapsed time", async () => {
+  // This takes far longer than the first tick, at which the test ends it.
+  const steps = [
+    { client: "start", id: "c", count: 6, group: "g" },
+    { at: 864_000_000, client: "stop", id: "c-1" },
+  ];
+  const scenario = join(folder(), "s.json");
+  writeFileSync(scenario, JSON.stringify({ scenario: 1, name: "s", title: "s", flavor: "kafka", steps }));
+  const options = { env: onTerminal(80), stdio: ["ignore", "ignore", "pipe"] };
+  const child = spawn(process.execPath, [join(home, "dist/cli.js"), "twin", scenario], options);
+  let stderr = "";
+  child.stderr.setEncoding("utf8").on("data", (text) => {
+    stderr += text;
+    if (stderr.includes(" s)")) child.kill();
+  });
+  await once(child, "close");
+  assert.match(stderr, /Simulating… \(\d+ s\)/);
 });
 
 test("a terminal gets colour, wrapped lines and progress", () => {
