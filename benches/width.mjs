@@ -46,7 +46,7 @@ for (const row of ROWS.filter(({ name }) => new RegExp(values.only).test(name)))
   const cells = (row.usual ? scales : scales.slice(0, 1)).flatMap((scale) => {
     const [ours, theirs] = best(row, scale);
     if (!theirs) return [format(ours)];
-    if (values["same-output"]) assert.equal(ours.output, theirs.output, row.name);
+    if (values["same-output"] && !row.printsBuild) assert.equal(ours.output, theirs.output, row.name);
     return [format(ours), format(theirs), (ours.seconds / theirs.seconds).toFixed(2)];
   });
   console.log(`| \`${row.name}\` | ${row.usual} | ${columns.map((_, index) => cells[index] ?? "").join(" | ")} |`);

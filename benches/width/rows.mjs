@@ -3,7 +3,7 @@
 
 /**
  * A command's arguments, or a library call whose setup is not timed. Its code has `orrery`, `scale`, `text(name)` and `read(name)`.
- * @typedef {{ name: string, usual: string } & ({ command: (scale: number) => string } | { setup: string, call: string })} Row
+ * @typedef {{ name: string, usual: string, printsBuild?: boolean } & ({ command: (scale: number) => string } | { setup: string, call: string })} Row
  */
 
 const VOLUME = "200 groups, 3 brokers";
@@ -57,7 +57,7 @@ export const ROWS = [
   command("claims", "", "claims"),
   command("explore", "depth 6, then 7", (scale) => `explore --depth ${scale === 1 ? 6 : 7}`),
   command("explore --rule", "", `explore ${RULE}`),
-  command("export --html", VOLUME, "export before --html"),
+  { ...command("export --html", VOLUME, "export before --html"), printsBuild: true },
   command("export --markdown", "10 figures", "export walkthrough.json --markdown out"),
   library("readVolume, analyze", VOLUME, "", "orrery.analyze(await read('before'))"),
   library(
