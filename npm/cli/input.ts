@@ -14,7 +14,7 @@ import { type Run, walkthroughWithRun } from "../lib/walkthrough.js";
 import type { VolumeFile } from "../types.d.ts";
 import { type LoadedVolume, type OpenedVolume, orrery, type ScenarioContext, scenarios, volumes } from "./library.ts";
 import { warn, warnAboutCopy } from "./output.ts";
-import { clearProgress, progress } from "./terminal.ts";
+import { clearProgress, progress, working } from "./terminal.ts";
 import { reasonOf, UsageError } from "./usage.ts";
 import { safe } from "./words.js";
 
@@ -75,7 +75,7 @@ export function openCluster(paths: string[]): Promise<OpenedVolume> {
 
 /** Begins the analysis, and parses the tables if it has any. */
 export function snapshotOf({ tables, volume }: OpenedVolume): Snapshot {
-  progress("progress-analyzing");
+  working("progress-analyzing");
   return tables ? readInputs(tables) : volume;
 }
 

@@ -9,6 +9,8 @@ const STYLES = { error: "red", warning: "yellow", ok: "green", dim: "dim", stron
 const PROGRESS_INTERVAL_MS = 100;
 const COLUMNS_MAX = 120;
 const ERASE_LINE = "\r\u001b[K";
+/** Automatic wrapping is off within a status line, because only one row can be erased. */
+const [BEGIN_LINE, END_LINE] = [`${ERASE_LINE}\u001b[?7l`, "\u001b[?7h"];
 /** After a space or a Chinese comma, or before a Chinese character. */
 const LINE_BREAKS = /(?<=[ 、，])|(?<![（"])(?=\p{Script=Han})/u;
 
@@ -43,21 +45,31 @@ export function wrap(text: string, indent: number): string[] {
   return [...lines, line];
 }
 
-/**
- * Shows a status line on stderr until the next output. Call it before work that blocks, and as often as you like.
- * A line without arguments has nothing to count, and gets the elapsed time.
- */
+/** Shows a status line on stderr until the next output. Call it as often as you like. */
 export function progress(key: string, args: Record<string, unknown> = {}): void {
-  if (statusLine.isHidden || !isTerminal(process.stderr)) return;
+  showLine(key, args);
+}
+
+/**
+ * The same before work that blocks. If the line stands for a second, it gets the elapsed time.
+ * Do not use it while another program runs, because that would erase its prompt for a password.
+ */
+export function working(key: string, args: Record<string, unknown> = {}): void {
+  const line = showLine(key, args);
+  if (line !== undefined) startStopwatch(line, END_LINE);
+}
+
+/** Returns what it has written before `END_LINE`, unless the line is left out. */
+function showLine(key: string, args: Record<string, unknown>): string | undefined {
+  if (statusLine.isHidden || !isTerminal(process.stderr)) return undefined;
   const at = performance.now();
   // A count can be left out, but a name may stand for minutes.
-  if (!args.name && visibleProgress?.key === key && at - visibleProgress.at < PROGRESS_INTERVAL_MS) return;
+  if (!args.name && visibleProgress?.key === key && at - visibleProgress.at < PROGRESS_INTERVAL_MS) return undefined;
   visibleProgress = { key, at };
-  // Automatic wrapping is off meanwhile, because only one row can be erased.
-  const [line, end] = [`${ERASE_LINE}\u001b[?7l${safe(sentence(key, args))}`, "\u001b[?7h"];
+  const line = BEGIN_LINE + safe(sentence(key, args));
   stopStopwatch();
-  process.stderr.write(line + end);
-  if (Object.keys(args).length === 0) startStopwatch(line, end);
+  process.stderr.write(line + END_LINE);
+  return line;
 }
 
 export function clearProgress(): void {

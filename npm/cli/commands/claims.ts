@@ -4,7 +4,7 @@ import { language as currentLanguage, sentence } from "../../lib/messages.js";
 import type { Claim } from "../../types.d.ts";
 import { orrery } from "../library.ts";
 import { ExitCode, type OutputOptions, print, printResult, warn } from "../output.ts";
-import { clearProgress, progress } from "../terminal.ts";
+import { clearProgress, working } from "../terminal.ts";
 import { allOption, formatOption, invalidValue, oneOf, suggestion, UsageError } from "../usage.ts";
 import { claimDocument, claimsDocument, told, VERDICTS } from "../verdicts.js";
 
@@ -61,7 +61,7 @@ function findScenario({ evidence }: Claim, name: string): string {
 
 function recheck(claims: Claim[]): void {
   for (const [index, claim] of claims.entries()) {
-    progress("progress-claims", { done: index + 1, total: claims.length });
+    working("progress-claims", { done: index + 1, total: claims.length });
     for (const evidence of orrery.recheck(claim)) {
       warn(sentence("refuted", { id: claim.id, evidence: told(evidence, currentLanguage()) }));
       process.exitCode = ExitCode.checkFailed;

@@ -5,7 +5,7 @@ import { sentence } from "../../lib/messages.js";
 import type { DeploymentOptions } from "../../types.d.ts";
 import { orrery } from "../library.ts";
 import { type OutputOptions, print, printOpened, warn } from "../output.ts";
-import { progress } from "../terminal.ts";
+import { working } from "../terminal.ts";
 import { allOption, figureFormatOption, oneOf, UsageError } from "../usage.ts";
 
 type Options = OutputOptions & { scenario?: string } & { [Name in keyof DeploymentOptions]?: string | true };
@@ -62,7 +62,7 @@ async function deploy(options: Options, command: Command): Promise<void> {
 
 function onRun(run: number, runs: number, isLong: boolean): void {
   if (run === 1 && isLong && !process.stderr.isTTY) warn(sentence("deploy-long", { runs }));
-  progress("progress-runs", { run, runs });
+  working("progress-runs", { run, runs });
 }
 
 /** The core checks the values. Its errors are reported under the name of the flag. */

@@ -19,7 +19,7 @@ import {
 import { openCluster, requireAccepted } from "../input.ts";
 import type { OpenedVolume } from "../library.ts";
 import { type OutputOptions, print, printOpened, REDACTED_PATH, warn, warnAboutCopy } from "../output.ts";
-import { progress } from "../terminal.ts";
+import { working } from "../terminal.ts";
 import {
   allOption,
   collect,
@@ -106,7 +106,7 @@ function explainInKafka(group: string, tables: TableInput[] | null, options: Opt
   if (options.brokers ?? options.dead ?? options.draining) warn(sentence("kafka-brokers-unused"));
   const partitions =
     options.partitions === undefined ? undefined : parseInteger(options.partitions, "--partitions", 1, 2 ** 31 - 1);
-  progress("progress-analyzing");
+  working("progress-analyzing");
   return show(tables ? readInputs(tables) : readTables(null), group, { partitions }, options);
 }
 
@@ -127,7 +127,7 @@ async function show(
 function prepareVolume(opened: OpenedVolume, label: string, redact?: boolean): void {
   warnAboutCopy(opened, label, redact);
   requireAccepted(opened);
-  progress("progress-analyzing");
+  working("progress-analyzing");
 }
 
 function parseBrokers(options: Options): Map<string, Health> {

@@ -5,7 +5,7 @@ import { sentence } from "../../lib/messages.js";
 import { inFile, readText } from "../input.ts";
 import { type OutputOptions, print, printResult } from "../output.ts";
 import { parseRules, type RuleFlags, ruleOption } from "../rule-option.ts";
-import { progress } from "../terminal.ts";
+import { working } from "../terminal.ts";
 import { allOption, figureFormatOption, parseInteger } from "../usage.ts";
 import { type VersionFlag, versionOption } from "../version-option.ts";
 import { exploredDocument } from "../views/explore.ts";
@@ -33,7 +33,7 @@ async function explore(file: string | undefined, options: Options): Promise<void
   const rules = parseRules(options);
   const head = file === undefined ? undefined : await readText(file);
   try {
-    const onProgress = (states: number) => progress("progress-exploring", { depth, states: count(states) });
+    const onProgress = (states: number) => working("progress-exploring", { depth, states: count(states) });
     onProgress(0);
     const settings = { depth, version: options.kaasVersion, rules };
     const [result, svg] = exploreWithProgress(head, settings, onProgress, options.format === "svg");

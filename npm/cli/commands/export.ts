@@ -9,7 +9,7 @@ import { inFile, loadPageDocument, loadScenario } from "../input.ts";
 import { scenarios } from "../library.ts";
 import { ExitCode, print, warn } from "../output.ts";
 import { singleFile } from "../single-file.js";
-import { progress } from "../terminal.ts";
+import { working } from "../terminal.ts";
 import { UsageError } from "../usage.ts";
 import { writeWalkthrough } from "../walkthrough-files.ts";
 
@@ -46,8 +46,8 @@ async function exportMarkdown(path: string, directory: string): Promise<void> {
 
 function exported(file: string, text: string, snapshot?: VolumeFile[]): ReturnType<typeof walkthroughWithRun> {
   try {
-    progress("progress-simulating");
-    return walkthroughWithRun(text, snapshot, file, (done, total) => progress("progress-drawing", { done, total }));
+    working("progress-simulating");
+    return walkthroughWithRun(text, snapshot, file, (done, total) => working("progress-drawing", { done, total }));
   } catch (error) {
     throw inFile(error, file);
   }

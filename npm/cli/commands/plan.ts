@@ -10,7 +10,7 @@ import { loadVolume, readCluster, readGroupIds, withVolume } from "../input.ts";
 import { orrery } from "../library.ts";
 import { firstFew } from "../lists.ts";
 import { type OutputOptions, print, printOpened, REDACTED_PATH, reportGate, warn } from "../output.ts";
-import { progress } from "../terminal.ts";
+import { working } from "../terminal.ts";
 import {
   allOption,
   collect,
@@ -92,8 +92,8 @@ async function runPlan(paths: string[], steps: Step[], options: Options): Promis
   const flavor = volume.tables && ("kafka" as const);
   const active = await loadActive(options.active, volume.files);
 
-  progress("progress-analyzing");
-  const onStep = (steps: number) => progress("plan-progress", { steps });
+  working("progress-analyzing");
+  const onStep = (steps: number) => working("plan-progress", { steps });
   const isBrief = !options.all && options.format !== "json" && options.format !== "md";
   const style = options.format === "svg" ? "{}" : undefined;
   const planned = withVolume(volume, (files) => {

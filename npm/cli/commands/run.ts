@@ -9,7 +9,7 @@ import { table } from "../document.ts";
 import { isRereadable, loadScenario, unreadable } from "../input.ts";
 import { orrery, type RunReport, scenarios } from "../library.ts";
 import { ExitCode, escapeLines, print, printProblems, printResult, warn } from "../output.ts";
-import { progress } from "../terminal.ts";
+import { working } from "../terminal.ts";
 import { parseInteger, UsageError } from "../usage.ts";
 import { safe } from "../words.js";
 import { writeFiles } from "../write-files.ts";
@@ -63,7 +63,6 @@ async function run(paths: string[], options: Options): Promise<void> {
 
   const counts: Record<Outcome, number> = { passed: 0, failed: 0, stopped: 0, recorded: 0, invalid: 0 };
   for (const file of files) {
-    progress("progress-simulating");
     try {
       if (record) counts[await recordFile(file, all)]++;
       else counts[outcomeOf(await (hasAnswer ? answerFile(file, seed, all) : runFile(file, settings)))]++;
@@ -113,13 +112,19 @@ function isScenarioName(name: string): boolean {
   return /\.json$/i.test(name) && !name.startsWith("._") && !isSecret(name);
 }
 
+async function loadToSimulate(file: string): ReturnType<typeof loadScenario> {
+  const scenario = await loadScenario(file);
+  working("progress-simulating");
+  return scenario;
+}
+
 function onTime(now: number, end: number): void {
-  progress("progress-simulated", { percent: Math.floor((100 * now) / Math.max(end, 1)) });
+  working("progress-simulated", { percent: Math.floor((100 * now) / Math.max(end, 1)) });
 }
 
 /** Failed expectations come last, so that they stay in view. */
 async function answerFile(file: string, seed: number | undefined, all: boolean): Promise<RunReport> {
-  const { text, ...context } = await loadScenario(file);
+  const { text, ...context } = await loadToSimulate(file);
   const { report, output, phases } = scenarios.answer(text, { ...context, file, seed, lang: language(), onTime });
   if (!report.stopped) await printResult({}, {}, () => output.document(all, false, [sentence("run-simulated")]));
   if (phases.length > 0) {
@@ -134,7 +139,7 @@ async function runFile(
   file: string,
   { format, style, seed, trace = false, lang = "en", headings }: RunSettings,
 ): Promise<RunReport> {
-  const { text, ...context } = await loadScenario(file);
+  const { text, ...context } = await loadToSimulate(file);
   const traces = { trace: trace && format === "json", lines: trace && format === "text" };
   const report = scenarios.play(text, {
     ...context,
@@ -165,7 +170,7 @@ function outcomeOf({ stopped, failed }: RunReport): Outcome {
 }
 
 async function recordFile(file: string, all: boolean): Promise<Outcome> {
-  const { text, ...context } = await loadScenario(file);
+  const { text, ...context } = await loadToSimulate(file);
   const recorded = scenarios.record(text, all, context);
   if (!(await isRereadable(file))) {
     print(recorded);

@@ -17,7 +17,7 @@ import {
   warn,
 } from "../output.ts";
 import { parseRules, type RuleFlags, ruleOption } from "../rule-option.ts";
-import { progress } from "../terminal.ts";
+import { working } from "../terminal.ts";
 import { allOption, collect, figureFormatOption, parseConditions, UsageError } from "../usage.ts";
 import { type VersionFlag, versionOption } from "../version-option.ts";
 import { responses } from "../views/twin.ts";
@@ -57,7 +57,7 @@ async function twin(file: string, options: Options): Promise<void> {
 async function compareWithKafka(file: string, options: Options): Promise<void> {
   const { text, snapshot } = await loadScenario(file);
   if (snapshot.length > 0) warn(sentence("twin-snapshot"));
-  progress("progress-simulating");
+  working("progress-simulating");
   const result = orrery.twins(text, { lang: options.lang });
   await printResult(options, result, (all) => [
     ...readAll(answerTwins(text, "en").document(all, false, [])),
@@ -68,7 +68,7 @@ async function compareWithKafka(file: string, options: Options): Promise<void> {
 async function compareWithDesign(path: string, rules: DesignRules, options: Options): Promise<void> {
   const cluster = await loadScenarioOrVolume(path);
   const snapshot = typeof cluster === "string" ? await loadSnapshot(path, cluster) : undefined;
-  const onProgress = (done: number, total: number) => progress("progress-comparing", { done, total });
+  const onProgress = (done: number, total: number) => working("progress-comparing", { done, total });
   const settings = {
     version: options.kaasVersion,
     rules,

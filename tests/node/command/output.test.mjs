@@ -108,6 +108,12 @@ test("work that blocks and has nothing to count shows its elapsed time", async (
   assert.match(stderr, /Simulating… \(\d+ s\)/);
 });
 
+test("no status line counts the seconds while a scenario is read from a pipe", () => {
+  // An archive is refused as soon as it has been read.
+  const options = { env: onTerminal(80), input: readFileSync(join(tests, "snapshots/healthy.tar")) };
+  assert.doesNotMatch(cli(2, ["run", "-"], options).stderr, /Simulating/);
+});
+
 test("a terminal gets colour, wrapped lines and progress", () => {
   const env = onTerminal(80);
   const coloured = run(0, `analyze ${FROZEN}`, env);
