@@ -280,3 +280,41 @@ test("after a reload and a change of design, computed captions follow and an edi
   await button(page, "The caption is still right").click();
   await mark.waitFor({ state: "detached" });
 });
+
+test("the export of many slides counts its figures, and Cancel downloads nothing", async (t) => {
+  const steps = [
+    { client: "start", id: "c", count: 2, group: "g" },
+    { at: 600_000, client: "stop", id: "c-1" },
+  ];
+  const slide = (_, index) => ({ at: 10_000 + 5_000 * index, group: "g", figure: "chart", title: `Slide ${index}` });
+  const walkthrough = Array.from({ length: 100 }, slide);
+  const page = await openPage(t);
+  const downloads = [];
+  page.on("download", (download) => downloads.push(download.suggestedFilename()));
+  await openScenario(page, {
+    scenario: 1,
+    name: "s",
+    title: "s",
+    flavor: "kafka",
+    topics: { t: 2 },
+    steps,
+    walkthrough,
+  });
+  // On any machine, the export now pauses for 200 ms after each figure.
+  await page.evaluate(() => {
+    const [{ setTimeout }, { now }] = [globalThis, Date];
+    let calls = 0;
+    Date.now = () => now() + 100 * calls++;
+    globalThis.setTimeout = (callback, delay) => setTimeout(callback, delay && Math.max(delay, 200));
+    globalThis.endPauses = () => Object.assign(globalThis, { setTimeout });
+  });
+  await choose(page, "Share", "Markdown with figures (zip)");
+  const progress = page.getByRole("region", { name: "Progress" });
+  await progress.getByText(/[1-9]\d*\sof\s100/).waitFor();
+  await button(progress, "Cancel").click();
+  await idle(page);
+  // An export that had gone on would end before this one.
+  await page.evaluate(() => void globalThis.endPauses());
+  const next = await downloaded(page, () => choose(page, "Share", "Markdown with figures (zip)"));
+  assert.deepEqual(downloads, [next.name]);
+});
