@@ -217,11 +217,16 @@ impl Guard {
                 };
                 preparation.suspects_stop =
                     blocking.problems.extract_if(.., may_have_stopped).count() > 0;
-                // The restart of a kaas leader is the repair of its partitions.
+                // The restart of a kaas leader repairs its partitions, and that of a silent controller those of all brokers.
+                let restarted = self.moves.step.restarted();
+                let is_cured = |one: &Problem| one.ends_with_restart_of(&restarted);
+                let cures_all = blocking.problems.iter().any(is_cured);
                 let is_repaired = |one: &Problem| {
-                    one.kind == registry::PARTITION_STOPPED
-                        && copy.volume().is_some()
-                        && one.broker().is_some_and(|id| self.moves.step.restarts(id))
+                    let is_of_leader = restarted.iter().any(|id| one.broker() == Some(id));
+                    is_cured(one)
+                        || one.kind == registry::PARTITION_STOPPED
+                            && copy.volume().is_some()
+                            && (cures_all || is_of_leader)
                 };
                 blocking
                     .problems

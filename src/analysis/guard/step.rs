@@ -98,10 +98,15 @@ impl Step {
         })
     }
 
-    /// Whether it is known to restart this kaas broker.
-    pub fn restarts(&self, broker: &str) -> bool {
-        let is_its_pod = |pod: &String| split_number(pod).1 == split_number(broker).1;
-        matches!(self, Self::Restart(pods) if pods.iter().any(is_its_pod))
+    /// The kaas brokers that it is known to restart.
+    pub fn restarted(&self) -> Vec<String> {
+        let Self::Restart(pods) = self else {
+            return Vec::new();
+        };
+        Vec::from_iter(
+            pods.iter()
+                .map(|pod| format!("kaas-{}", split_number(pod).1)),
+        )
     }
 
     /// The same step as the changes of a plan. `None` if that is unknown.

@@ -28,6 +28,12 @@ impl Problem {
         self.harm().holds_restart() || self.detail == Detail::Halted
     }
 
+    /// Whether the restart of exactly these kaas brokers ends it. A restart of any other would cut that one off too.
+    pub(crate) fn ends_with_restart_of(&self, brokers: &[impl AsRef<str>]) -> bool {
+        self.kind == registry::BROKER_WITHOUT_HEARTBEATS
+            && matches!(brokers, [only] if self.acted_on().is_some_and(|id| **id == *only.as_ref()))
+    }
+
     /// A note leaves open whether something is wrong.
     pub(crate) fn urgency(&self) -> Urgency {
         self.harm()

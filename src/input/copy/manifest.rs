@@ -55,7 +55,7 @@ pub struct Pod {
 /// The fields of a kaas broker's `/healthz` that a snapshot keeps. kaas leaves out a field that has no value yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 pub struct Healthz {
-    /// The time since the broker last heard from the controller.
+    /// The time since the broker last heard from the controller; `None` if it never has.
     pub heartbeat_age_ms: Option<u64>,
     /// That of the assignment which the broker has loaded.
     pub controller_epoch: Option<i64>,

@@ -114,7 +114,6 @@ impl Action {
                 broker,
                 &[
                     registry::BROKER_NOT_BACK.name,
-                    registry::BROKER_WITHOUT_HEARTBEATS.name,
                     registry::PARTITION_STOPPED.name,
                 ],
             ),

@@ -79,7 +79,10 @@ pub fn lagging_groups(findings: &[Problem]) -> BTreeSet<String> {
 
 /// The errors and warnings of the second volume. Two snapshots show better than a finding that a broker has become silent.
 pub fn of_volumes(volumes: [&Volume; 2], old: &[Problem], new: Vec<Problem>) -> Vec<Problem> {
-    let old = BTreeSet::from_iter(old.iter().flat_map(Problem::subjects));
+    // A new controller gives every broker heartbeats, so one that still has none shows that the repair has failed.
+    let [former, epoch] = volumes.map(|volume| Some(volume.accepted()?.controller_epoch));
+    let lasts = |one: &&Problem| former == epoch || one.kind != registry::BROKER_WITHOUT_HEARTBEATS;
+    let old = BTreeSet::from_iter(old.iter().filter(lasts).flat_map(Problem::subjects));
     let new = new
         .into_iter()
         .filter(|one| one.kind.severity != Severity::Info);

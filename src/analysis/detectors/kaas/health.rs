@@ -27,14 +27,16 @@ pub(super) fn findings(
     let Some(Content::Loaded(file)) = &volume.assignment else {
         return Vec::new();
     };
-    let cut_off = extras
-        .healthz
-        .iter()
-        .filter(|(_, health)| health.heartbeat_age_ms > Some(HEARTBEAT_MS_MAX))
-        .map(|(id, _)| {
-            broker_finding(file, BROKER_WITHOUT_HEARTBEATS, id)
-                .with_coordinator(Some(&view.assignment().controller))
-        });
+    let cut_off = extras.healthz.iter().filter_map(|(id, health)| {
+        let state = match health.heartbeat_age_ms {
+            // The first heartbeat arrives seconds before a pod is Ready, and only Ready pods are asked.
+            None => "never",
+            Some(..=HEARTBEAT_MS_MAX) => return None,
+            Some(_) => "stale",
+        };
+        let finding = broker_finding(file, BROKER_WITHOUT_HEARTBEATS, id).with("state", state);
+        Some(finding.with_coordinator(Some(&view.assignment().controller)))
+    });
     let current = current_fence(view);
     let behind = loaded_assignments(volume, view, clock, extras)
         .into_iter()

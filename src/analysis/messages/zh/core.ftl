@@ -396,7 +396,10 @@ finding-broker-listed-dead = { $broker } 的 Pod 已就绪，但 assignment.json
 finding-broker-listed-dead-advice = { step-unless-just-ready }{ step-stop-exposed }{ step-replace-ready-pod }{ plan-do-start-consumers }{ step-check-result }
 finding-broker-on-old-assignment = { $broker } 仍按旧的分配 { $stamp } 运行，而 assignment.json 的控制器 epoch/版本早在一分钟前就已是 { $assignment }。
 finding-broker-on-old-assignment-advice = { step-stop-exposed }{ step-replace-ready-pod }{ plan-do-start-consumers }{ step-check-result }
-finding-broker-without-heartbeats = { $broker } 已超过 10 秒没有收到控制器 { $coordinator } 的心跳，因此它的分区无法写入。
+finding-broker-without-heartbeats = { $broker } { $state ->
+    [never] 自启动以来一直
+   *[stale] 已超过 10 秒
+}没有收到控制器 { $coordinator } 的心跳，因此它的分区无法写入。
 finding-broker-without-heartbeats-advice = { step-unless-failover }{ step-stop-for-controller }{ step-restart-silent-controller }{ plan-do-start-consumers }{ step-check-result }
 finding-broker-without-recent-commits = 在其他 broker 最近 { $duration }的提交期间，{ $broker } 上没有任何组写入提交。最后活跃的组：{ $items }。
 finding-broker-without-recent-commits-advice =
@@ -1262,6 +1265,7 @@ plan-do-check-certificate =
     .action = 如果有监听器使用 TLS，请检查每个新 broker 的证书是否与其名称匹配。
     .note = kaas 只加载一次证书。如果名称不匹配，请在证书更新后重启该 broker。
 plan-do-start-consumers = 如果没有检查失败，请重新启动消费者。
+plan-repairs = 此次重启会修复该问题。
 plan-do-restart = { $count ->
     [1] 重启 broker { $brokers }。
    *[other] 每次重启 { $batch } 个 broker：{ $brokers }。

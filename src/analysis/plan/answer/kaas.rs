@@ -48,11 +48,16 @@ impl<'a> PlanInputs<'a> {
     }
 
     pub(in crate::plan) fn judge(&self, plan: &'a Plan, facts: &'a Facts) -> Judged {
-        let (damaged, existing): (Vec<_>, Vec<_>) = self
+        let (damaged, mut existing): (Vec<_>, Vec<_>) = self
             .start
             .problems
             .iter()
             .partition(self.reads_damaged_file(plan, facts));
+        let restarted = Vec::from_iter(facts.starts(plan).flat_map(|step| &step.brokers));
+        let is_cured = |one: &mut &Problem| {
+            has_only_restarts(self.changes) && one.ends_with_restart_of(&restarted)
+        };
+        let cured = Vec::from_iter(existing.extract_if(.., is_cured));
         let (version, damage) = (self.start.version, Damage::of(&damaged, self.start.version));
         let outage =
             Outage::of(plan).map(|outage| outage.problem(plan, keys::PLAN_REASON_OUTAGE, &[]));
@@ -83,6 +88,8 @@ impl<'a> PlanInputs<'a> {
             let conclusion = vec![answer.conclusion.clone()];
             answer.conclusion = Message::new(keys::PLAN_ANSWER_ACCEPTED).with("rest", conclusion);
         }
+        let repair = |one: &&Problem| then(one.message.clone(), keys::PLAN_REPAIRS.into());
+        answer.limits.extend(cured.iter().map(repair));
         // The steps of a plan that can proceed guard the offsets.
         if (plan.unserved() > 0 || plan.moves > 0 && !facts.exposed.is_empty())
             && !assessment.can_proceed()
