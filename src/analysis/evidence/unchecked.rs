@@ -3,6 +3,7 @@
 use std::mem::discriminant;
 use std::sync::Arc;
 
+use orrery_input::copy::Extras;
 use orrery_input::tables::{Location, TableError};
 use orrery_input::volume::Gap;
 use orrery_model::base::cast::u32_of;
@@ -26,6 +27,8 @@ pub enum Unchecked {
     AllTimes,
     /// No broker wrote before the snapshot, so a frozen one cannot be told from the others.
     RecentWrites { silence_ms: u64 },
+    /// These Ready brokers have not answered `/healthz`, and no other shows that they could be reached.
+    Healthz(Vec<String>),
 
     /// A tool reported that its command failed.
     FailedCommand(Location),
@@ -84,10 +87,14 @@ impl GroupNames {
 }
 
 impl Unchecked {
+    pub(crate) fn healthz(extras: &Extras) -> Option<Self> {
+        (extras.may_block_healthz()).then(|| Self::Healthz(extras.silent_brokers.clone()))
+    }
+
     /// The worst severity that the check can report.
     pub(crate) const fn severity(&self) -> Severity {
         match self {
-            Self::FileTimes | Self::RecentWrites { .. } => Severity::Warning,
+            Self::FileTimes | Self::RecentWrites { .. } | Self::Healthz(_) => Severity::Warning,
             Self::GroupList | Self::Groups { .. } => Severity::Warning,
             _ => Severity::Error,
         }
@@ -130,6 +137,7 @@ impl Unchecked {
             Self::RecentWrites { silence_ms } => {
                 Message::new(keys::VERDICT_NO_WRITES).with("duration", age(*silence_ms))
             }
+            Self::Healthz(ids) => Message::new(keys::VERDICT_NO_HEALTHZ).with("items", listed(ids)),
             Self::FailedCommand(at) => at.describe(keys::TABLES_COMMAND_FAILED.into()),
             Self::UnreadLine(error) => error.message(),
             Self::MoreUnreadLines { count } => {

@@ -142,7 +142,14 @@ pub(super) async fn predict<P: Progress>(
         ),
         has_kill: changes.iter().any(is_kill),
         gaps,
-        caveats: Vec::from_iter(activity),
+        caveats: Vec::from_iter(
+            start
+                .unheard
+                .clone()
+                .map(Lack::new)
+                .into_iter()
+                .chain(activity),
+        ),
         notes,
         limits,
     };

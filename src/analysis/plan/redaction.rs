@@ -76,6 +76,7 @@ impl Redaction {
             .iter_mut()
             .flat_map(|check| &mut check.missing)
             .chain(&mut facts.gaps)
+            .chain(&mut facts.caveats)
         {
             self.message(&mut lack.text);
             self.message(&mut lack.with_flags);

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use orrery_input::copy::Extras;
 use orrery_input::volume::{Gap, RunningVersion, Volume};
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Assignment;
 use orrery_model::kaas::offsets::Fence;
 use orrery_model::sim::Simulation;
@@ -15,6 +16,7 @@ use crate::detectors::kaas::brokers::out_of_service;
 use crate::detectors::kaas::transactions::staged_offsets;
 use crate::evidence::Snapshot;
 use crate::evidence::clock::Clock;
+use crate::evidence::unchecked::Unchecked;
 use crate::ignore::{Ignore, Subject};
 use crate::offset_rows::offset_rows;
 use crate::problem::Problem;
@@ -36,6 +38,8 @@ pub struct PlanStart {
     pub problems: Vec<Problem>,
     /// Whether the snapshot has the modification times that show a frozen broker.
     pub has_file_times: bool,
+    /// Says which brokers were not heard from, if that is no problem of theirs.
+    pub unheard: Option<Message>,
     /// Whether the snapshot shows the `StatefulSet`.
     pub has_stateful_set: bool,
     /// The groups that may be committing. `None` stands for all.
@@ -99,6 +103,7 @@ impl PlanStart {
                 .collect(),
             gaps: Vec::new(),
             has_file_times: true,
+            unheard: None,
             has_stateful_set: false,
             committing: None,
             accepted: BTreeSet::new(),
@@ -158,6 +163,7 @@ impl PlanStart {
             gaps: volume.gaps(),
             problems: Vec::new(),
             has_file_times: clock.has_file_times(),
+            unheard: Unchecked::healthz(snapshot.extras).map(|check| check.message()),
             has_stateful_set: snapshot.extras.rollout.is_some(),
             committing: clock.has_file_times().then(|| committing.collect()),
             staged_offsets,
@@ -219,6 +225,7 @@ impl PlanStart {
             groups: groups.collect(),
             gaps: Vec::new(),
             has_file_times: true,
+            unheard: None,
             has_stateful_set: false,
             committing: None,
             accepted: BTreeSet::new(),

@@ -165,6 +165,9 @@ kinds! {
     BROKER_NOT_READY { name: "broker-not-ready", stored_as: "broker-stopped-committing", system: Kaas(Both), seen_in: OneSnapshot, severity: Warning,
         urgency: ActNow, restart: Holds, outage: Pod, stage: Restart, loss: No, heading: "not-ready",
         texts: Some([FINDING_BROKER_NOT_READY, FINDING_BROKER_NOT_READY_ADVICE]), steps: &[Run(STEP_CHECK_NOT_READY, Pod), Follow(REPLACE_POD)] }
+    BROKER_NOT_ANSWERING { name: "broker-not-answering", system: Kaas(Both), seen_in: OneSnapshot, severity: Warning,
+        urgency: Check, restart: Holds, outage: No, stage: Brokers, loss: No, heading: "not-answering",
+        texts: Some([FINDING_BROKER_NOT_ANSWERING, FINDING_BROKER_NOT_ANSWERING_ADVICE]), steps: &[Advice(Pod)] }
     BROKER_LISTED_DEAD { name: "broker-listed-dead", stored_as: "broker-stopped-committing", system: Kaas(Both), seen_in: OneSnapshot, severity: Warning,
         urgency: ActSoon, restart: Holds, outage: Pod, stage: Restart, loss: No, heading: "listed-dead",
         texts: Some([FINDING_BROKER_LISTED_DEAD, FINDING_BROKER_LISTED_DEAD_ADVICE]), steps: &[RepairFiles, Unless(STEP_UNLESS_JUST_READY), StopExposed, Run(STEP_REPLACE_READY_POD, ReplacePod), START_CONSUMERS, CHECK_RESULT] }

@@ -31,8 +31,7 @@ pub(crate) struct Manifest {
     #[serde(rename = "kaasVersion")]
     recorded_version: Option<Version>,
     rollout: Option<Rollout>,
-    #[serde(default)]
-    healthz: BTreeMap<String, Healthz>,
+    healthz: Option<BTreeMap<String, Healthz>>,
     #[serde(rename = "brokerSettings")]
     broker_settings: Option<BrokerSettings>,
     #[serde(rename = "quorumFailure")]
@@ -202,6 +201,11 @@ impl Manifest {
                 .and_then(|times| times.call(Tool::Quorum, self.quorum_failure.is_none())),
         ];
         let ready_pods = self.pods.iter().flatten().filter(|(_, pod)| pod.ready);
+        let silent = (ready_pods.clone()).filter(|(id, _)| {
+            self.healthz
+                .as_ref()
+                .is_some_and(|all| !all.contains_key(*id))
+        });
         Extras {
             calls: calls.into_iter().flatten().collect(),
             source: self.source.clone().checked(),
@@ -214,7 +218,8 @@ impl Manifest {
                 ..rollout
             }),
             quorum_failure: self.quorum_failure,
-            healthz: self.healthz.clone(),
+            healthz: self.healthz.clone().unwrap_or_default(),
+            silent_brokers: silent.map(|(id, _)| id.clone()).collect(),
             broker_settings: self.broker_settings.clone(),
             has_login: matches!(
                 self.source,

@@ -45,6 +45,8 @@ pub struct Extras {
     pub rollout: Option<Rollout>,
     /// What each kaas broker that has answered says about itself.
     pub healthz: BTreeMap<String, Healthz>,
+    /// The Ready ones that were asked, and have not answered.
+    pub silent_brokers: Vec<String>,
     /// `None` if the brokers of Apache Kafka were not asked, or none has answered.
     pub broker_settings: Option<BrokerSettings>,
     /// The controllers of Apache Kafka; `None` if no table shows them.
@@ -135,6 +137,15 @@ impl Extras {
     #[must_use]
     pub fn is_ready(&self, broker: &str) -> Option<bool> {
         Some(self.pods.as_ref()?.get(broker).is_some_and(|pod| pod.ready))
+    }
+
+    /// Whether a `NetworkPolicy` can explain the silent brokers. The pod that asks then reaches at most its own broker.
+    #[must_use]
+    pub fn may_block_healthz(&self) -> bool {
+        matches!(
+            (self.healthz.len(), self.silent_brokers.len()),
+            (0, 1..) | (1, 2..)
+        )
     }
 
     /// Whether a scale-down has removed this kaas broker, and its pod is gone.

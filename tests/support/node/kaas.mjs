@@ -69,7 +69,13 @@ export function cluster(files, image) {
     utimesSync(join(state, path), modifiedMs / 1000, modifiedMs / 1000);
   }
   return {
-    PATH: installTools(folder(), { kubectl: KUBECTL, date: `echo $((${NOW_MS / 1000} + SKIPPED_S))` }),
+    PATH: installTools(folder(), {
+      kubectl: KUBECTL,
+      date: `echo $((${NOW_MS / 1000} + SKIPPED_S))`,
+      // Each broker's answer to /healthz.
+      timeout: `echo '{"status":"ok","heartbeat_age_ms":73}'`,
+    }),
+    KAAS_HEADLESS_SVC: "headless",
     PODS: [0, 1, 2].map((index) => `prod-kaas-${index},${index}/0,True,,prod,${image}`).join(" "),
     KAAS_CLUSTER_DIR: state,
     NODE_OPTIONS: `--import=${new URL("./virtual-clock.mjs", import.meta.url)}`,

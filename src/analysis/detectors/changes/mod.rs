@@ -67,7 +67,7 @@ pub struct Regressions {
     pub coverage: Coverage,
     /// What was assumed, if it could change a pass.
     pub limits: Vec<Message>,
-    /// The parts of the cluster that a pass does not cover. These sentences have no names.
+    /// The parts of the cluster that a pass does not cover.
     pub unseen: Vec<Message>,
     /// Whether the names in `problems` were replaced. Tables are redacted beforehand.
     pub is_redacted: bool,
@@ -191,7 +191,8 @@ impl Regressions {
     }
 
     pub fn redact(&mut self, redaction: &Redaction) {
-        for message in self.coverage.missing.iter_mut().chain(&mut self.limits) {
+        let limits = self.limits.iter_mut().chain(&mut self.unseen);
+        for message in self.coverage.missing.iter_mut().chain(limits) {
             redaction.message(message);
         }
         for problem in &mut self.problems {

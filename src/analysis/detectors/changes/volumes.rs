@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use orrery_input::copy::{Extras, Pod};
+use orrery_input::copy::Extras;
 use orrery_input::volume::{Content, Volume};
 use orrery_model::base::cast::{u32_of, u64_of};
 use orrery_model::base::duration;
@@ -25,6 +25,7 @@ use crate::evidence::changes::topics::deleted_in_kaas;
 use crate::evidence::changes::volumes::{LazyDiff, has_gone_back, is_older};
 use crate::evidence::clock::Clock;
 use crate::evidence::positions::Positions;
+use crate::evidence::unchecked::Unchecked;
 use crate::evidence::{Snapshot, group_ids, version};
 use crate::ignore::{Field, Ignore, Subject};
 use crate::problem::{Problem, Standing};
@@ -92,15 +93,10 @@ impl Regressions {
 
         worse.check_rollout(inputs.extras, ignore);
         let [old_extras, new_extras] = inputs.extras;
-        let has_not_answered =
-            |(id, pod): (&String, &Pod)| pod.ready && !new_extras.healthz.contains_key(id);
-        if new_extras
-            .pods
-            .as_ref()
-            .is_none_or(|pods| pods.iter().any(has_not_answered))
-        {
-            worse.unseen.push(keys::UNSEEN_HEALTHZ.into());
-        }
+        worse.unseen.extend(match Unchecked::healthz(new_extras) {
+            Some(check) => Some(check.message()),
+            None => (new_extras.healthz.is_empty()).then(|| keys::UNSEEN_HEALTHZ.into()),
+        });
         let detect = |snapshot| detectors::of_snapshot(snapshot, &mut Ignore::default());
         // `brokers.rs` compares the brokers that are not back.
         let is_of_broker =

@@ -1,4 +1,4 @@
-//! Finds the kaas brokers that run, but refuse writes or act on an old assignment.
+//! Finds the kaas brokers that are Ready, but refuse writes, act on an old assignment or do not answer.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +11,7 @@ use super::assignment::broker_finding;
 use super::offsets::{current_fence, format_fence};
 use crate::evidence::clock::Clock;
 use crate::problem::Problem;
-use crate::registry::{BROKER_ON_OLD_ASSIGNMENT, BROKER_WITHOUT_HEARTBEATS};
+use crate::registry::{BROKER_NOT_ANSWERING, BROKER_ON_OLD_ASSIGNMENT, BROKER_WITHOUT_HEARTBEATS};
 
 /// A broker refuses writes after 3 s without a heartbeat. A shorter gap than this is usual while the controller changes.
 const HEARTBEAT_MS_MAX: u64 = 10_000;
@@ -46,7 +46,10 @@ pub(super) fn findings(
                 .with("stamp", format_fence(loaded))
                 .with("assignment", format_fence(current))
         });
-    cut_off.chain(behind).collect()
+    let silent = (extras.silent_brokers.iter())
+        .filter(|_| !extras.may_block_healthz())
+        .map(|id| broker_finding(file, BROKER_NOT_ANSWERING, id));
+    cut_off.chain(behind).chain(silent).collect()
 }
 
 /// The assignment that each broker had, long after the present one was written: by its `/healthz`, or else by its latest commits.

@@ -44,8 +44,9 @@ harm-label = { $variant ->
     [not-ready] Broker not Ready
     [writes-collapsed] Writes have collapsed
     [setting-changed] Broker setting changed
-    [settings-unread] Broker does not answer
+    [settings-unread] Settings not read
     [no-heartbeats] No heartbeats
+    [not-answering] Broker does not answer
     [not-reloading] Old assignment
     [version-reused] Assignment not loaded
     [listed-dead] Ready, but listed as dead
@@ -140,6 +141,7 @@ harm-repair = { $variant ->
     [setting-changed] Put the setting back
     [settings-unread] Reach the broker
     [no-heartbeats] Restart the controller
+    [not-answering] Check the broker
     [not-reloading] Restart the broker that is behind
     [version-reused] Make the controller write a higher version
     [listed-dead] Replace the pod that is listed as dead
@@ -741,6 +743,10 @@ step-check-frozen =
 step-check-not-ready =
     .action = Check the pod of { $broker }.
     .note = Go on only if it is still not Ready, and is not just starting or stopping.
+finding-broker-not-answering = { $broker } is Ready, but did not answer /healthz when other brokers did. It may be frozen or overloaded.
+finding-broker-not-answering-advice =
+    .action = Look for failed probes in the events of the pod of { $broker }, and take another snapshot.
+    .note = A busy broker can miss one request. A frozen one stops being Ready within a minute.
 step-delete-pod =
     .warning = Do not use --force. The groups fail over only when the process of the broker has ended.
     .action = Delete the pod of { $broker }.
@@ -905,6 +911,7 @@ verdict-worst = { $problem ->
     [unread-folder] A folder of the volume could not be read
     [not-ready] A broker is not Ready and has not failed over{ $affected }
     [no-heartbeats] A broker gets no heartbeats, and refuses writes
+    [not-answering] A Ready broker does not answer
     [not-reloading] A broker has not loaded the present assignment.json
     [listed-dead] A broker is Ready, but stays listed as dead
     [frozen] A broker may be frozen{ $affected }
@@ -1023,6 +1030,7 @@ verdict-time = State as of { $time }. A failure in the minute before may not sho
 verdict-now-too-early = The given snapshot time was ignored, because the volume was written after it.
 verdict-no-offsets = Not checked: offsets. Groups are pinned, but none has an offsets file. Unless no group has committed yet, the snapshot is partial or the offsets are lost; list __consumer_offsets on a broker.
 verdict-no-writes = Not checked: frozen brokers. Nothing was written in the { $duration } before the snapshot time. Unless all groups are idle, check the pods and the shared volume.
+verdict-no-healthz = No answer to /healthz came from { $items }, so a frozen broker or missing heartbeats can go unseen. Check that no NetworkPolicy blocks the health port between the brokers.
 verdict-no-times = Not checked: frozen brokers and recent transaction timeouts. The files' modification times are missing, or do not match generatedAt in assignment.json. kaas-orrery copy saves them.
 verdict-no-file-times = Not checked: frozen brokers. The files' modification times are missing, or do not match generatedAt in assignment.json. kaas-orrery copy saves them.
 

@@ -111,6 +111,7 @@ writes-collapsed = Most partitions get under a fifth of the records that they go
 setting-changed = A broker runs with another value than before the step. Many such changes do harm only later, or once the broker leads partitions. If the change is intended, --ignore setting=NAME accepts it for the whole rollout.
 settings-unread = A broker returned its settings before the step, and the later snapshot lacks them although the broker is in sync. It may advertise an address that clients cannot reach.
 broker-without-heartbeats = A broker refuses writes after 3 s without a heartbeat from the controller, but stays Ready and listed as alive. After a failed write of assignment.json, the controller can run on without its server for heartbeats.
+broker-not-answering = A snapshot gives each Ready broker 1 s to answer /healthz. Without that answer, nothing shows that the broker runs and gets heartbeats.
 broker-on-old-assignment = The broker routes by an earlier file, so it keeps the groups and partitions that have moved away, and does not take over new ones.
 assignment-version-reused = Two different files have had the same controller epoch and version, as after an edit by hand or with two controllers. Brokers load only a higher version, so they still route by the first, and a new topic takes no writes.
 version-changed = A kaas broker runs another image, or a Kafka broker has gained or lost settings, as after an upgrade.

@@ -44,8 +44,9 @@ harm-label = { $variant ->
     [not-ready] broker 未就绪
     [writes-collapsed] 写入骤减
     [setting-changed] broker 设置已更改
-    [settings-unread] broker 没有应答
+    [settings-unread] 未读到设置
     [no-heartbeats] 没有心跳
+    [not-answering] broker 没有应答
     [not-reloading] 旧的分配
     [version-reused] 分配未被加载
     [listed-dead] 已就绪，但被列为宕机
@@ -140,6 +141,7 @@ harm-repair = { $variant ->
     [setting-changed] 恢复该设置
     [settings-unread] 连接该 broker
     [no-heartbeats] 重启控制器
+    [not-answering] 检查该 broker
     [not-reloading] 重启落后的 broker
     [version-reused] 让控制器写入更高的版本
     [listed-dead] 替换被列为宕机的 Pod
@@ -716,6 +718,10 @@ step-check-frozen =
 step-check-not-ready =
     .action = 检查 { $broker } 的 Pod。
     .note = 仅当它仍未就绪，且并非正在启动或停止时才继续。
+finding-broker-not-answering = { $broker } 已就绪，但没有应答 /healthz，而其他 broker 都应答了。它可能已冻结或过载。
+finding-broker-not-answering-advice =
+    .action = 在 { $broker } 的 Pod 事件中查找失败的探测，然后再获取一份快照。
+    .note = 繁忙的 broker 可能错过一次请求。冻结的 broker 会在一分钟内变为未就绪。
 step-delete-pod =
     .warning = 不要使用 --force。broker 进程结束后，这些组才会故障转移。
     .action = 删除 { $broker } 的 Pod。
@@ -874,6 +880,7 @@ verdict-worst = { $problem ->
     [unread-folder] 无法读取卷中的某个目录
     [not-ready] 有 broker 未就绪且没有故障转移{ $affected }
     [no-heartbeats] 有 broker 收不到心跳，拒绝写入
+    [not-answering] 有就绪的 broker 没有应答
     [not-reloading] 有 broker 没有加载当前的 assignment.json
     [listed-dead] 有 broker 已就绪，但一直被列为宕机
     [frozen] 有 broker 可能已卡死{ $affected }
@@ -974,6 +981,7 @@ verdict-time = 状态截至 { $time }。此前一分钟内的故障可能尚未�
 verdict-now-too-early = 指定的快照时间早于卷的写入时间，已忽略。
 verdict-no-offsets = 未检查：Offset。存在固定的消费者组，但都没有 Offset 文件。除非还没有任何组提交过，否则是快照不完整或 Offset 已丢失；请在 broker 上查看 __consumer_offsets。
 verdict-no-writes = 未检查：卡死的 broker。快照时间之前的 { $duration }内没有任何写入。除非所有消费者组都空闲，否则请检查各 Pod 和共享卷。
+verdict-no-healthz = { $items } 没有应答 /healthz，因此可能发现不了冻结的 broker 或缺失的心跳。请确认没有 NetworkPolicy 阻断 broker 之间的健康检查端口。
 verdict-no-times = 未检查：冻结的 broker 和最近的事务超时。文件的修改时间缺失，或与 assignment.json 中的 generatedAt 不符。kaas-orrery copy 会保存这些时间。
 verdict-no-file-times = 未检查：冻结的 broker。文件的修改时间缺失，或与 assignment.json 中的 generatedAt 不符。kaas-orrery copy 会保存这些时间。
 

@@ -110,6 +110,7 @@ writes-collapsed = 大多数分区收到的消息不足该步骤之前的五分�
 setting-changed = 某个 broker 的设置值与该步骤之前不同。许多此类更改要到之后，或该 broker 成为 leader 时才造成损害。如果是有意更改，--ignore setting=NAME 可在整个滚动过程中接受它。
 settings-unread = 某个 broker 在该步骤之前报告了设置，之后的快照却没有，尽管它处于同步状态。它公布的地址可能是客户端无法连接的。
 broker-without-heartbeats = broker 在 3 秒内收不到控制器的心跳就会拒绝写入，但仍处于就绪状态并被列为存活。写入 assignment.json 失败之后，控制器可能在没有心跳服务器的情况下继续运行。
+broker-not-answering = 获取快照时，每个就绪的 broker 有 1 秒时间应答 /healthz。没有应答，就无法确认该 broker 在运行并收到心跳。
 broker-on-old-assignment = 该 broker 按较早的文件路由，因此仍保留已迁走的消费者组和分区，也不会接管新的。
 assignment-version-reused = 两个不同的文件有相同的控制器 epoch 和版本，手工编辑或同时存在两个控制器时会这样。broker 只加载更高的版本，因此仍按第一个文件路由，新主题无法写入。
 version-changed = 某个 kaas broker 运行了另一个镜像，或某个 Kafka broker 增加或减少了设置，升级之后会这样。

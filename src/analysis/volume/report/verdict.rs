@@ -35,6 +35,7 @@ pub(super) fn assess(
     if gaps.is_empty() && volume.lacks_offsets_files() {
         unchecked.push(Unchecked::OffsetsFiles);
     }
+    unchecked.extend(Unchecked::healthz(extras));
 
     let (missing, removed) = view
         .map(|view| unlisted(volume, view, extras))
