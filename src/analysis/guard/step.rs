@@ -10,7 +10,7 @@ use orrery_model::base::names::split_number;
 use super::copy::ClusterCopy;
 use crate::plan::{BrokerSelection, Change, ShutdownMode};
 
-/// The options of kubectl and Helm that do not affect which pods change. The first ones take a value.
+/// The options that take a value, and with which neither kubectl nor Helm changes other pods.
 const NEUTRAL_WITH_VALUE: [&str; 7] = [
     "-n",
     "--namespace",
@@ -20,7 +20,14 @@ const NEUTRAL_WITH_VALUE: [&str; 7] = [
     "--timeout",
     "--grace-period",
 ];
-const NEUTRAL: [&str; 4] = ["--wait", "--force", "--now", "--debug"];
+/// Those without a value. Helm's `--force` replaces resources, and so is not among them.
+const NEUTRAL: [(&str, &str); 5] = [
+    ("kubectl", "--wait"),
+    ("kubectl", "--force"),
+    ("kubectl", "--now"),
+    ("helm", "--wait"),
+    ("helm", "--debug"),
+];
 /// The options with which Helm selects a chart.
 const OF_CHART: [&str; 2] = ["--version", "--repo"];
 
@@ -47,6 +54,7 @@ impl Step {
 
     fn known(words: &[String]) -> Option<Self> {
         let (program, arguments) = words.split_first()?;
+        let program = program.rsplit('/').next()?;
         let (mut operands, mut options) = (Vec::new(), Vec::new());
         let mut arguments = arguments.iter().map(String::as_str);
         while let Some(word) = arguments.next() {
@@ -60,7 +68,7 @@ impl Step {
             let has_value =
                 name == "--set" || NEUTRAL_WITH_VALUE.contains(&name) || OF_CHART.contains(&name);
             let value = value.or_else(|| has_value.then(|| arguments.next()).flatten());
-            if !NEUTRAL_WITH_VALUE.contains(&name) && !NEUTRAL.contains(&name) {
+            if !NEUTRAL_WITH_VALUE.contains(&name) && !NEUTRAL.contains(&(program, name)) {
                 options.push((name, value));
             }
         }
@@ -69,7 +77,7 @@ impl Step {
                 pods.iter().map(ToString::to_string).collect(),
             ))
         };
-        match (program.rsplit('/').next()?, &*operands, &*options) {
+        match (program, &*operands, &*options) {
             ("kubectl", ["delete", "pod" | "pods" | "po", pods @ ..], []) => restart(pods),
             ("kubectl", ["delete", pods @ ..], []) => restart(
                 &pods
@@ -214,6 +222,8 @@ mod tests {
             "helm upgrade prod chart --set broker.replicaCount=4",
             "helm upgrade prod chart --reuse-values --set broker.replicaCount=4,image.tag=2",
             "helm upgrade prod chart --reuse-values --set broker.replicaCount=4 -f values.yaml",
+            "helm upgrade prod chart --reuse-values --set broker.replicaCount=4 --force",
+            "helm upgrade prod chart --reuse-values --set broker.replicaCount=4 --force-replace",
         ] {
             assert_eq!(step(line), Step::Unknown, "{line}");
         }
