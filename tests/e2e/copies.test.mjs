@@ -89,7 +89,7 @@ test("a copy is added to an open one, and its loss is accepted, reopened and cop
   );
   await page.getByRole("button", { name: "and the ignore list" }).click();
   await button(page, "Ignore list").click();
-  await page.getByLabel("One entry per line").fill("group=billing");
+  await page.getByLabel("One entry per line").fill("group=billing\ngroup=search,code=offsets-at-risk");
   await concludes(page, "apart from what is ignored");
   await button(page, "Swap").click();
   await page.getByText("the second volume is older than the first").waitFor();

@@ -108,7 +108,8 @@ test("changes have their own list, and new problems of a volume are redacted", a
   assert.deepEqual(codes(problems), ["offsets-at-risk"]);
   assert.ok(codes(changes).includes("idle-group-moved"));
   const restored = await volumes("restored-file/before", "restored-file/after");
-  assert.deepEqual(codes(gate(...restored).problems), ["producer-ids-reset"]);
+  // These files also show a restart under a running group.
+  assert.deepEqual(codes(gate(...restored).problems), ["producer-ids-reset", "offsets-at-risk"]);
   for (const pair of [moved, restored]) {
     assert.doesNotMatch(JSON.stringify(gate(...pair, { redact: true, earlier: pair[0] })), /nightly|kaas-\d/);
   }

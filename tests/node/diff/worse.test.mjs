@@ -26,17 +26,32 @@ function printed(stdout) {
     .slice(0, -1);
 }
 
+/** Their files show a restart of kaas-1 while its groups committed, and cannot show that those kept their offsets. */
+const UNDER_RUNNING_GROUPS = ["ok-kaas-clean", "ok-kaas-leftovers"];
+
+test("a restart that only the files show is not cleared, as with a manifest", async () => {
+  for (const name of UNDER_RUNNING_GROUPS) {
+    const { gate: result, problems } = diff(...(await Promise.all(paths(name).map((path) => readVolume(path)))));
+    const entries = problems.filter(({ status }) => status !== "known").flatMap(({ ignore }) => ignore);
+    const expected = ["billing", "search"].map((id) => `group=${id},code=offsets-at-risk`);
+    assert.deepEqual([result.exitCode, entries], [2, expected]);
+  }
+});
+
 for (const { name, harmful, hidden, deliberate, what, now } of PAIRS) {
   test(`${name}: ${what}`, async () => {
-    const args = now ? ["--now", now] : [];
+    const ignore = UNDER_RUNNING_GROUPS.includes(name) ? ["code=offsets-at-risk"] : [];
+    const args = [...(now ? ["--now", now] : []), ...ignore.flatMap((entry) => ["--ignore", entry])];
     const { status, stdout } = gate([0, 1], name, ...args);
     assert.equal(status, (harmful && !hidden) || deliberate ? 1 : 0, stdout);
     assert.match(
       stdout,
-      status === 0 ? /^Passed: (nothing got worse|only routine changes|\d changes? to review)\n/ : /^Failed: /,
+      status === 0
+        ? /^Passed: (nothing got worse|only routine changes|\d changes? to review)(, apart from what is ignored)?\n/
+        : /^Failed: /,
     );
     const [before, after] = await Promise.all(paths(name).map((path) => readVolume(path)));
-    assert.equal(diff(before, after, { failOn: "worse", now }).gate.exitCode, status);
+    assert.equal(diff(before, after, { failOn: "worse", now, ignore }).gate.exitCode, status);
     if (status === 0) return;
     const accepted = gate(0, name, ...args, ...printed(stdout));
     assert.equal(accepted.status, 0, accepted.stdout);

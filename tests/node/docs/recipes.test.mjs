@@ -1,6 +1,6 @@
 // What the READMEs and the examples of docs/CLI.md tell people to copy: every recipe runs and says what it says there. ORRERY_BLESS=1 rewrites the golden file.
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -21,7 +21,10 @@ test("recipes in JavaScript", () => {
     const script = join(place, `${at}.mjs`);
     // A folder of its own has no package: it is named by its file.
     writeFileSync(script, here(code).replace(/"kaas-orrery"/g, JSON.stringify(join(home, "dist/node.js"))));
-    return `${code}\n>>>\n${execFileSync(process.execPath, [script], { cwd: place, encoding: "utf8" })}`;
+    const { status, stdout, stderr } = spawnSync(process.execPath, [script], { cwd: place, encoding: "utf8" });
+    // These snapshots show a restart under running groups, so the recipe that is a gate cannot tell.
+    assert.equal(status, /diff\(before, after.*process\.exitCode/s.test(code) ? 2 : 0, stderr);
+    return `${code}\n>>>\n${stdout}`;
   });
   golden("recipes.txt", said.join("\n"));
 });

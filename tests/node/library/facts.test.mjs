@@ -60,7 +60,12 @@ test("a series fails on a loss that a later snapshot hides", async () => {
 });
 
 test("a series is no better than a pair that may have lost offsets", async () => {
-  const snapshots = await Promise.all(series.slice(1, 4).map((path) => readVolume(path)));
+  // Without producer ids and the epochs of partitions, only the snapshot in the middle shows the restart.
+  const bare = (files) =>
+    files
+      .filter(({ path }) => !path.includes("producer_ids"))
+      .map((file) => ({ ...file, text: file.text?.replace(/"epoch":\d+,"role"/g, '"epoch":1,"role"') }));
+  const snapshots = await Promise.all(series.slice(1, 4).map(async (path) => bare(await readVolume(path))));
   assert.equal(diff(snapshots[0], snapshots[2]).gate.exitCode, 0);
   assert.notEqual(diff(snapshots).gate.exitCode, 0);
 });

@@ -69,7 +69,11 @@ fn compare(
         pair: [&read(before)?, &read(after)?],
         extras: [&none; 2],
     };
-    let judge = |condition, ignored| judge(&inputs, time(now_ms), condition, ignored);
+    let judge = |condition, ignored: &[String]| {
+        // As under the guard, the faults happen under running consumers, which no restart of kaas clears.
+        let ignored = [ignored, &["code=offsets-at-risk".to_owned()]].concat();
+        judge(&inputs, time(now_ms), condition, &ignored)
+    };
     let exit_code = |condition, ignored| judge(condition, ignored).unwrap().0.gate.exit_code;
     let (Judgement { gate, culprits, .. }, offsets, answer) = judge("worse", &[])?;
     let printed = entries(&culprits);
