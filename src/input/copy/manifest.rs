@@ -10,6 +10,7 @@ use orrery_model::protocol::version::Version;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer};
 
+use super::settings::without_passwords;
 use super::{BrokerSettings, Call, Extras, Rollout, Tool, plain_name};
 use crate::keys;
 use crate::tables::{GROUPS, QuorumFailure, TOPICS};
@@ -201,6 +202,12 @@ impl Manifest {
                 .and_then(|times| times.call(Tool::Quorum, self.quorum_failure.is_none())),
         ];
         let ready_pods = self.pods.iter().flatten().filter(|(_, pod)| pod.ready);
+        // A snapshot of 0.9.0 has the passwords of URLs.
+        let mut broker_settings = self.broker_settings.clone();
+        let brokers = broker_settings.iter_mut().flat_map(BTreeMap::values_mut);
+        for value in brokers.flat_map(BTreeMap::values_mut) {
+            *value = without_passwords(value);
+        }
         let silent = (ready_pods.clone()).filter(|(id, _)| {
             self.healthz
                 .as_ref()
@@ -220,7 +227,7 @@ impl Manifest {
             quorum_failure: self.quorum_failure,
             healthz: self.healthz.clone().unwrap_or_default(),
             silent_brokers: silent.map(|(id, _)| id.clone()).collect(),
-            broker_settings: self.broker_settings.clone(),
+            broker_settings,
             has_login: matches!(
                 self.source,
                 Source::Kafka {

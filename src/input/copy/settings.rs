@@ -1,6 +1,9 @@
 //! The settings that each broker of Apache Kafka says it runs with.
 
 use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+use regex::Regex;
 
 /// By broker id and name. A broker that was asked, but has not answered, has none.
 pub type BrokerSettings = BTreeMap<u32, BTreeMap<String, String>>;
@@ -12,16 +15,27 @@ pub type BrokerSettings = BTreeMap<u32, BTreeMap<String, String>>;
 #[must_use]
 pub fn broker_settings(output: &str, has_finished: bool) -> BrokerSettings {
     let (mut all, mut broker) = (BrokerSettings::new(), None);
+    // A value can have line breaks, and the synonyms that follow it repeat them.
+    let (mut entry, mut is_in_synonyms) = (String::new(), false);
     for line in output.lines() {
-        if let Some(header) = line.strip_prefix("All configs for broker ") {
-            broker = header.split(' ').next().and_then(|id| id.parse().ok());
+        if line.starts_with("All configs for ") || line.starts_with("Default configs for ") {
+            let id = line.strip_prefix("All configs for broker ");
+            broker = id.and_then(|rest| rest.split(' ').next()?.parse().ok());
             all.extend(broker.map(|id| (id, BTreeMap::new())));
-        } else if let Some((setting, flags)) = line.trim_start().split_once(" sensitive=")
-            && flags.starts_with("false ")
-            && let Some((name, value)) = setting.split_once('=')
-            && let Some(own) = broker.and_then(|id| all.get_mut(&id))
-        {
-            own.insert(name.to_owned(), value.to_owned());
+            (entry, is_in_synonyms) = (String::new(), false);
+        } else if is_in_synonyms {
+            is_in_synonyms = !line.trim_end().ends_with('}');
+        } else if let Some((end, flags)) = line.split_once(" sensitive=") {
+            let setting = std::mem::take(&mut entry) + end;
+            is_in_synonyms = flags.contains("synonyms={") && !flags.trim_end().ends_with('}');
+            if flags.starts_with("false ")
+                && let Some((name, value)) = setting.trim_start().split_once('=')
+                && let Some(own) = broker.and_then(|id| all.get_mut(&id))
+            {
+                own.insert(name.to_owned(), without_passwords(value));
+            }
+        } else if !entry.is_empty() || line.starts_with("  ") && line.contains('=') {
+            entry.extend([line, "\n"]);
         }
     }
     if let Some(own) = broker
@@ -31,6 +45,22 @@ pub fn broker_settings(output: &str, has_finished: bool) -> BrokerSettings {
         own.clear();
     }
     all
+}
+
+/// Kafka does not mark a URL as sensitive, although it can have a password before its host or in its query.
+pub(super) fn without_passwords(value: &str) -> String {
+    static SECRET: LazyLock<Option<Regex>> = LazyLock::new(|| {
+        let user = r"(://[^\s/:@]*:)(?:[^\s/]*|[^\s/]*[^\s/:\d][^\s/:]*/[^\s:]*)(@)";
+        let query = r"([?&;][\w.-]*(?i:pass|pwd|secret|token|key|sig)[\w.-]*=)[^\s&;]*";
+        Regex::new(&format!("{user}|{query}")).ok()
+    });
+    if !value.contains("://") {
+        return value.to_owned();
+    }
+    let masked = SECRET
+        .as_ref()
+        .map(|secret| secret.replace_all(value, "$1$3[hidden]$2"));
+    masked.unwrap_or_default().into_owned()
 }
 
 /// Whether a value can have no host, path or other name in it.
@@ -58,5 +88,38 @@ All configs for broker 2 are:
             broker_settings(output, true)[&2]["log.retention.hours"],
             "168"
         );
+    }
+
+    #[test]
+    fn a_url_loses_its_password_and_nothing_else() {
+        for (url, masked) in [
+            (
+                "https://me:s3cret@host/token",
+                "https://me:[hidden]@host/token",
+            ),
+            (
+                "https://me:s3:c@t@host:8443",
+                "https://me:[hidden]@host:8443",
+            ),
+            (
+                "https://me:s3c/ret@host/token",
+                "https://me:[hidden]@host/token",
+            ),
+            ("a://h:1,b://:s3cret@i:2", "a://h:1,b://:[hidden]@i:2"),
+            (
+                "https://h/t?id=7&client_secret=s3&x=1",
+                "https://h/t?id=7&client_secret=[hidden]&x=1",
+            ),
+        ] {
+            assert_eq!(without_passwords(url), masked);
+            assert_eq!(without_passwords(masked), masked);
+        }
+        for plain in [
+            "A://h:1,B://[::1]:2",
+            "1@h:9093,2@i:9093",
+            "https://h:8443/@me",
+        ] {
+            assert_eq!(without_passwords(plain), plain);
+        }
     }
 }

@@ -367,3 +367,18 @@ fn an_error_line_is_not_always_a_failure() {
     }
     assert!(!ToolOutput::of(&sample("parts/streams-stopped.txt")).has_failed);
 }
+
+#[test]
+fn each_broker_keeps_its_own_settings_with_all_their_lines() {
+    let folder = orrery_testing::tests().join("cases/safe/parser");
+    let read = |name: &str| orrery_testing::read(&folder.join(name));
+    let cases: Vec<serde_json::Value> = serde_json::from_str(&read("expected.json")).unwrap();
+    assert_eq!(cases.len(), 2);
+    for case in cases {
+        let output = read(case["input"].as_str().unwrap());
+        for text in [output.replace('\n', "\r\n"), output] {
+            let settings = orrery_input::copy::broker_settings(&text, true);
+            assert_eq!(serde_json::json!(settings), case["brokerSettings"]);
+        }
+    }
+}

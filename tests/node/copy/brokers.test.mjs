@@ -34,6 +34,12 @@ test("a changed setting of a broker stops the gate until it is accepted by name"
   assert.match(diff(0, "--ignore", "setting=*listeners"), /come with the version.*num\.io\.threads/);
 });
 
+test("a snapshot has no password of a URL", () => {
+  const { text, manifest } = kafka('sed "s|endpoint.url=null|endpoint.url=https://me:s3cret@sso/token|" "$CONFIGS"');
+  assert.equal(manifest.brokerSettings[1]["sasl.oauthbearer.token.endpoint.url"], "https://me:[hidden]@sso/token");
+  assert.doesNotMatch(text, /s3cret/);
+});
+
 test("an upgrade is only named, and only a shorter retention is said to cut replicas", () => {
   const run = (version, hours) =>
     kafka(
