@@ -1,4 +1,6 @@
-//! The settings of a topic that delete or refuse records, or weaken durability.
+//! The settings of a topic, and the defaults of a broker, that delete or refuse records, or weaken durability.
+
+use std::collections::BTreeMap;
 
 use orrery_model::base::messages::Message;
 
@@ -43,11 +45,47 @@ pub fn is_dangerous(field: &str, values: &[Option<String>; 2]) -> bool {
     }
 }
 
-/// Whether a broker keeps fewer records after this change of its own setting. `-1` and `null` set no limit.
-pub fn cuts_retention(name: &str, values: [&str; 2]) -> bool {
-    let [old, new] = values.map(|value| value.parse().unwrap_or(u64::MAX));
-    let unit = name.strip_prefix("log.retention.");
-    new < old && matches!(unit, Some("ms" | "minutes" | "hours" | "bytes"))
+/// The settings of one broker, by name.
+pub type Settings = BTreeMap<String, String>;
+
+/// For a setting of topics, the settings of a broker that give its default, each with its unit. The first with a value counts.
+const DEFAULTS: [(&str, &[(&str, i64)]); 4] = [
+    (
+        "retention.ms",
+        &[
+            ("log.retention.ms", 1),
+            ("log.retention.minutes", 60_000),
+            ("log.retention.hours", 3_600_000),
+        ],
+    ),
+    ("retention.bytes", &[("log.retention.bytes", 1)]),
+    ("cleanup.policy", &[("log.cleanup.policy", 1)]),
+    (
+        "unclean.leader.election.enable",
+        &[("unclean.leader.election.enable", 1)],
+    ),
+];
+
+/// The name of the broker's setting that decides `field` for a topic without its own value, and the value that the topic gets.
+pub fn default_of(field: &str, broker: &Settings) -> Option<(&'static str, String)> {
+    let (_, names) = DEFAULTS.iter().find(|(own, _)| *own == field)?;
+    names.iter().find_map(|(name, unit)| {
+        let value = broker.get(*name).filter(|value| *value != "null")?;
+        let scaled = value
+            .parse()
+            .map(|count: i64| count.saturating_mul(*unit).to_string());
+        Some((*name, scaled.unwrap_or_else(|_| value.clone())))
+    })
+}
+
+/// Whether a broker deletes records of its replicas sooner, now that this setting has changed.
+pub fn cuts_replicas(name: &str, brokers: [&Settings; 2]) -> bool {
+    DEFAULTS.iter().any(|(field, names)| {
+        let values = brokers.map(|own| Some(default_of(field, own)?.1));
+        name.starts_with("log.")
+            && names.iter().any(|(own, _)| *own == name)
+            && is_dangerous(field, &values)
+    })
 }
 
 /// What a dangerous value of this setting can do.
@@ -55,6 +93,7 @@ pub fn danger(field: &str) -> Message {
     let effect = match field {
         "min.insync.replicas" => "replicas",
         "unclean.leader.election.enable" => "election",
+        "offsets.retention.minutes" => "offsets",
         "max.message.bytes"
         | "message.timestamp.before.max.ms"
         | "message.timestamp.after.max.ms"
@@ -67,6 +106,35 @@ pub fn danger(field: &str) -> Message {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_retention_without_a_value_falls_back_to_the_next_unit() {
+        let broker = |name: &str, value: &str| {
+            let usual = [
+                ("log.retention.ms", "null"),
+                ("log.retention.minutes", "null"),
+                ("log.retention.hours", "168"),
+            ];
+            Settings::from_iter(
+                usual
+                    .into_iter()
+                    .chain([(name, value)])
+                    .map(|(name, value)| (name.into(), value.into())),
+            )
+        };
+        for (name, longer, shorter) in [
+            ("log.retention.ms", "-1", "null"),
+            ("log.retention.ms", "null", "60000"),
+            ("log.retention.minutes", "20160", "null"),
+            ("log.retention.hours", "-1", "168"),
+            ("log.retention.bytes", "-1", "1024"),
+            ("log.cleanup.policy", "delete", "compact,delete"),
+        ] {
+            let [longer, shorter] = &[longer, shorter].map(|value| broker(name, value));
+            assert!(cuts_replicas(name, [longer, shorter]), "{name}");
+            assert!(!cuts_replicas(name, [shorter, longer]), "{name}");
+        }
+    }
 
     #[test]
     fn only_the_harmful_direction_of_a_change_is_dangerous() {

@@ -22,7 +22,7 @@ pub use self::manifest::{Healthz, MANIFEST, Pod, Source, is_manifest};
 pub use self::rollout::Rollout;
 pub use self::search::Search;
 pub(crate) use self::settings::is_anonymous;
-pub use self::settings::{BrokerSettings, broker_settings};
+pub use self::settings::{BrokerSettings, broker_settings, without_node_addresses};
 pub use self::share::{is_withheld, shared};
 use crate::detect::is_archive_name;
 use crate::keys;

@@ -1,6 +1,7 @@
 //! The settings that each broker of Apache Kafka says it runs with.
 
 use std::collections::BTreeMap;
+use std::net::SocketAddr;
 use std::sync::LazyLock;
 
 use regex::Regex;
@@ -65,7 +66,23 @@ pub(super) fn without_passwords(value: &str) -> String {
 
 /// Whether a value can have no host, path or other name in it.
 pub(crate) fn is_anonymous(value: &str) -> bool {
-    value.parse::<f64>().is_ok() || ["true", "false", "null", ""].contains(&value)
+    let is_word = |word: &str| ["true", "false", "null", "", "delete", "compact"].contains(&word);
+    value.parse::<f64>().is_ok() || value.split(',').map(str::trim).all(is_word)
+}
+
+/// The value without the IP addresses of listeners, which a pod gets anew on each node. A local address is no such one.
+#[must_use]
+pub fn without_node_addresses(value: &str) -> String {
+    let listener = |text: &str| {
+        let (name, address) = text.split_once("://")?;
+        let address: SocketAddr = address.trim().parse().ok()?;
+        let is_local = address.ip().is_loopback() || address.ip().is_unspecified();
+        (!is_local).then(|| format!("{name}://*:{}", address.port()))
+    };
+    let each = value
+        .split(',')
+        .map(|text| listener(text).unwrap_or_else(|| text.to_owned()));
+    Vec::from_iter(each).join(",")
 }
 
 #[cfg(test)]

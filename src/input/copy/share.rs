@@ -5,7 +5,8 @@
 use serde_json::{Map, Value};
 
 use super::manifest::SCRIPT_DIRECTORIES;
-use super::{is_anonymous, is_manifest};
+use super::settings::without_passwords;
+use super::{is_anonymous, is_manifest, without_node_addresses};
 use crate::policy::may_open;
 use crate::tables::{HostMasks, Tables};
 use crate::text::BYTE_ORDER_MARK;
@@ -69,7 +70,8 @@ fn shared_manifest(
         .flat_map(Map::values_mut)
     {
         if let Some(text) = value.as_str().filter(|text| !is_anonymous(text)) {
-            *value = format!("{WITHHELD}{})", number_of(text, values)).into();
+            let number = number_of(&without_node_addresses(&without_passwords(text)), values);
+            *value = format!("{WITHHELD}{number})").into();
         }
     }
     let source = manifest.get_mut("source")?.as_object_mut()?;

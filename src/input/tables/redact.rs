@@ -7,7 +7,7 @@ use orrery_model::base::pseudonyms::Pseudonyms;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 use super::{Group, Location, OffsetsTopic, Tables, UNNAMED_GROUP};
-use crate::copy::{Extras, is_anonymous};
+use crate::copy::{Extras, is_anonymous, without_node_addresses};
 
 /// Replaces the names of one set of tables.
 #[derive(Default)]
@@ -58,7 +58,7 @@ impl Redaction {
             .flatten()
             .flat_map(|(_, own)| own.values_mut());
         for value in settings.filter(|value| !is_anonymous(value)) {
-            *value = self.of("value", value);
+            *value = self.of("value", &without_node_addresses(value));
         }
         if let Some(quorum) = &mut extras.quorum {
             self.location(&mut quorum.at);

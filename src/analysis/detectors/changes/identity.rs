@@ -2,13 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use orrery_input::copy::{BrokerSettings, Extras};
+use orrery_input::copy::{BrokerSettings, Extras, without_node_addresses};
 use orrery_input::volume::Volume;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
 
 use super::change;
-use crate::evidence::settings::cuts_retention;
+use crate::evidence::settings::{Settings, cuts_replicas};
 use crate::ignore::Field;
 use crate::problem::{Problem, Standing};
 use crate::wording::{listed, listed_groups};
@@ -20,7 +20,10 @@ const OF_VERSION: [&str; 2] = [
     "log.message.format.version",
 ];
 
-pub type FormerSettings<'a> = BTreeMap<u32, &'a BTreeMap<String, String>>;
+/// How Kafka prints a setting without a value.
+const UNSET: &str = "null";
+
+pub type FormerSettings<'a> = BTreeMap<u32, &'a Settings>;
 
 /// Whether the settings of every running broker can be compared.
 pub fn covers(old: &FormerSettings<'_>, running: &BTreeSet<u32>) -> bool {
@@ -42,34 +45,37 @@ pub fn of_kafka(
             unread.push(*id);
             continue;
         };
-        for (name, value) in own {
-            match former.get(name) {
-                Some(was) if was == value => {}
-                Some(was) if !OF_VERSION.contains(&&**name) => {
-                    changed.push(((name, was, value), id.to_string()))
-                }
-                _ => drop(others.insert(name)),
-            }
+        let sides = [*former, own];
+        let mut names = BTreeSet::from_iter(former.keys().chain(own.keys()));
+        names.retain(|name| former.get(*name) != own.get(*name));
+        let of_version = of_version(&names, sides);
+        for name in names.difference(&of_version) {
+            let values = sides.map(|side| side.get(*name).map_or(UNSET, String::as_str));
+            changed.push(((*name, values, cuts_replicas(name, sides)), *id));
         }
-        others.extend(former.keys().filter(|name| !own.contains_key(*name)));
+        others.extend(of_version);
     }
     let changed = grouped(changed)
         .into_iter()
-        .map(|((name, was, value), brokers)| {
+        .map(|((name, [was, value], cuts), brokers)| {
+            let is_harmless = without_node_addresses(was) == without_node_addresses(value);
+            let standing = if is_harmless {
+                Standing::Changed
+            } else {
+                Standing::Worse
+            };
             Problem::of(
                 registry::SETTING_CHANGED,
-                Standing::Worse,
+                standing,
                 keys::WORSE_BROKER_SETTING_REASON,
             )
             .with("field", &**name)
-            .with("before", &**was)
-            .with("after", &**value)
+            .with("before", was)
+            .with("after", value)
             .with("count", u32_of(brokers.len()))
-            .with("items", listed(brokers))
+            .with("items", listed(&brokers))
             .headed(keys::WORSE_BROKER_SETTING)
-            .followed_by(
-                cuts_retention(name, [was, value]).then(|| keys::WORSE_REPLICAS_CUT.into()),
-            )
+            .followed_by(cuts.then(|| keys::WORSE_REPLICAS_CUT.into()))
             .named(name)
             .about_each(Field::Setting, [&**name])
         });
@@ -98,6 +104,24 @@ pub fn of_kafka(
             Some(listed(others)),
         ))
         .collect()
+}
+
+/// Those of the changed settings that an upgrade explains.
+///
+/// A broker lists every setting of its version. Nothing else shows that version, so an upgrade is assumed only if several come or go.
+fn of_version<'n>(changed: &BTreeSet<&'n String>, sides: [&Settings; 2]) -> BTreeSet<&'n String> {
+    let is_version = |name: &str| OF_VERSION.contains(&name);
+    // These are listed only while someone has set them.
+    let is_optional =
+        |name: &str| name.starts_with("listener.name.") || name.ends_with(".throttled.rate");
+    let mut names = changed.clone();
+    names.retain(|name| {
+        is_version(name) || !is_optional(name) && !sides.iter().all(|side| side.contains_key(*name))
+    });
+    if names.len() == 1 {
+        names.retain(|name| is_version(name));
+    }
+    names
 }
 
 /// The changed images. One version that the user has named for both sides does not show whether they are an upgrade.

@@ -136,9 +136,9 @@ impl Regressions {
             ignore,
         );
         // A setting that has changed is reported with its former value.
-        let has_new_danger = differing
-            .iter()
-            .any(|one| one.kind == registry::DANGEROUS_SETTING);
+        let has_new_danger = (differing.iter().chain(&settings)).any(|one| {
+            one.kind == registry::DANGEROUS_SETTING || one.kind == registry::SETTING_CHANGED
+        });
         findings.retain(|one| {
             !(has_new_danger
                 && one.kind == registry::DANGEROUS_SETTING

@@ -1,4 +1,4 @@
-//! Finds the topic settings that are dangerous whatever they were before.
+//! Finds the settings of topics, and the defaults of brokers, that are dangerous whatever they were before.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -8,14 +8,16 @@ use orrery_model::base::collect::grouped;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 use super::Input;
-use crate::evidence::settings::danger;
+use crate::answer::then;
+use crate::evidence::settings::{danger, default_of};
 use crate::ignore::{Field, Ignore, Subject};
 use crate::problem::Problem;
-use crate::registry;
-use crate::wording::listed;
+use crate::wording::{counted, listed};
+use crate::{keys, registry};
 
 /// With a shorter retention, an ordinary incident of a consumer loses records.
 const RETENTION_MS_MIN: u64 = 3_600_000;
+const OFFSETS_RETENTION: &str = "offsets.retention.minutes";
 
 /// The values that are dangerous whatever they were before, in the topics that groups read. One finding has all topics with a value.
 pub fn findings(
@@ -31,6 +33,19 @@ pub fn findings(
     let rows = tables.groups.values().flat_map(|group| &group.offsets);
     let read = BTreeSet::from_iter(rows.filter_map(|row| Some(&row.partition.as_ref()?.0)));
     let (mut found, offsets_name) = (Vec::new(), Arc::from(OFFSETS_TOPIC));
+    let brokers = || extras.broker_settings.iter().flatten();
+    let defaults = ["retention.ms", "unclean.leader.election.enable"].map(|field| {
+        let each = brokers().filter_map(|(id, own)| {
+            let (name, value) = default_of(field, own)?;
+            Some(BrokerDefault {
+                broker: *id,
+                name,
+                text: own.get(name)?,
+                value,
+            })
+        });
+        (field, Vec::from_iter(each))
+    });
     let offsets = tables
         .offsets_topic
         .iter()
@@ -42,31 +57,68 @@ pub fn findings(
         let deletes = settings
             .get("cleanup.policy")
             .map_or(!is_of_offsets, |policy| policy.contains("delete"));
-        for (field, value) in settings {
-            let is_dangerous = match field {
-                "retention.ms" => {
-                    deletes && value.parse().is_ok_and(|ms: u64| ms < RETENTION_MS_MIN)
-                }
-                // Retention would delete the offsets of a group that seldom commits.
-                "cleanup.policy" => is_of_offsets && deletes,
-                "unclean.leader.election.enable" => value == "true",
-                _ => false,
-            };
-            if is_dangerous && !ignore.exempt(&subject(name)) {
-                found.push(((field, value), (name, &topic.at)));
-            }
+        let is_dangerous = |field: &str, value: &str| match field {
+            "retention.ms" => deletes && value.parse().is_ok_and(|ms: u64| ms < RETENTION_MS_MIN),
+            // Retention would delete the offsets of a group that seldom commits.
+            "cleanup.policy" => is_of_offsets && deletes,
+            "unclean.leader.election.enable" => value == "true",
+            OFFSETS_RETENTION => value
+                .parse()
+                .is_ok_and(|minutes: u64| minutes < RETENTION_MS_MIN / 60_000),
+            _ => false,
+        };
+        let own = settings
+            .iter()
+            .map(|(field, value)| (*field, &**value, None));
+        let mut all = Vec::from_iter(own.filter(|(field, value, _)| is_dangerous(field, value)));
+        // `kafka-topics` shows some defaults of the broker that answers, and none in minutes or hours.
+        for (field, defaults) in &defaults {
+            let is_inherited = settings.get(field).is_none_or(|value| {
+                let is_shown =
+                    |one: &BrokerDefault<'_>| one.name.ends_with(field) && one.text == *value;
+                !is_dangerous(field, value) && defaults.iter().any(is_shown)
+            });
+            let risky = defaults
+                .iter()
+                .filter(|one| is_inherited && is_dangerous(field, &one.value));
+            all.extend(risky.map(|one| (one.name, one.text, Some(one.broker))));
         }
+        for (id, own) in brokers().filter(|_| is_of_offsets) {
+            let value = own
+                .get(OFFSETS_RETENTION)
+                .filter(|value| is_dangerous(OFFSETS_RETENTION, value));
+            all.extend(value.map(|value| (OFFSETS_RETENTION, &**value, Some(*id))));
+        }
+        all.retain(|_| !ignore.exempt(&subject(name)));
+        found.extend(
+            all.into_iter()
+                .map(|(field, value, id)| ((field, value.to_owned()), (name, &topic.at, id))),
+        );
     }
     let findings = grouped(found)
         .into_iter()
-        .filter_map(|((field, value), topics)| {
-            let finding = Problem::in_tables(kind, topics.first()?.1)
+        .filter_map(|((field, value), rows)| {
+            let topics = BTreeSet::from_iter(rows.iter().map(|(name, ..)| *name));
+            let ids = BTreeSet::from_iter(rows.iter().filter_map(|(.., id)| *id));
+            let origin = counted(keys::TABLES_BROKER_DEFAULT, ids.len())
+                .map(|text| text.with("items", listed(ids)));
+            let finding = Problem::in_tables(kind, rows.first()?.1)
                 .with("field", field)
                 .with("number", value)
                 .with("count", u32_of(topics.len()))
-                .with("items", listed(topics.iter().map(|(name, _)| name)))
-                .with("rest", vec![danger(field)]);
-            Some(finding.in_parts(topics.iter().map(|(name, _)| subject(name))))
+                .with("items", listed(&topics))
+                .with("rest", vec![origin.into_iter().fold(danger(field), then)]);
+            Some(finding.in_parts(topics.iter().map(|name| subject(name))))
         });
     findings.collect()
+}
+
+/// What a broker gives the topics that have no value of their own.
+struct BrokerDefault<'a> {
+    broker: u32,
+    /// The setting of the broker, and its value there.
+    name: &'static str,
+    text: &'a str,
+    /// The value in the unit of the topic's setting.
+    value: String,
 }

@@ -104,6 +104,10 @@ finding-dangerous-setting = { $field } is { $number } for { $count ->
     [one] topic
    *[other] topics
 } { $items }. { $rest }
+tables-broker-default = The value is the default of { $count ->
+    [one] broker
+   *[other] brokers
+} { $items }.
 finding-dangerous-setting-advice =
     .condition = Skip this if the value is intended.
     .action = Correct the value where it is set: on the topic, in the configuration of the brokers that have it, or in the cluster's dynamic defaults.
@@ -1086,6 +1090,7 @@ differs-undone = The last snapshot does not show it, so it was changed again or 
 differs-danger = { $which ->
     [replicas] A lower value can lose acknowledged records, and a higher one can refuse writes.
     [election] A replica that is out of sync can then become the leader, and lose acknowledged records.
+    [offsets] A group that is stopped for that long loses its offsets.
     [refusal] Records beyond that limit are refused.
    *[deletion] Records can then be deleted before they are read.
 }

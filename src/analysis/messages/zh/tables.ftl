@@ -66,6 +66,7 @@ finding-reassignment-running-advice =
     .action = 等到不再列出任何重分配，再停止 broker。
     .note = 新副本在同步之前无法接管。
 finding-dangerous-setting = 主题 { $items } 的 { $field } 为 { $number }。{ $rest }
+tables-broker-default = 该值是 broker { $items } 的默认值。
 finding-dangerous-setting-advice =
     .condition = 如果该值是有意设置的，请跳过。
     .action = 在设置它的地方更正该值：主题本身、有此设置的 broker 的配置，或集群的动态默认值。
@@ -880,6 +881,7 @@ differs-undone = 最后一份快照没有显示该值，因此它已再次被修
 differs-danger = { $which ->
     [replicas] 调低可能丢失已确认的消息，调高可能拒绝写入。
     [election] 未同步的副本因此可能成为 leader，并丢失已确认的消息。
+    [offsets] 停止这么久的消费者组会丢失其 Offset。
     [refusal] 超出该限制的消息会被拒绝。
    *[deletion] 消息因此可能在被读取之前就被删除。
 }
