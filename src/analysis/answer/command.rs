@@ -100,6 +100,8 @@ pub enum Command {
     /// Removes these settings of a topic.
     DeleteSettings(Name, Vec<&'static str>),
     ElectLeaders,
+    /// Moves the directories of a stopped Kafka broker's replicas away, so that it copies them again.
+    SetReplicasAside(Name),
     /// Waits until the group has no members, resets it, and fails unless that was applied.
     Reset {
         group: Name,
@@ -423,6 +425,17 @@ impl Command {
                 );
                 shell.tool("kafka-configs", &arguments)
             }
+            Self::SetReplicasAside(broker) => {
+                let id = shell.value(broker.as_deref(), Variable::Broker);
+                let [data, backup] =
+                    [Variable::DataDir, Variable::BackupDir].map(|name| shell.variable(name));
+                let describe = topics("--describe --exclude-internal");
+                format!(
+                    "grep -Eqx '(node|broker).id='{id} {data}/meta.properties{AND}mkdir -p {backup}{AND}{describe} |\n\
+                     awk -v id={id} '{LED_WITHOUT_BROKER}' |\n\
+                     while read -r name; do [ ! -d {data}/\"$name\" ] || mv -v {data}/\"$name\" {backup}; done | grep ."
+                )
+            }
             Self::ElectLeaders => shell.tool(
                 "kafka-leader-election",
                 "--election-type preferred --all-topic-partitions",
@@ -453,6 +466,9 @@ impl Command {
 const HAS_MEMBERS: &str = "grep -E ' [1-9][0-9]* *$'";
 /// The tool exits with 0 when it refuses, but prints a row only for an offset that it has committed.
 const HAS_OFFSETS: &str = "awk '1; / [0-9]+ +[0-9]+ *$/ {ok=1} END {exit !ok}'";
+/// Prints the directory of each partition that has a leader, and does not have the broker `id` in sync. No only copy is among them.
+const LED_WITHOUT_BROKER: &str =
+    r#"$3 == "Partition:" && $6 ~ /^[0-9]+$/ && !index("," $10 ",", "," id ",") {print $2 "-" $4}"#;
 /// A line of an export. The tool prints its refusal to stdout too.
 const IS_OFFSET: &str = "grep -E '^[^,]+,[0-9]+,[0-9]+$'";
 

@@ -49,6 +49,8 @@ impl Variable {
             self,
             Self::OffsetsFile
                 | Self::Reassignment
+                | Self::DataDir
+                | Self::BackupDir
                 | Self::Copy
                 | Self::Earlier
                 | Self::Before

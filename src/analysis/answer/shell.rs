@@ -104,6 +104,8 @@ pub enum Variable {
     Chart,
     TlsHost,
     TlsPort,
+    DataDir,
+    BackupDir,
     Copy,
     Earlier,
     Before,

@@ -355,7 +355,7 @@ kinds! {
         texts: None, steps: &[Say(WORSE_DO_TRUNCATED), Follow(RESEND_RECORDS)] }
     RECORDS_DELETED { name: "records-deleted", system: Kafka, seen_in: Comparison, severity: Error,
         urgency: ActNow, restart: Allows, outage: No, stage: Records, loss: Records, heading: "records-deleted",
-        texts: None, steps: &[Say(WORSE_DO_CHECK_RETENTION), Say(WORSE_DO_READ_REST), Follow(RESEND_RECORDS)] }
+        texts: None, steps: &[Follow(READ_REST), Follow(REBUILD_IF_CUT)] }
     OFFSET_LOST { name: "offset-lost", system: Any(Both), seen_in: Comparison, severity: Error,
         urgency: ActNow, restart: Allows, outage: No, stage: Offsets, loss: Past, heading: "offset-lost",
         texts: None, steps: &[Restore] }
@@ -385,7 +385,7 @@ kinds! {
         texts: None, steps: &[Follow(NEW_ASSIGNMENT)] }
     SETTING_CHANGED { name: "setting-changed", system: Kafka, seen_in: Comparison, severity: Error,
         urgency: ActNow, restart: Allows, outage: No, stage: Brokers, loss: No, heading: "setting-changed",
-        texts: None, steps: &[Unless(WORSE_UNLESS_INTENDED), Say(WORSE_DO_RESET_SETTING)] }
+        texts: None, steps: RESET_AND_REBUILD }
     PARTITION_STOPPED { name: "partition-stopped", system: Any(Both), seen_in: Comparison, severity: Error,
         urgency: ActNow, restart: Holds, outage: No, stage: Brokers, loss: No, heading: "partition-stopped",
         texts: None, steps: &[Unless(WORSE_UNLESS_QUIET), Say(WORSE_DO_CHECK_WRITES)] }
@@ -423,7 +423,7 @@ kinds! {
         texts: None, steps: &[Use(Remedy::AwaitRollout), Use(Remedy::CompareAgain(System::Kaas))] }
     SETTINGS_UNREAD { name: "settings-unread", system: Kafka, seen_in: Comparison, severity: Warning,
         urgency: Check, restart: Allows, outage: No, stage: Brokers, loss: No, heading: "settings-unread",
-        texts: None, steps: &[Say(WORSE_DO_REACH_BROKER)] }
+        texts: None, steps: &[Unless(WORSE_UNLESS_REACHABLE), STOP_BROKER, Say(WORSE_DO_REACH_BROKER), StartBrokers] }
     WRITES_COLLAPSED { name: "writes-collapsed", stored_as: "writes-stopped", system: Kafka, seen_in: Comparison, severity: Warning,
         urgency: Check, restart: Allows, outage: No, stage: Brokers, loss: No, heading: "writes-collapsed",
         texts: None, steps: &[Unless(WORSE_UNLESS_FINISHED), Say(WORSE_DO_CHECK_PRODUCERS)] }

@@ -49,6 +49,8 @@ pub struct Extras {
     pub silent_brokers: Vec<String>,
     /// `None` if the brokers of Apache Kafka were not asked, or none has answered.
     pub broker_settings: Option<BrokerSettings>,
+    /// The addresses at which a tool could not reach brokers of Apache Kafka. They are not kept with the tables' text.
+    pub unreachable: BTreeMap<u32, String>,
     /// The controllers of Apache Kafka; `None` if no table shows them.
     pub quorum: Option<Quorum>,
     /// Why `copy` could not read them.

@@ -168,6 +168,18 @@ pub(super) fn failure(line: &str) -> Option<&'static str> {
         .find(|start| line.starts_with(start))
 }
 
+/// The broker and its address, from an error such as `… on HOST:PORT (id: 2 rack: null): Timed out waiting for a node assignment`.
+pub(super) fn unreachable(error: &str) -> Option<(u32, String)> {
+    let (start, rest) = error.split_once(" (id: ")?;
+    let (id, address) = (
+        rest.split(' ').next()?.parse().ok()?,
+        start.rsplit(' ').next()?,
+    );
+    error
+        .contains("TimeoutException")
+        .then(|| (id, address.to_owned()))
+}
+
 /// Whether the line is a message of the JVM, a logger or kubectl, or a rule.
 pub(super) fn is_noise(line: &str) -> bool {
     let starts = [

@@ -291,6 +291,7 @@ impl<'a> Reader<'_, 'a> {
 
     fn read_other(&mut self, line: Cow<'a, str>) {
         if let Some(start) = lines::failure(&line) {
+            self.extras.unreachable.extend(lines::unreachable(&line));
             self.fail(start);
         } else if (is_interruption(&line) || contains_transport_error(&line)) && self.interrupt() {
         } else if self.has_only_rows && !lines::is_noise(&line) {

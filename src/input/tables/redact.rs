@@ -60,6 +60,9 @@ impl Redaction {
         for value in settings.filter(|value| !is_anonymous(value)) {
             *value = self.of("value", &without_node_addresses(value));
         }
+        for address in extras.unreachable.values_mut() {
+            *address = self.of("value", address);
+        }
         if let Some(quorum) = &mut extras.quorum {
             self.location(&mut quorum.at);
         }

@@ -56,10 +56,7 @@ test("a broker that no longer answers is named, and a missing permission is a li
   const cut = kafka('sed "/^All configs for broker 2/q" "$CONFIGS"; exit 1');
   assert.equal(denied.manifest.brokerSettings, undefined);
   assert.match(cli(0, ["diff", denied.path, whole.path]).stdout, /Not checked: the brokers' own settings/);
-  assert.match(
-    cli(2, ["diff", whole.path, cut.path]).stdout,
-    /^Cannot tell: the settings of broker 2 could not be read/,
-  );
+  assert.match(cli(2, ["diff", whole.path, cut.path]).stdout, /^Cannot tell: broker 2 .*\[settings-unread\]/s);
   assert.match(
     cli(0, ["diff", cut.path, kafka('cat "$CONFIGS"').path]).stdout,
     /Not checked: the brokers' own settings/,

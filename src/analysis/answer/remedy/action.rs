@@ -52,6 +52,8 @@ pub enum Action {
     Quorum,
     /// Gives partitions other replicas.
     Reassign,
+    /// Makes the problem's Kafka broker copy its replicas again.
+    SetReplicasAside,
     /// Saves the offsets of all groups in a file.
     Export,
     /// Commits that file.
@@ -128,6 +130,7 @@ impl Action {
             Self::OffsetsTopic(flags) => Command::OffsetsTopic(flags),
             Self::Quorum => Command::DescribeQuorum,
             Self::Reassign => Command::Reassign(Vec::new()),
+            Self::SetReplicasAside => Command::SetReplicasAside(broker),
             Self::Export => Command::ExportOffsets,
             Self::Import => Command::ImportOffsets,
             Self::TopicResources => Command::ListTopicResources,

@@ -157,6 +157,7 @@ pub enum Remedy<'a> {
     // Other problems
     OtherFindings,
     OtherProblems,
+    OtherBrokers(&'a [u32]),
     /// The options that accept known problems, and the number of those that are left out.
     Accept {
         options: String,
@@ -404,6 +405,11 @@ impl Remedy<'_> {
             }
             Self::OtherFindings => Step::new(keys::STEP_OTHER_FINDINGS),
             Self::OtherProblems => Step::new(keys::WORSE_DO_OTHERS),
+            Self::OtherBrokers(ids) => Step::new(
+                Message::new(keys::WORSE_DO_OTHER_BROKERS)
+                    .with("count", u32_of(ids.len()))
+                    .with("items", listed(*ids)),
+            ),
 
             Self::KeepBrokerRunning => Step::new(keys::PLAN_DO_KEEP_RUNNING),
             Self::KeepMajority => Step::new(keys::TABLES_PLAN_DO_MAJORITY),

@@ -83,6 +83,8 @@ impl Known<'_> {
             ("partition", "$PARTITION"),
             ("high", "$OLD_BLOCK"),
             ("which", "any"),
+            ("state", "needed"),
+            ("cause", "unknown"),
         ];
         Self {
             arguments: names

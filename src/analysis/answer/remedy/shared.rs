@@ -1,7 +1,7 @@
 //! The steps and procedures that the declarations of several problems share.
 
 use super::Operation::{
-    ByVersion, Follow, On, Or, RepairFiles, Run, Say, StopExposed, Unless, Use,
+    ByVersion, Follow, On, Or, RepairFiles, Run, Say, StartBrokers, StopExposed, Unless, Use,
 };
 use super::{Action, Operation, Procedure, Remedy};
 use crate::answer::System;
@@ -88,6 +88,34 @@ pub const LOST_TOPICS: Procedure = &[
             Say(WORSE_DO_CREATE),
         ],
     ),
+];
+
+pub const RESET_RUNNING: Procedure = &[Unless(WORSE_UNLESS_INTENDED), Say(WORSE_DO_RESET_SETTING)];
+
+/// Puts a setting back on a Kafka broker that must not lead before that.
+pub const RESET_STOPPED: Procedure = &[
+    Unless(WORSE_UNLESS_INTENDED),
+    STOP_BROKER,
+    RESET,
+    StartBrokers,
+];
+
+/// The same for a setting that has cut the broker's replicas. A follower never fetches the start of its log again.
+pub const RESET_AND_REBUILD: Procedure = &[Unless(WORSE_UNLESS_INTENDED), Follow(REBUILD)];
+pub const REBUILD_IF_CUT: Procedure = &[Unless(WORSE_UNLESS_NEVER_CUT), Follow(REBUILD)];
+const REBUILD: Procedure = &[
+    STOP_BROKER,
+    RESET,
+    Run(WORSE_DO_SET_ASIDE, Action::SetReplicasAside),
+    StartBrokers,
+];
+const RESET: Operation = Say(WORSE_DO_RESET_STOPPED);
+pub const STOP_BROKER: Operation = Say(WORSE_DO_STOP_BROKER);
+
+pub const READ_REST: Procedure = &[
+    Say(WORSE_DO_CHECK_RETENTION),
+    Say(WORSE_DO_READ_REST),
+    Follow(RESEND_RECORDS),
 ];
 
 pub const RESEND_RECORDS: Procedure = &[Say(WORSE_DO_RESEND)];

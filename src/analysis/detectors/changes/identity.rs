@@ -2,12 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use orrery_input::copy::{BrokerSettings, Extras, without_node_addresses};
+use orrery_input::copy::{Extras, without_node_addresses};
 use orrery_input::volume::Volume;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
+use orrery_model::base::messages::Message;
 
 use super::change;
+use super::repairs::{awaits_election, of_brokers};
+use crate::answer::shared::{RESET_AND_REBUILD, RESET_RUNNING, RESET_STOPPED};
+use crate::answer::{Remedy, Step, System, steps_of, then};
+use crate::evidence::replicas::Replicas;
 use crate::evidence::settings::{Settings, cuts_replicas};
 use crate::ignore::Field;
 use crate::problem::{Problem, Standing};
@@ -30,12 +35,9 @@ pub fn covers(old: &FormerSettings<'_>, running: &BTreeSet<u32>) -> bool {
     !old.is_empty() && running.iter().all(|id| old.contains_key(id))
 }
 
-/// `running` has the brokers that the second snapshot shows in sync. Others are not expected to answer.
-pub fn of_kafka(
-    old: &FormerSettings<'_>,
-    new: Option<&BrokerSettings>,
-    running: &BTreeSet<u32>,
-) -> Vec<Problem> {
+/// Only the brokers that the second snapshot shows in sync are expected to answer.
+pub fn of_kafka(old: &FormerSettings<'_>, extras: &Extras, replicas: &Replicas) -> Vec<Problem> {
+    let (new, running) = (extras.broker_settings.as_ref(), &replicas.running);
     let (mut changed, mut others, mut unread) = (Vec::new(), BTreeSet::new(), Vec::new());
     for (id, former) in old.iter().filter(|(id, _)| running.contains(id)) {
         let Some(own) = new
@@ -55,6 +57,8 @@ pub fn of_kafka(
         }
         others.extend(of_version);
     }
+    // An answer has the steps of the first problem.
+    changed.sort_by_key(|((.., cuts), _)| !cuts);
     let changed = grouped(changed)
         .into_iter()
         .map(|((name, [was, value], cuts), brokers)| {
@@ -78,32 +82,68 @@ pub fn of_kafka(
             .followed_by(cuts.then(|| keys::WORSE_REPLICAS_CUT.into()))
             .named(name)
             .about_each(Field::Setting, [&**name])
+            .repaired_by(reset(brokers, cuts, replicas))
         });
-    // The tool does not get to the brokers after one that does not answer.
-    let was_asked = |id: &u32| new.is_some_and(|all| all.contains_key(id));
-    if unread.iter().any(was_asked) {
-        unread.retain(was_asked);
-    }
-    let unread = Vec::from_iter(unread.iter().map(u32::to_string));
-    let unread = (!unread.is_empty()).then(|| {
-        Problem::of(
-            registry::SETTINGS_UNREAD,
-            Standing::Unknown,
-            keys::WORSE_SETTINGS_UNREAD_REASON,
-        )
-        .with("count", u32_of(unread.len()))
-        .with("items", listed(&unread))
-        .headed(keys::WORSE_SETTINGS_UNREAD)
-        .about_each(Field::Broker, unread.iter().map(String::as_str))
-    });
     changed
-        .chain(unread)
+        .chain(unanswered(unread, extras, replicas))
         .chain(change(
             registry::VERSION_CHANGED,
             keys::WORSE_OTHER_SETTINGS,
             Some(listed(others)),
         ))
         .collect()
+}
+
+/// The steps that put a setting back on these brokers.
+fn reset(mut brokers: Vec<u32>, cuts: bool, replicas: &Replicas) -> Vec<Step> {
+    brokers.sort_by_key(|id| !awaits_election(*id, replicas));
+    // If every broker has the value, none has whole replicas or is a better leader.
+    let has_others = brokers.len() < replicas.running.len();
+    match brokers.first() {
+        Some(_) if has_others && cuts => of_brokers(RESET_AND_REBUILD, &brokers, true, replicas),
+        Some(id) if has_others && awaits_election(*id, replicas) => {
+            of_brokers(RESET_STOPPED, &brokers, false, replicas)
+        }
+        _ => steps_of(RESET_RUNNING),
+    }
+}
+
+/// The running brokers whose settings the second snapshot lacks, or that its tools could not reach.
+fn unanswered(mut ids: Vec<u32>, extras: &Extras, replicas: &Replicas) -> Option<Problem> {
+    let unreachable = (extras.unreachable.iter()).filter(|(id, _)| replicas.running.contains(id));
+    // The tool does not get to the brokers after one that does not answer.
+    let was_asked = |id: &&u32| {
+        extras
+            .broker_settings
+            .iter()
+            .any(|all| all.contains_key(id))
+    };
+    let silent = ids
+        .iter()
+        .filter(was_asked)
+        .chain(unreachable.clone().map(|(id, _)| id));
+    let silent = Vec::from_iter(BTreeSet::from_iter(silent.copied()));
+    let kind = registry::SETTINGS_UNREAD;
+    let problem = if silent.is_empty() {
+        Problem::of(kind, Standing::Unknown, keys::WORSE_SETTINGS_UNASKED)
+            .repaired_by([Remedy::CompareAgain(System::Kafka).step()])
+    } else {
+        let addresses = unreachable.map(|(id, address)| {
+            Message::new(keys::WORSE_UNREACHABLE)
+                .with("broker", id.to_string())
+                .with("address", &**address)
+        });
+        let steps = of_brokers(kind.steps, &silent, false, replicas);
+        ids = silent;
+        let mut problem = Problem::of(kind, Standing::Unknown, keys::WORSE_SETTINGS_UNREAD_REASON)
+            .with("count", u32_of(ids.len()))
+            .with("items", listed(&ids))
+            .headed(keys::WORSE_SETTINGS_UNREAD)
+            .repaired_by(steps);
+        problem.message = addresses.reduce(then).unwrap_or(problem.message);
+        problem
+    };
+    (!ids.is_empty()).then(|| problem.about_each(Field::Broker, ids.iter().map(u32::to_string)))
 }
 
 /// Those of the changed settings that an upgrade explains.

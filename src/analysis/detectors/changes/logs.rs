@@ -8,6 +8,7 @@ use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
+use super::repairs::of_brokers;
 use crate::answer::{Known, Remedy, System, shared, steps_of, then};
 use crate::detectors::changes::TableFacts;
 use crate::evidence::LAG_MIN;
@@ -93,8 +94,12 @@ pub fn problems(facts: TableFacts<'_>, replicas: &Replicas) -> impl Iterator<Ite
     })
 }
 
-/// One problem for each group and topic with records that were deleted unread.
-pub fn deleted_records(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
+/// One problem for each group and topic with records that were deleted unread. A changed setting `has_reset` steps of its own.
+pub fn deleted_records(
+    facts: TableFacts<'_>,
+    replicas: &Replicas,
+    has_reset: bool,
+) -> impl Iterator<Item = Problem> {
     let [before, _] = facts.judged;
     let unread = facts
         .deletions
@@ -127,6 +132,8 @@ pub fn deleted_records(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
                 keys::WORSE_REPLICAS_CUT.into(),
             )
         });
+        let suspect = leader.filter(|_| !has_reset);
+        let rebuild = of_brokers(shared::REBUILD_IF_CUT, suspect.as_slice(), true, replicas);
         Problem::of(registry::RECORDS_DELETED, standing, key)
             .with("group", &**group)
             .with(
@@ -139,6 +146,7 @@ pub fn deleted_records(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
             )
             .headed(keys::WORSE_DELETED)
             .followed_by(cause)
+            .repaired_by([steps_of(shared::READ_REST), rebuild].concat())
             .about([Subject::of(Field::Group, group.clone()).with(Field::Topic, topic.clone())])
     })
 }

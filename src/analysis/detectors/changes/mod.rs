@@ -15,6 +15,7 @@ mod interruptions;
 mod layout;
 mod logs;
 
+mod repairs;
 mod replicas;
 mod rollout;
 

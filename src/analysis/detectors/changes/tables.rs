@@ -119,7 +119,7 @@ impl Regressions {
         };
         let stopped = series.stopped_topics();
         let (former, present) = (facts.former_settings(), new_extras.broker_settings.as_ref());
-        let settings = identity::of_kafka(&former, present, &last.running);
+        let settings = identity::of_kafka(&former, new_extras, last);
         let is_covered = identity::covers(&former, &last.running);
         worse
             .unseen
@@ -144,6 +144,8 @@ impl Regressions {
                 && one.kind == registry::DANGEROUS_SETTING
                 && one.standing == Standing::Changed)
         });
+        let has_reset = (settings.iter())
+            .any(|one| one.kind == registry::SETTING_CHANGED && one.standing == Standing::Worse);
         let outages = findings.extract_if(.., |one| {
             one.kind.is_outage() && one.partitions().is_empty()
         });
@@ -165,7 +167,7 @@ impl Regressions {
             .chain(series.slowed_writes())
             .chain(traffic::problems(facts))
             .chain(logs::problems(facts, last))
-            .chain(logs::deleted_records(facts))
+            .chain(logs::deleted_records(facts, last, has_reset))
             .chain(findings::around(findings, progress))
             .chain(replicas::reduced(
                 both,
@@ -292,6 +294,8 @@ fn doubts(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
     {
         groups.insert(id.as_str().into());
     }
+    // A command that has failed is a gap of its own, and says nothing about the groups that it did not get to.
+    groups.retain(|id| after.failures.is_empty() || after.groups.contains_key(&**id));
     groups.retain(|id| !old_extras.streams_without_offsets.contains(&**id));
     let groups = groups.into_iter().map(move |id| {
         let has_stopped = after.groups.get(&*id).is_some_and(Group::is_stopped)

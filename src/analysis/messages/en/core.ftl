@@ -139,7 +139,7 @@ harm-repair = { $variant ->
     [not-ready] Stop the consumers, and then replace the broker's pod
     [writes-collapsed] Check the producers
     [setting-changed] Put the setting back
-    [settings-unread] Reach the broker
+    [settings-unread] Get an answer from each broker
     [no-heartbeats] Restart the controller
     [not-answering] Check the broker
     [not-reloading] Restart the broker that is behind
@@ -312,6 +312,8 @@ step-variable = ${ $name } is { $name ->
     [EDITED] your corrected copy of the file
     [TLS_HOST] the name under which clients reach the new broker
     [TLS_PORT] the port of the TLS listener
+    [DATA_DIR] the broker's directory in log.dirs
+    [BACKUP_DIR] a new directory outside log.dirs
     [CHART] the chart in the version that is installed, as a folder or an archive
     [COPY] the path of the snapshot
     [EARLIER] the path of the earlier snapshot
@@ -349,6 +351,8 @@ field-label = { $name ->
     [EDITED] Corrected file
     [TLS_HOST] Name of the new broker
     [TLS_PORT] TLS port
+    [DATA_DIR] Data directory
+    [BACKUP_DIR] Backup directory
     [CHART] Helm chart
     [COPY] Path of the snapshot
     [EARLIER] Path of the earlier snapshot

@@ -776,6 +776,10 @@ worse-do-start =
 }.
     .note = If a running broker stays out of sync, look for fetch errors in its log. This command only checks: wait until it prints no partition.
 worse-do-others = Then repair the other problems of this kind in the same way, and compare a new snapshot.
+worse-do-other-brokers = Then do the same for { $count ->
+    [one] broker { $items }.
+   *[other] brokers { $items }, one at a time.
+}
 worse-do-elect =
     .action = Elect the preferred leaders of all topics.
     .note = By default, Kafka does so itself within 5 minutes. Then save the tables again.
@@ -988,22 +992,39 @@ worse-replicas-cut = A shorter retention also cuts the broker's other replicas. 
 worse-deleted-by = Broker { $broker } has just become the leader, so its default retention may be shorter.
 worse-other-settings = Settings that come with the version have changed: { $items }.
 worse-image = The image of { $items } went from { $before } to { $after }.
-worse-settings-unread = the settings of { $count ->
-    [one] broker
-   *[other] brokers
-} { $items } could not be read
-worse-settings-unread-reason = The first snapshot has the settings of { $count ->
-    [one] broker
-   *[other] brokers
-} { $items }, but the second does not.
+worse-settings-unread = { $count ->
+    [one] broker { $items } does
+   *[other] brokers { $items } do
+} not answer
+worse-settings-unread-reason = { $count ->
+    [one] Broker { $items } is in sync, but has not returned its settings.
+   *[other] Brokers { $items } are in sync, but have not returned their settings.
+}
+worse-settings-unasked = The first snapshot has the brokers' settings, and the second has none.
+worse-unreachable = Kafka's tools cannot reach broker { $broker } at { $address }.
 worse-unless-intended = Skip this if the change is intended.
+worse-unless-reachable = Skip this if clients can reach broker { $broker } at the address in its advertised.listeners.
+worse-unless-never-cut = Skip this if broker { $broker } has never run with a shorter retention.
 worse-do-reset-setting =
-    .warning = Give the broker no partitions before the repair. With auto.leader.rebalance.enable, Kafka itself does so within 300 s.
     .action = Give the setting its former value, in server.properties or with kafka-configs.
     .note = A restart for that repair needs --ignore setting=NAME. So does every line of a rollout that changes the setting on purpose.
-worse-do-reach-broker =
-    .warning = Give the broker no partitions before the repair. With auto.leader.rebalance.enable, Kafka itself does so within 300 s.
-    .action = Check that clients can reach the broker at the address in its advertised.listeners.
+worse-do-stop-broker =
+    .warning = Kafka can make broker { $broker } the leader of its partitions at any time, by default within 300 s.{ $state ->
+    [spare] {""}
+   *[needed] {" "}While it is stopped, partitions with too few other replicas in sync take no writes.
+}
+    .action = Stop broker { $broker } now.
+worse-do-reset-stopped =
+    .action = Put the former value back in the configuration of broker { $broker }.
+    .note = If kafka-configs has set the value, change it with that tool and --bootstrap-controller.
+worse-do-set-aside =
+    .warning = Broker { $broker } must fetch all its replicas again, and needs the disk space for that.
+    .action = { $cause ->
+    [cut] On its host, move its replicas away, so that it rebuilds them.
+   *[unknown] If the setting has shortened its retention, move its replicas away on its host, so that it rebuilds them.
+}
+    .note = Run this for each of its data directories. It moves only partitions that another broker leads, and prints each. Do not go on if it prints none, or an error.
+worse-do-reach-broker = Give broker { $broker } an address in advertised.listeners that clients can reach.
 unseen-settings = Not checked: the brokers' own settings. kaas-orrery copy reads them if it finds kafka-configs, and its login has DescribeConfigs on the cluster.
 worse-version-reused = assignment.json has changed, but has the same version
 worse-version-reused-reason = Both files have controller epoch/version { $assignment }, so brokers that have loaded the first ignore the second.

@@ -139,7 +139,7 @@ harm-repair = { $variant ->
     [not-ready] 停止消费者，然后替换该 broker 的 Pod
     [writes-collapsed] 检查生产者
     [setting-changed] 恢复该设置
-    [settings-unread] 连接该 broker
+    [settings-unread] 让每个 broker 都有应答
     [no-heartbeats] 重启控制器
     [not-answering] 检查该 broker
     [not-reloading] 重启落后的 broker
@@ -288,6 +288,8 @@ step-variable = ${ $name } { $name ->
     [EDITED] 是你修正后的文件副本
     [TLS_HOST] 是客户端连接新 broker 所用的名称
     [TLS_PORT] 是 TLS 监听器的端口
+    [DATA_DIR] 是该 broker 在 log.dirs 中的目录
+    [BACKUP_DIR] 是 log.dirs 之外的一个新目录
     [CHART] 是已安装版本的 chart（目录或压缩包）
     [COPY] 是快照的路径
     [EARLIER] 是更早那份快照的路径
@@ -325,6 +327,8 @@ field-label = { $name ->
     [EDITED] 修正后的文件
     [TLS_HOST] 新 broker 的名称
     [TLS_PORT] TLS 端口
+    [DATA_DIR] 数据目录
+    [BACKUP_DIR] 备份目录
     [CHART] Helm chart
     [COPY] 快照路径
     [EARLIER] 更早快照的路径

@@ -612,6 +612,7 @@ worse-do-start =
     .action = 启动 broker { $items }（{ $count } 个），除非已在运行。
     .note = 如果运行中的 broker 一直不同步，请在其日志中查找拉取错误。此命令只用于检查：请等到它不再输出任何分区。
 worse-do-others = 然后以同样的方式修复这一类的其他问题，并比较一份新快照。
+worse-do-other-brokers = 然后对 broker { $items } 逐个执行同样的操作。
 worse-do-elect =
     .action = 对所有主题发起首选 leader 选举。
     .note = 默认情况下 Kafka 会在 5 分钟内自行选举。然后重新保存表格。
@@ -788,16 +789,33 @@ worse-replicas-cut = 更短的保留时间也会截断该 broker 的其他副本
 worse-deleted-by = broker { $broker } 刚成为 leader，它的默认保留时间可能更短。
 worse-other-settings = 随版本而定的设置有变化：{ $items }。
 worse-image = { $items } 的镜像从 { $before } 变为 { $after }。
-worse-settings-unread = 无法读取 broker { $items } 的设置
-worse-settings-unread-reason = 第一份快照有 broker { $items } 的设置，第二份却没有。
+worse-settings-unread = broker { $items } 没有应答
+worse-settings-unread-reason = broker { $items } 处于同步状态，但没有返回设置。
+worse-settings-unasked = 第一份快照有 broker 的设置，第二份却没有。
+worse-unreachable = Kafka 的工具无法通过 { $address } 连接 broker { $broker }。
 worse-unless-intended = 如果是有意更改，请跳过。
+worse-unless-reachable = 如果客户端能通过 advertised.listeners 中的地址连接 broker { $broker }，请跳过。
+worse-unless-never-cut = 如果 broker { $broker } 从未以更短的保留时间运行过，请跳过。
 worse-do-reset-setting =
-    .warning = 修复之前不要让该 broker 成为 leader。启用 auto.leader.rebalance.enable 时，Kafka 会在 300 秒内自行选举。
     .action = 在 server.properties 中或用 kafka-configs 把该设置改回原值。
     .note = 为此修复而重启时需要 --ignore setting=NAME。有意更改该设置的滚动过程，每一行也都需要它。
-worse-do-reach-broker =
-    .warning = 修复之前不要让该 broker 成为 leader。启用 auto.leader.rebalance.enable 时，Kafka 会在 300 秒内自行选举。
-    .action = 检查客户端能否通过 advertised.listeners 中的地址连接该 broker。
+worse-do-stop-broker =
+    .warning = Kafka 随时可能让 broker { $broker } 成为其分区的 leader，默认在 300 秒之内。{ $state ->
+    [spare] {""}
+   *[needed] 在它停止期间，其他同步副本不足的分区无法写入。
+}
+    .action = 立即停止 broker { $broker }。
+worse-do-reset-stopped =
+    .action = 在 broker { $broker } 的配置中改回原值。
+    .note = 如果该值是用 kafka-configs 设置的，请用该工具加 --bootstrap-controller 来修改。
+worse-do-set-aside =
+    .warning = broker { $broker } 必须重新拉取它的全部副本，并需要相应的磁盘空间。
+    .action = { $cause ->
+    [cut] 在它的主机上移走它的副本，让它重建。
+   *[unknown] 如果该设置缩短了它的保留时间，请在它的主机上移走它的副本，让它重建。
+}
+    .note = 请对它的每个数据目录运行此命令。命令只移动由其他 broker 担任 leader 的分区，并逐个输出。如果没有输出或出现错误，请不要继续。
+worse-do-reach-broker = 在 advertised.listeners 中为 broker { $broker } 设置客户端能够连接的地址。
 unseen-settings = 未检查：broker 自身的设置。如果能找到 kafka-configs，且登录身份对集群有 DescribeConfigs 权限，kaas-orrery copy 会读取它们。
 worse-version-reused = assignment.json 已更改，但版本相同
 worse-version-reused-reason = 两个文件的控制器 epoch/版本都是 { $assignment }，因此已加载第一个文件的 broker 会忽略第二个。
