@@ -8,7 +8,7 @@
 //! | All busy partitions of one leader | 50 together | Fails, and names the leader. It cannot tell for a single partition whose earlier pace is unknown |
 //! | Partitions that kept step with most of their topic before the step | 50 together | Fails |
 //! | Any other partition that advanced before the step | 10 | Is only named, because a producer may fill one batch after another |
-//! | Most partitions, so that no sibling shows a pace (Kafka) | 100 in each topic | Cannot tell, because the producers may have finished |
+//! | Most partitions, so that no sibling shows a pace, or over half of all writes (Kafka) | 100 together | Cannot tell, because the producers may have finished |
 //!
 //! A volume shows only commits. There, a partition with a single reader is only named, like a single group that stops.
 
@@ -148,16 +148,20 @@ impl Series<'_> {
             let is_most = 2 * partitions > all && slow.len() >= busy.len().min(2);
             (expected >= LAG_MIN).then(|| (listed(slow.iter().map(|one| one.topic)), is_most))
         };
+        let sum =
+            |count: fn(&Writes<'_>) -> u64| busy.iter().map(count).fold(0, u64::saturating_add);
+        let has_lost_most = sum(|one| one.now) < sum(|one| one.expected) / 2;
+        let collapsed = |key, topics: String| {
+            let problem = Problem::of(registry::WRITES_COLLAPSED, Standing::Unknown, key);
+            Some(
+                problem
+                    .with("items", topics)
+                    .headed(keys::WORSE_WRITES_COLLAPSED),
+            )
+        };
         match (below([1, DROP]), below([2, 3])) {
-            (Some((topics, true)), _) => Some(
-                Problem::of(
-                    registry::WRITES_COLLAPSED,
-                    Standing::Unknown,
-                    keys::WORSE_WRITES,
-                )
-                .with("items", topics)
-                .headed(keys::WORSE_WRITES_COLLAPSED),
-            ),
+            (Some((topics, true)), _) => collapsed(keys::WORSE_WRITES, topics),
+            (_, Some((topics, _))) if has_lost_most => collapsed(keys::WORSE_MOST_WRITES, topics),
             (Some((topics, false)), _) => {
                 change(registry::WRITES_STOPPED, keys::WORSE_WRITES, Some(topics))
             }

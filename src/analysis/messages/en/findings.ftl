@@ -107,7 +107,7 @@ producer-ids-reset = The next block of producer ids of a broker is lower than in
 interrupted = During a guarded step, partitions were offline or refused writes, or the controllers had no quorum. It has ended, but producers may have failed meanwhile.
 replicas-reduced = A partition has fewer replicas than in the first snapshot, so fewer brokers can fail before it goes offline.
 voters-removed = The quorum of controllers has fewer voters than in the first snapshot, so it may tolerate fewer failures.
-writes-collapsed = Most partitions get under a fifth of the records that they got before the step. A quota or a changed listener may be refusing writes, or the producers may have finished.
+writes-collapsed = Fewer than half as many records arrive as before the step, or most partitions get under a fifth. A quota or a changed listener may be refusing writes, or the producers may have finished.
 setting-changed = A broker runs with another value than before the step. Many such changes do harm only later, or once the broker leads partitions. If the change is intended, --ignore setting=NAME accepts it for the whole rollout.
 settings-unread = A broker returned its settings before the step, and the later snapshot lacks them although the broker is in sync. It may advertise an address that clients cannot reach.
 broker-without-heartbeats = A broker refuses writes after 3 s without a heartbeat from the controller, but stays Ready and listed as alive. After a failed write of assignment.json, the controller can run on without its server for heartbeats.

@@ -974,7 +974,8 @@ worse-leader-standstill = { $count ->
    *[other] all { $count } busy partitions of broker { $broker } stand
 } still ({ $items })
 worse-leader-standstill-reason = The offsets of { $items } have all but stopped, while those on other brokers kept advancing. Their leader is broker { $broker }.
-worse-writes-collapsed = writes have all but stopped in most partitions
+worse-writes-collapsed = most writes have stopped
+worse-most-writes = Fewer than half as many records arrive as before the step. The writes to { $items } have fallen.
 worse-fewer-writes = Writes to { $items } fell by over a third since the step.
 worse-unless-finished = Skip this if the producers have finished their work.
 worse-do-check-producers =

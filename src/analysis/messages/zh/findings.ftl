@@ -106,7 +106,7 @@ producer-ids-reset = 某个 broker 的下一个生产者 ID 区块低于第一�
 interrupted = 在 guard 执行步骤期间，有分区离线或拒绝写入，或控制器失去了仲裁。该状况已结束，但生产者在此期间可能已经失败。
 replicas-reduced = 某个分区的副本比第一份快照中少，因此它能承受的 broker 故障更少。
 voters-removed = 控制器仲裁的投票者比第一份快照中少，因此能容忍的故障可能更少。
-writes-collapsed = 大多数分区收到的消息不足该步骤之前的五分之一。可能是配额或被更改的监听器在拒绝写入，也可能是生产者已经结束。
+writes-collapsed = 到达的消息不足该步骤之前的一半，或大多数分区收到的不足五分之一。可能是配额或被更改的监听器在拒绝写入，也可能是生产者已经结束。
 setting-changed = 某个 broker 的设置值与该步骤之前不同。许多此类更改要到之后，或该 broker 成为 leader 时才造成损害。如果是有意更改，--ignore setting=NAME 可在整个滚动过程中接受它。
 settings-unread = 某个 broker 在该步骤之前报告了设置，之后的快照却没有，尽管它处于同步状态。它公布的地址可能是客户端无法连接的。
 broker-without-heartbeats = broker 在 3 秒内收不到控制器的心跳就会拒绝写入，但仍处于就绪状态并被列为存活。写入 assignment.json 失败之后，控制器可能在没有心跳服务器的情况下继续运行。
