@@ -2,7 +2,7 @@
 
 use orrery_model::base::messages::Message;
 
-use super::{Answer, Command, Harm, Remedy, Step, Tone, Urgency, then};
+use super::{Answer, Command, Harm, Remedy, Step, Urgency, then};
 use crate::keys;
 use crate::registry::Stage;
 
@@ -36,7 +36,6 @@ impl Answer {
         {
             self.urgency = Some(own.min(first.urgency));
         }
-        self.qualify_pass();
         let mut steps = Vec::new();
         let has_restore = self
             .harms
@@ -74,20 +73,6 @@ impl Answer {
         }
         self.steps.splice(..0, steps);
         self
-    }
-
-    /// The conditions of a gate can hold during an outage, which the first line must then say too.
-    pub(super) fn qualify_pass(&mut self) {
-        let urgent = self
-            .harms
-            .iter()
-            .find(|harm| harm.urgency == Urgency::ActNow);
-        if let Some(harm) = urgent.filter(|_| self.is_plain_pass) {
-            let qualified =
-                Message::new(keys::ANSWER_BUT_URGENT).with("label", vec![harm.label.clone()]);
-            self.conclusion = qualified.with("rest", vec![self.conclusion.clone()]);
-            (self.tone, self.is_plain_pass) = (Tone::Warning, false);
-        }
     }
 
     /// For an answer that goes on once all of its harms are repaired.

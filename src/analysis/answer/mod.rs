@@ -52,8 +52,6 @@ pub use crate::experiment::Metric;
 pub struct Answer {
     /// How the conclusion bears on consumers.
     pub tone: Tone,
-    /// Whether the conclusion says that a gate has passed, and nothing about its harms.
-    pub is_plain_pass: bool,
     /// Whether to act, for input from a real cluster.
     pub urgency: Option<Urgency>,
     /// Whether the urgency is the result of a gate.
@@ -102,7 +100,6 @@ impl Answer {
     pub fn new(tone: Tone, conclusion: impl Into<Message>) -> Self {
         Self {
             tone,
-            is_plain_pass: false,
             urgency: None,
             is_of_gate: false,
             conclusion: conclusion.into(),
@@ -139,7 +136,6 @@ impl Answer {
     /// conclusion, and the former conclusion becomes the reason.
     #[must_use]
     pub fn gated(mut self, status: GateStatus, cause: Option<Message>) -> Self {
-        self.is_plain_pass = status == GateStatus::Passed;
         let (tone, status) = match status {
             GateStatus::Passed => (Tone::Ok, "passed"),
             GateStatus::Failed => (Tone::Error, "failed"),
@@ -152,7 +148,6 @@ impl Answer {
         self.conclusion = Message::new(keys::ANSWER_GATE)
             .with("status", status)
             .with("rest", vec![self.conclusion]);
-        self.qualify_pass();
         self
     }
 }

@@ -2,11 +2,13 @@
 
 use super::checks::Checked;
 use super::conditions::TrendConditions;
-use crate::detectors::changes::{ProblemReport, Regressions, TableFacts};
+use crate::answer::Urgency;
+use crate::detectors::changes::{ProblemReport, Regressions};
 use crate::evidence::coverage::Coverage;
-use crate::ignore::{Ignore, Subject};
-use crate::judge::{Condition, Gate, judge};
+use crate::ignore::Subject;
+use crate::judge::{Condition, Gate, GateStatus, judge};
 use crate::keys;
+use crate::problem::{Problem, Standing};
 
 /// The results of the conditions.
 pub struct Judgement {
@@ -26,21 +28,24 @@ impl Judgement {
         problems.any(|problem| problem.kind.is_past() || problem.kind.is_loss())
     }
 
-    /// Checks the conditions against two sets of tables. `worse` is the result of `--fail-on worse`, if that was requested.
-    pub(crate) fn of_tables(
+    /// Takes the `regressions` if `worse` is a condition, or if the others hold although one of them needs action now.
+    pub(crate) fn of(
         conditions: &TrendConditions,
-        facts: TableFacts<'_>,
-        worse: Option<Regressions>,
-        ignore: &mut Ignore,
+        regressions: &mut Option<Regressions>,
+        checked: Option<Checked>,
+        is_redacted: bool,
     ) -> Self {
-        let checked = conditions
-            .has_others()
-            .then(|| Checked::of_tables(conditions, facts, ignore));
-        let is_redacted = facts.whole.iter().any(|tables| tables.is_redacted);
+        let holds = checked
+            .as_ref()
+            .is_some_and(|own| own.status() == GateStatus::Passed);
+        let is_urgent = |one: &Problem| one.harm().urgency == Urgency::ActNow;
+        let worse = regressions.take_if(|own| {
+            conditions.fails_on_worse || holds && own.with(Standing::Worse).any(is_urgent)
+        });
         Self::new(worse, checked, is_redacted)
     }
 
-    pub(crate) fn new(
+    fn new(
         mut worse: Option<Regressions>,
         mut checked: Option<Checked>,
         is_redacted: bool,

@@ -5,6 +5,7 @@ use orrery_input::tables::Tables;
 use orrery_model::base::messages::Message;
 
 use super::advice::harms::Incident;
+use super::checks::Checked;
 use super::{Judgement, OffsetDiff, OffsetHistory, Request, Restore, advice};
 use crate::answer::Answer;
 use crate::detectors::changes::{Consumption, Inputs, Regressions, TableFacts};
@@ -98,7 +99,6 @@ impl ComparedTables {
             let failing = replication::failing(&holds, &replicas);
             request.ignore.confine_to(&failing);
         }
-        let fails_on_worse = request.fails_on_worse();
         let (conditions, ignore) = (request.conditions.as_ref(), &mut request.ignore);
         let filtered = ignore.filtered(whole);
         let judged @ [judged_before, _] = filtered.each_ref().map(|tables| &**tables);
@@ -166,9 +166,12 @@ impl ComparedTables {
             consumption.into_iter(),
             ignore,
         ));
-        let worse = unjudged.take_if(|_| fails_on_worse);
-        let judgement =
-            conditions.map(|conditions| Judgement::of_tables(conditions, facts, worse, ignore));
+        let judgement = conditions.map(|conditions| {
+            let checked =
+                (conditions.has_others()).then(|| Checked::of_tables(conditions, facts, ignore));
+            let is_redacted = whole.iter().any(|tables| tables.is_redacted);
+            Judgement::of(conditions, &mut unjudged, checked, is_redacted)
+        });
         let judgement = judgement.or_else(|| {
             request.only_restore()?;
             restore.judgement(

@@ -104,12 +104,11 @@ impl ComparedVolumes {
             worse.redact(redaction);
         }
         let mut unjudged = Some(worse);
-        let worse = unjudged.take_if(|_| request.fails_on_worse());
         let judgement = conditions.map(|conditions| {
             let checked = conditions
                 .has_others()
                 .then(|| Checked::of_volumes(&conditions, &diff, offsets.as_ref()));
-            Judgement::new(worse, checked, request.is_redacted)
+            Judgement::of(&conditions, &mut unjudged, checked, request.is_redacted)
         });
         let judgement = judgement.or_else(|| {
             request.only_restore()?;

@@ -5,6 +5,7 @@ use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 
 use super::{Draft, Headline, Redact, ReportAnswer, Status, coverage};
+use crate::answer::Urgency;
 use crate::detectors::kafka::lag_limit;
 use crate::evidence::coverage::Coverage;
 use crate::ignore::Subject;
@@ -17,7 +18,7 @@ use crate::{keys, tables};
 /// `lag-skewed` is accepted up to this part of a limit on lag: a tenth.
 const SKEW_SHARE: u64 = 10;
 
-/// What makes an analysis fail. By default, an error does, and so does any harm that needs action now.
+/// What makes an analysis fail. By default, an error does. So does any harm that needs action now, unless the severity is `none`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Conditions {
     /// The lowest severity that fails, if one was given; `Some(None)` for `none`.
@@ -105,7 +106,7 @@ impl Conditions {
     fn policy(&self) -> Vec<Condition> {
         let all = [
             self.severity().map(Condition::Severity),
-            self.severity.is_none().then_some(Condition::Urgent),
+            self.severity().map(|_| Condition::Urgent),
             self.lag.map(|_| Condition::Kind(registry::LAG)),
             self.require_healthy.then_some(Condition::Unhealthy),
         ];
@@ -153,7 +154,10 @@ impl Conditions {
             missing, assumed, ..
         } = &mut gate.coverage;
         (if missing.is_empty() { assumed } else { missing }).extend_from_slice(&verdict.unchecked);
-        if self.are_given() {
+        // The severity `none` only reports, which must not read as a pass.
+        let is_reported =
+            gate.status == GateStatus::Passed && draft.answer.urgency == Some(Urgency::ActNow);
+        if self.are_given() && !is_reported {
             draft = self.stated(draft, &gate, limit.as_ref());
         }
         let policy = if can_exempt && gate.status != GateStatus::Passed {

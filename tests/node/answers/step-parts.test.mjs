@@ -56,10 +56,17 @@ test("a restore is shown after the repairs that it must wait for", () => {
   assert.match(run(1, HARMED[4]), /\nBring the brokers back\n.*\nRestore the offsets of "events-app"\n/s);
 });
 
-test("a gate that passes during an outage says so in its first line", () => {
+test("a report without conditions names an outage in its first line", () => {
   const { status, stdout } = cli(0, ["analyze", "snapshots/messy.tar", "--fail-on=none"], { cwd: tests });
   assert.equal(status, 0);
-  assert.match(stdout, /^Passed[^\n]*No coordinator/i);
+  assert.match(stdout, /^Act now[^\n]*No coordinator/i);
+});
+
+test("a harm that needs action now fails every condition", () => {
+  const path = "safe/passed/owner-gone-";
+  for (const condition of ["lost", "reset", "slow"])
+    assert.match(run(1, `diff ${path}1.txt ${path}2.txt --fail-on=${condition}`), /^Failed/);
+  assert.match(run(1, "analyze kafka-tables/faults/two-down.txt --fail-on=lag>99999"), /^(Failed|Act now)/);
 });
 
 test("a plan says that a kill pauses records, and shows no 0 for groups that it does not know", () => {

@@ -114,7 +114,9 @@ test("each condition of diff stops at its harm in tables", () => {
     [sound, table("a t 0 - 0 -"), "reset", 2],
     [sound, table("a t 0 5 - -"), "reset", 1],
     [sound, stopped("a t 0 2000 9000 7000"), "slow", 1],
-    [sound, stopped("a t 0 2000 2002 2"), "stalled", 0],
+    [stopped("a t 0 1000 1000 0"), stopped("a t 0 2000 2002 2"), "stalled", 0],
+    // Its members have left, which needs action now.
+    [sound, stopped("a t 0 2000 2002 2"), "stalled", 1],
     // The first table is cut before a group that is gone later.
     [listing(["a", "b"]) + sound, listing(["a"]) + sound, "lost", 2],
   ]) {
@@ -124,7 +126,7 @@ test("each condition of diff stops at its harm in tables", () => {
 
 test("with conditions, the first line of diff is their result", () => {
   const first = (exit, flags) => run(exit, `diff members-gone-1.txt members-gone-2.txt ${flags}`).stdout.split("\n")[0];
-  assert.match(first(0, "--fail-on lost"), /^Passed/);
+  assert.match(first(0, "--fail-on lost --ignore code=consumption-stopped"), /^Passed/);
   assert.match(first(1, "--fail-on lost,stalled"), /^Failed: Group "billing" is stalled/);
   const volumes = (exit, condition) => run(exit, `diff before.tar.gz erased.tar.gz --fail-on ${condition}`);
   const failed = volumes(1, "lost");

@@ -49,6 +49,7 @@ fn of_case(group: &GroupLag) -> Message {
         Case::MovedBack => keys::TABLES_TREND_RESET,
         Case::BeyondEnd => keys::TABLES_TREND_BEYOND_END,
         Case::MembersLeft => keys::TABLES_TREND_MEMBERS_GONE,
+        Case::Abandoned => keys::TABLES_TREND_ABANDONED,
         Case::Partial => keys::TABLES_TREND_PARTIAL,
         Case::CaughtUp => keys::TABLES_TREND_CAUGHT_UP,
         Case::Quiet => keys::TABLES_TREND_QUIET,

@@ -9,7 +9,8 @@ use orrery_model::base::cast::u32_of;
 use serde::Serialize;
 
 use super::progress::{
-    COMMIT_MS_MAX, Change, Flow, GroupPair, MARKER_LAG, Total, WAITING_MIN, by_member, flow, names,
+    COMMIT_MS_MAX, Change, Flow, GroupPair, MARKER_LAG, Total, WAITING_MIN, by_member, flow,
+    hides_owners, names,
 };
 use crate::evidence::LAG_MIN;
 
@@ -36,7 +37,7 @@ const TURN_MS: u64 = 600_000;
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
 pub enum Trend {
-    /// The group, or a member with a lag, has committed nothing, or all members have left a lag behind.
+    /// The group, or a member with a lag, has committed nothing, or its consumer has left a lag behind.
     Stalled,
     /// It commits, but its lag does not shrink.
     Slow,
@@ -59,6 +60,8 @@ pub(crate) enum Case {
     MovedBack,
     BeyondEnd,
     MembersLeft,
+    /// Some partitions with a lag have lost their consumer.
+    Abandoned,
     /// The compared partitions have next to no lag, but others may have more.
     Partial,
     CaughtUp,
@@ -179,7 +182,11 @@ impl GroupLag {
 
     pub(crate) const fn trend(&self) -> Trend {
         match self.case {
-            Case::MembersLeft | Case::NoMembers | Case::NoCommits | Case::Stuck => Trend::Stalled,
+            Case::MembersLeft
+            | Case::Abandoned
+            | Case::NoMembers
+            | Case::NoCommits
+            | Case::Stuck => Trend::Stalled,
             Case::Slow | Case::SlowMember => Trend::Slow,
             Case::MovedBack => Trend::Reset,
             Case::CatchingUp => Trend::CatchingUp,
@@ -208,6 +215,7 @@ impl GroupLag {
         };
         let moved_back = having(|change| change.consumed < 0);
         let beyond_end = having(|change| change.new.is_beyond_end());
+        let abandoned = having(|change| change.old.member.is_some() && change.new.member.is_none());
         let stuck = Vec::from_iter(shares.iter().flat_map(|share| stuck(share, interval_ms)));
         let behind = |ms| {
             let shares = shares.iter().map(|share| (share, flow(share)));
@@ -243,6 +251,8 @@ impl GroupLag {
             (Case::BeyondEnd, beyond_end)
         } else if after >= LAG_MIN && self.have_members_left {
             (Case::MembersLeft, Vec::new())
+        } else if flow(&abandoned).after >= LAG_MIN && !hides_owners(group) {
+            (Case::Abandoned, abandoned)
         } else if (is_caught_up || is_quiet) && (group.is_partial || uncompared_lag >= LAG_MIN) {
             (Case::Partial, Vec::new())
         } else if is_caught_up {

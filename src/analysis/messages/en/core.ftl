@@ -8,7 +8,6 @@ answer-gate = { $status ->
 answer-sentence = { $rest }.
 answer-then = { $first } { $rest }
 answer-first = First: { $rest }
-answer-but-urgent = { $rest }. But act now: { $label }
 harm-label = { $variant ->
     [few-controllers] Too few controllers
     [rollout] Rollout not finished

@@ -360,6 +360,7 @@ tables-trend-caught-up = The lag went from { $before } to { $after }.
 tables-trend-stalled = The group committed nothing while { $produced } records arrived. The lag went from { $before } to { $after }.
 tables-trend-stopped = The group has no members and committed nothing while { $produced } records arrived. The lag went from { $before } to { $after }.
 tables-trend-members-gone = The group no longer has members, so its lag of { $after } is not being consumed.
+tables-trend-abandoned = No member consumes { $items } any more, although records are waiting there.
 tables-trend-beyond-end = The committed offset is beyond the end of the log in { $items }, so the lag is unknown.
 tables-trend-stuck = { $count } of { $total } partitions { $count ->
     [one] has

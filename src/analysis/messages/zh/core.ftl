@@ -8,7 +8,6 @@ answer-gate = { $status ->
 answer-sentence = { $rest }。
 answer-then = { $first }{ $rest }
 answer-first = 首先：{ $rest }
-answer-but-urgent = { $rest }。但需立即处理：{ $label }
 harm-label = { $variant ->
     [few-controllers] 控制器过少
     [rollout] 滚动更新未完成

@@ -256,6 +256,7 @@ tables-trend-caught-up = 积压从 { $before } 变为 { $after }。
 tables-trend-stalled = 期间新增 { $produced } 条记录，该组没有任何提交。积压从 { $before } 变为 { $after }。
 tables-trend-stopped = 该组没有成员；期间新增 { $produced } 条记录，没有任何提交。积压从 { $before } 变为 { $after }。
 tables-trend-members-gone = 该组已没有成员，{ $after } 条积压无人消费。
+tables-trend-abandoned = { $items } 中仍有记录等待消费，但已没有成员消费它们。
 tables-trend-beyond-end = { $items } 的已提交 Offset 超出了日志末端，因此积压未知。
 tables-trend-stuck = { $total } 个分区中有 { $count } 个有积压且没有新的提交：{ $items }。其他分区前进了 { $consumed } 条记录。
 tables-trend-slow = 期间新增 { $produced } 条记录，该组消费了 { $consumed } 条。积压从 { $before } 变为 { $after }。
