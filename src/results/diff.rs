@@ -214,7 +214,13 @@ pub fn diff(snapshots: &[Snapshot], options: &DiffOptions) -> Result<Diff, Error
     for index in 1..=last {
         let own = match last {
             1 => whole.clone(),
-            _ => Rc::new(compare(snapshots, [index - 1, index], options)?),
+            _ => {
+                let mut own = compare(snapshots, [index - 1, index], options)?;
+                if index < last {
+                    own.without_ended(&whole);
+                }
+                Rc::new(own)
+            }
         };
         steps.push(Step::of(&own, index, snapshots.get(index)));
         losses.extend(shows_loss(&own).then_some([index - 1, index]));

@@ -17,15 +17,18 @@ pub struct Judgement {
     /// What would have to be exempt for a pass.
     pub culprits: Vec<Subject>,
     pub(crate) worse: Option<Regressions>,
-    /// The result of the other conditions, if it is graver than that of `worse` or stands alone.
-    pub(crate) overriding: Option<Checked>,
+    /// The result of the other conditions.
+    checked: Option<Checked>,
+    /// Whether that is graver than the result of `worse`, or stands alone.
+    is_overridden: bool,
+    is_redacted: bool,
 }
 
 impl Judgement {
     /// Whether something has happened that no later snapshot undoes.
     pub fn has_past_problem(&self) -> bool {
         let mut problems = self.worse.iter().flat_map(|worse| &worse.problems);
-        problems.any(|problem| problem.kind.is_past() || problem.kind.is_loss())
+        problems.any(|problem| !problem.kind.can_end())
     }
 
     /// Takes the `regressions` if `worse` is a condition, or if the others hold although one of them needs action now.
@@ -45,11 +48,7 @@ impl Judgement {
         Self::new(worse, checked, is_redacted)
     }
 
-    fn new(
-        mut worse: Option<Regressions>,
-        mut checked: Option<Checked>,
-        is_redacted: bool,
-    ) -> Self {
+    fn new(mut worse: Option<Regressions>, checked: Option<Checked>, is_redacted: bool) -> Self {
         let mut culprits = Vec::new();
         if is_redacted {
             for problem in worse.iter_mut().flat_map(|worse| &mut worse.problems) {
@@ -57,9 +56,7 @@ impl Judgement {
             }
         } else if !worse.as_ref().is_some_and(Regressions::lacks_input) {
             culprits.extend(worse.iter().flat_map(Regressions::culprits));
-            if let Some(checked) = &mut checked {
-                culprits.append(&mut checked.culprits);
-            }
+            culprits.extend(checked.iter().flat_map(|own| own.culprits.clone()));
         }
         let mut coverage = worse
             .as_ref()
@@ -77,13 +74,28 @@ impl Judgement {
             coverage,
             &[Condition::Worse],
         );
-        let overriding =
-            checked.filter(|checked| status.is_none_or(|status| checked.status() < status));
+        let is_overridden =
+            (checked.as_ref()).is_some_and(|own| status.is_none_or(|status| own.status() < status));
         Self {
             gate,
             culprits,
             worse,
-            overriding,
+            checked,
+            is_overridden,
+            is_redacted,
+        }
+    }
+
+    /// The result of the other conditions, if the answer is about that.
+    pub(crate) fn overriding(&self) -> Option<&Checked> {
+        self.checked.as_ref().filter(|_| self.is_overridden)
+    }
+
+    /// Judges again, with only these problems.
+    pub(super) fn retain(&mut self, is_kept: impl Fn(&Problem) -> bool) {
+        if let Some(mut worse) = self.worse.take() {
+            worse.problems.retain(is_kept);
+            *self = Self::new(Some(worse), self.checked.take(), self.is_redacted);
         }
     }
 

@@ -13,6 +13,8 @@ mod tables;
 mod trends;
 mod volumes;
 
+use std::collections::BTreeSet;
+
 use orrery_model::base::messages::Message;
 
 use self::conditions::TrendConditions;
@@ -122,6 +124,37 @@ impl Compared {
             Self::Volumes(compared) => &mut compared.judgement,
             Self::Tables(compared) => &mut compared.judgement,
         }
+    }
+
+    /// Leaves out the problems that have ended, as the comparison with a `later` snapshot shows.
+    pub fn without_ended(&mut self, later: &Self) {
+        let (judgement, unjudged) = match later {
+            Self::Volumes(own) => (&own.judgement, &own.unjudged),
+            Self::Tables(own) => (&own.judgement, &own.unjudged),
+        };
+        let all = judgement.iter().flat_map(|own| &own.worse).chain(unjudged);
+        let lasting = BTreeSet::from_iter(
+            all.flat_map(|own| &own.problems)
+                .flat_map(Problem::subjects),
+        );
+        self.retain(|one| {
+            !one.kind.can_end()
+                || one
+                    .subjects()
+                    .iter()
+                    .any(|subject| lasting.contains(subject))
+        });
+    }
+
+    pub(crate) fn retain(&mut self, is_kept: impl Fn(&Problem) -> bool) {
+        let (judgement, unjudged) = match self {
+            Self::Volumes(own) => (&mut own.judgement, &mut own.unjudged),
+            Self::Tables(own) => (&mut own.judgement, &mut own.unjudged),
+        };
+        unjudged
+            .iter_mut()
+            .for_each(|own| own.problems.retain(&is_kept));
+        judgement.iter_mut().for_each(|own| own.retain(&is_kept));
     }
 
     pub(crate) fn into_regressions(mut self) -> Regressions {

@@ -27,7 +27,7 @@ pub struct ComparedTables {
     pub restore: Restore,
     pub judgement: Option<Judgement>,
     /// What has got worse, if `--fail-on worse` was not requested. The answer still lists these problems.
-    unjudged: Option<Regressions>,
+    pub(super) unjudged: Option<Regressions>,
     pub request: Request,
 }
 

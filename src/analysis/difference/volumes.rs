@@ -25,7 +25,7 @@ pub struct ComparedVolumes {
     pub restore: Restore,
     pub judgement: Option<Judgement>,
     /// What has got worse, if `--fail-on worse` was not requested. The answer still lists these problems.
-    unjudged: Option<Regressions>,
+    pub(super) unjudged: Option<Regressions>,
     has_changed_pods: bool,
     pub redaction: Option<Rc<Redaction>>,
     pub request: Request,

@@ -249,6 +249,11 @@ impl Kind {
         matches!(self.loss, Loss::Possible | Loss::Past | Loss::Records)
     }
 
+    /// Whether a later snapshot can show that it is over, and has cost nothing.
+    pub(crate) const fn can_end(&self) -> bool {
+        matches!(self.loss, Loss::No)
+    }
+
     /// Whether more is lost the longer it goes unrepaired.
     pub const fn is_loss(&self) -> bool {
         matches!(self.loss, Loss::Past | Loss::Records | Loss::Topics)

@@ -101,12 +101,12 @@ fn judged(
     let Some(judgement) = judgement else {
         return without_gate(incident, || describe(None));
     };
-    let (answer, is_stated) = match (&judgement.worse, &judgement.overriding) {
+    let (answer, is_stated) = match (&judgement.worse, judgement.overriding()) {
         (Some(worse), None) => {
             let answer = worse::answer(worse, ignore, || describe(None));
             (answer.gated(judgement.gate.status, None), true)
         }
-        (_, checked) => (describe(checked.as_ref()), false),
+        (_, checked) => (describe(checked), false),
     };
     let mut answer = with_harms(answer, incident, is_stated);
     if let Some(worse) = &judgement.worse {
