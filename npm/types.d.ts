@@ -212,7 +212,7 @@ export interface DiffOptions extends AnswerOptions, VersionOption {
   now?: Date | string;
   /** The paths of the snapshots and then of any earlier one, for the commands of the answer. */
   paths?: List;
-  /** `"worse"`, the default, or `"lost"`, `"reset"`, `"none"` and, for tables, `"stalled"` and `"slow"`. */
+  /** `"worse"`, the default, or `"lost"`, `"reset"`, `"no-restart"`, `"none"` and, for tables, `"stalled"` and `"slow"`. */
   failOn?: List;
   /** The time between two sets of tables that do not show it. */
   intervalMs?: number;

@@ -34,7 +34,7 @@ pub enum Command {
     /// Repeats a comparison with a new copy in place of the second.
     CompareAgain(System),
     /// Like `CompareAgain`, with these further options.
-    CompareAccepting(System, String),
+    CompareWith(System, String),
     /// Acts on brokers, which is always done under `guard`.
     Guarded(Guarded),
     WriteRestore {
@@ -163,8 +163,7 @@ impl Command {
     /// The command after the definitions that it needs.
     pub(super) fn complete(&self, shell: &Shell<'_>, locale: Locale) -> String {
         let mut text = self.written(shell);
-        if let (Self::WriteRestore { .. } | Self::CompareAccepting(..), Locale::Chinese) =
-            (self, locale)
+        if let (Self::WriteRestore { .. } | Self::CompareWith(..), Locale::Chinese) = (self, locale)
         {
             text += " --lang zh";
         }
@@ -232,7 +231,7 @@ impl Command {
                     shell.version()
                 )
             }
-            Self::CompareAccepting(system, options) => {
+            Self::CompareWith(system, options) => {
                 format!("{} {options}", Self::CompareAgain(*system).written(shell))
             }
             Self::Guarded(guarded) => guarded.written(shell),

@@ -8,6 +8,7 @@ use crate::keys;
 
 const LOST: &str = "lost";
 const WORSE: &str = "worse";
+const NO_RESTART: &str = "no-restart";
 const NONE: &str = "none";
 
 /// What makes a comparison fail: these trends, lost offsets, or all that a step has made worse.
@@ -16,6 +17,8 @@ pub struct TrendConditions {
     pub trends: Vec<Trend>,
     pub fails_on_loss: bool,
     pub fails_on_worse: bool,
+    /// Whether `worse` passes only if the snapshots show a restart.
+    pub needs_restart: bool,
 }
 
 impl TrendConditions {
@@ -23,9 +26,10 @@ impl TrendConditions {
         trends: Vec::new(),
         fails_on_loss: false,
         fails_on_worse: true,
+        needs_restart: false,
     };
 
-    /// Parses `worse`, `lost`, `stalled`, `slow`, `reset` and `none`. The default is `worse`.
+    /// Parses `worse`, `lost`, `stalled`, `slow`, `reset`, `no-restart` and `none`. The default is `worse`.
     /// Returns `None` if nothing fails the comparison.
     ///
     /// # Errors
@@ -34,7 +38,7 @@ impl TrendConditions {
         if fail_on.is_empty() {
             return Ok(Some(Self::ONLY_WORSE));
         }
-        let is = |text: &String, name| text.trim().eq_ignore_ascii_case(name);
+        let is = |text: &String, name: &str| text.trim().eq_ignore_ascii_case(name);
         let trend = |text: &String| {
             let mut known = [Trend::Stalled, Trend::Slow, Trend::Reset].into_iter();
             known
@@ -42,10 +46,11 @@ impl TrendConditions {
                 .ok_or_else(|| Message::new(keys::GATE_TREND_INVALID).with("value", quoted(text)))
         };
         let mut trends = Vec::new();
-        for text in fail_on
-            .iter()
-            .filter(|text| !is(text, LOST) && !is(text, WORSE) && !is(text, NONE))
-        {
+        for text in fail_on.iter().filter(|text| {
+            ![LOST, WORSE, NO_RESTART, NONE]
+                .iter()
+                .any(|name| is(text, name))
+        }) {
             let trend = trend(text)?;
             if !trends.contains(&trend) {
                 trends.push(trend);
@@ -54,7 +59,10 @@ impl TrendConditions {
         let conditions = Self {
             trends,
             fails_on_loss: fail_on.iter().any(|text| is(text, LOST)),
-            fails_on_worse: fail_on.iter().any(|text| is(text, WORSE)),
+            fails_on_worse: fail_on
+                .iter()
+                .any(|text| is(text, WORSE) || is(text, NO_RESTART)),
+            needs_restart: fail_on.iter().any(|text| is(text, NO_RESTART)),
         };
         Ok(Some(conditions).filter(|all| all.fails_on_worse || all.has_others()))
     }

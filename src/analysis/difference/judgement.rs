@@ -1,5 +1,7 @@
 //! The result of all conditions of a comparison.
 
+use orrery_input::copy::Extras;
+
 use super::checks::Checked;
 use super::conditions::TrendConditions;
 use crate::answer::Urgency;
@@ -34,6 +36,7 @@ impl Judgement {
     /// Takes the `regressions` if `worse` is a condition, or if the others hold although one of them needs action now.
     pub(crate) fn of(
         conditions: &TrendConditions,
+        extras: [&Extras; 2],
         regressions: &mut Option<Regressions>,
         checked: Option<Checked>,
         is_redacted: bool,
@@ -42,9 +45,15 @@ impl Judgement {
             .as_ref()
             .is_some_and(|own| own.status() == GateStatus::Passed);
         let is_urgent = |one: &Problem| one.harm().urgency == Urgency::ActNow;
-        let worse = regressions.take_if(|own| {
+        let mut worse = regressions.take_if(|own| {
             conditions.fails_on_worse || holds && own.with(Standing::Worse).any(is_urgent)
         });
+        if let Some(worse) = &mut worse
+            && conditions.needs_restart
+            && worse.restarted(extras).is_empty()
+        {
+            worse.coverage.missing.push(keys::WORSE_NO_RESTART.into());
+        }
         Self::new(worse, checked, is_redacted)
     }
 

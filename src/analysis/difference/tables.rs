@@ -170,7 +170,7 @@ impl ComparedTables {
             let checked =
                 (conditions.has_others()).then(|| Checked::of_tables(conditions, facts, ignore));
             let is_redacted = whole.iter().any(|tables| tables.is_redacted);
-            Judgement::of(conditions, &mut unjudged, checked, is_redacted)
+            Judgement::of(conditions, extras, &mut unjudged, checked, is_redacted)
         });
         let judgement = judgement.or_else(|| {
             request.only_restore()?;

@@ -108,7 +108,13 @@ impl ComparedVolumes {
             let checked = conditions
                 .has_others()
                 .then(|| Checked::of_volumes(&conditions, &diff, offsets.as_ref()));
-            Judgement::of(&conditions, &mut unjudged, checked, request.is_redacted)
+            Judgement::of(
+                &conditions,
+                evidence.extras(),
+                &mut unjudged,
+                checked,
+                request.is_redacted,
+            )
         });
         let judgement = judgement.or_else(|| {
             request.only_restore()?;

@@ -10,6 +10,7 @@ use crate::answer::{Answer, Remedy, Target, Tone, Worse, then};
 use crate::difference::{Compared, advice};
 use crate::ignore::{Subject, check_accepting};
 use crate::judge::{Gate, GateStatus};
+use crate::problem::Problem;
 use crate::{keys, registry};
 
 /// The result of a guarded step.
@@ -37,6 +38,13 @@ impl Guard {
         let (evidence, start) = (&self.evidence, ending.start());
         let last = evidence.last.as_ref()?;
         let mut compared = start.and_then(|start| evidence.judge(start, restore_directory));
+        // The guard asks the brokers for their settings only once they have restarted.
+        if matches!(ending, Ending::Unsettled(..)) && last.extras.broker_settings.is_none() {
+            let is_of_answer = |one: &Problem| {
+                one.kind != registry::SETTINGS_UNREAD || !last.extras.unreachable.is_empty()
+            };
+            compared.iter_mut().for_each(|own| own.retain(is_of_answer));
+        }
         // The entries that would accept the problems stand at the end of the guard's own advice.
         let judgement = compared.as_mut().and_then(|one| one.judgement().as_mut());
         let (gate, culprits) = judgement
@@ -176,12 +184,16 @@ impl Guard {
             answer.limits.insert(0, limit);
         }
         self.advise_on_command(answer, exit);
-        if matches!(cause, Cause::Timeout(Awaited::Restart)) && self.evidence.restarted().is_empty()
-        {
+        let is_unseen = self.evidence.history.interruptions.expected.is_some()
+            && self.evidence.restarted().is_empty();
+        if is_unseen && matches!(cause, Cause::Timeout(Awaited::Restart)) {
             answer.advise(&Remedy::FindRestart);
         }
         answer.limits.push(keys::GATE_OFFSETS_REPLACED.into());
-        answer.advise(&Remedy::CheckStep(self.evidence.system()));
+        answer.advise(&match is_unseen {
+            true => Remedy::CheckRestart(self.evidence.system()),
+            false => Remedy::CheckStep(self.evidence.system()),
+        });
     }
 
     fn advise_settled(

@@ -217,9 +217,7 @@ impl Record {
                     }
                     _ => None,
                 });
-        let absent = Vec::from_iter(absent);
-        let down = absent.iter().filter(|(_, is_down)| *is_down);
-        let down = BTreeSet::from_iter(down.map(|(id, _)| id.clone()));
+        let down = BTreeSet::from_iter(absent.filter_map(|(id, is_down)| is_down.then_some(id)));
         if copy.tables().is_some() {
             interruptions.add_unsynced(down.clone(), copy.is_whole());
         }
@@ -228,13 +226,7 @@ impl Record {
         if let [Some(old), Some(new)] = &controllers {
             interruptions.add_controller(old.leader, new.leader);
         }
-        let restarted = &mut interruptions.restarted;
-        restarted.extend(absent.into_iter().map(|(id, _)| id));
-        restarted.extend(regressions.followers.iter().map(u32::to_string));
-        if let [Some(old), Some(new)] = controllers {
-            restarted.extend(old.restarted_by(&new).map(u32::to_string));
-        }
-        restarted.extend(before.extras.changed_pods(&copy.extras));
+        (interruptions.restarted).extend(regressions.restarted([&before.extras, &copy.extras]));
         let has_failed = copy
             .extras
             .calls

@@ -120,6 +120,7 @@ test("guard --expect-restart cannot tell if nothing restarts", () => {
   const { status, result } = guard(["--expect-restart", "--timeout", "30s", "--", "true"]);
   assert.deepEqual([status, result.stepRan], [2, true]);
   assert.match(result.answer.conclusion, /waiting for the expected restart/);
+  assert.match(result.answer.steps.at(-1).command, /kaas-orrery diff .* --fail-on no-restart/);
   assert.match(guard(["--expect-restart", "0", "--", "true"]).stderr, /--expect-restart/);
 });
 

@@ -100,7 +100,7 @@ help-diff-now = when the later snapshot of a volume was taken: an RFC 3339 time,
 help-diff-restore = write a CSV file there for each group with lost or lower offsets, and a script that restores them
 help-diff-earlier = a still earlier snapshot, which shows how fast each group was, and what was stopped or lost already
 help-diff-interval = time between the two tables, such as 90s or 5m (default: from the output of date or a log's time prefix above them)
-help-diff-fail-on = exit with 1 if anything got worse (worse, the default), an offset is gone (lost) or lower (reset), or a group in tables is stalled or slow, and with 2 if that is unknown; none only reports; repeatable
+help-diff-fail-on = exit with 1 if anything got worse (worse, the default), an offset is gone (lost) or lower (reset), or a group in tables is stalled or slow, and with 2 if that is unknown; no-restart is worse, and 2 without a sign of a restart; none only reports; repeatable
 
 help-assign = run a partition assignor on a group
 help-assign-details =

@@ -106,7 +106,7 @@ help-diff-now = 较晚的卷快照的时间：RFC 3339 时间或 now；表格自
 help-diff-restore = 在该目录下为每个 Offset 丢失或回退的组写入一个 CSV 文件，并附带恢复脚本
 help-diff-earlier = 一份更早的快照，用来了解各组原本的速度，以及哪些早已停止或丢失
 help-diff-interval = 两份表格之间的时间，如 90s 或 5m（默认：取自表格上方 date 的输出或日志的时间前缀）
-help-diff-fail-on = 有任何恶化（worse，默认）、Offset 丢失（lost）或回退（reset），或表格中有组为 stalled 或 slow 时以 1 退出，无法判断时以 2 退出；none 只报告；可重复
+help-diff-fail-on = 有任何恶化（worse，默认）、Offset 丢失（lost）或回退（reset），或表格中有组为 stalled 或 slow 时以 1 退出，无法判断时以 2 退出；no-restart 同 worse，且没有重启迹象时以 2 退出；none 只报告；可重复
 
 help-assign = 对消费者组运行分区分配器
 help-assign-details =

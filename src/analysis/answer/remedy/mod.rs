@@ -107,6 +107,8 @@ pub enum Remedy<'a> {
     CheckCommand(System),
     FindRestart,
     CheckStep(System),
+    /// The same for a step whose expected restart no snapshot has shown.
+    CheckRestart(System),
     /// The check of a step whose problem the user has repaired.
     CheckRepair(System),
     /// Compares a new snapshot with the kept ones. The `options` of `--ignore` accept the `problems`.
@@ -318,6 +320,14 @@ impl Remedy<'_> {
             Self::CheckStep(system) => Self::CompareAgain(*system)
                 .step()
                 .under(keys::GUARD_HEADING_CHECK),
+            Self::CheckRestart(system) => {
+                Self::CheckStep(*system)
+                    .step()
+                    .running(Command::CompareWith(
+                        *system,
+                        "--fail-on no-restart".to_owned(),
+                    ))
+            }
             Self::CheckAccepting {
                 system,
                 options,
@@ -326,7 +336,7 @@ impl Remedy<'_> {
                 Message::new(keys::GUARD_DO_CHECK_AGAIN).with("items", problems.as_str()),
             )
             .under(keys::GUARD_HEADING_CHECK_AGAIN)
-            .running(Command::CompareAccepting(*system, options.clone()))
+            .running(Command::CompareWith(*system, options.clone()))
             .routine(),
             Self::LoadOffsetsAfterStep(version) => Self::LoadOffsets(*version)
                 .step()

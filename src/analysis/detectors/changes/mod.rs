@@ -45,6 +45,7 @@ use crate::evidence::changes::interruptions::Interruptions;
 use crate::evidence::changes::offsets::{OffsetDiff, by_topic};
 use crate::evidence::changes::tables::TableChanges;
 use crate::evidence::changes::trend::GroupLag;
+use crate::evidence::controllers::Controllers;
 use crate::evidence::coverage::Coverage;
 use crate::ignore::{Field, Ignore, Subject, entries};
 use crate::keys;
@@ -174,6 +175,23 @@ impl Regressions {
             Detail::Rollout(rollout) => Some(&**rollout),
             _ => None,
         })
+    }
+
+    /// The nodes that the two snapshots show to be down, or to have been restarted, added or removed.
+    pub fn restarted(&self, extras @ [old, new]: [&Extras; 2]) -> BTreeSet<String> {
+        let absent = (self.open()).filter(|one| {
+            matches!(
+                one.detail,
+                Detail::KaasBroker { .. } | Detail::KafkaBroker { .. }
+            )
+        });
+        let mut all = old.changed_pods(new);
+        all.extend(absent.filter_map(Problem::broker).map(str::to_owned));
+        all.extend(self.followers.iter().map(u32::to_string));
+        if let [Some(old), Some(new)] = extras.map(Controllers::of) {
+            all.extend(old.restarted_by(&new).map(u32::to_string));
+        }
+        all
     }
 
     /// Whether the gate cannot pass, whatever is exempt.

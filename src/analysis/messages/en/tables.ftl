@@ -406,7 +406,7 @@ gate-cause-notes = the report has { $count ->
 gate-cause-unknown = the input does not allow every check
 gate-notes-hint = A healthy cluster has notes too; use --fail-on warning or --require-healthy.
 gate-health-hint = --fail-on checks only findings. To require that all brokers are up and all checks pass, add --require-healthy.
-gate-trend-invalid = { $value } is not a condition; expected worse, lost, reset, stalled, slow or none
+gate-trend-invalid = { $value } is not a condition; expected worse, lost, reset, stalled, slow, no-restart or none
 gate-trend = --fail-on { $trend }: { $trend ->
     [lost] committed offsets of { $items } are gone
     [reset] committed offsets of { $items } have moved back
@@ -1194,6 +1194,7 @@ worse-do-copy =
 worse-do-compare =
     .action = Once all brokers are back, compare a new snapshot and follow its steps too.
     .note = Until then, more offsets can be lost.
+worse-no-restart = The snapshots show no restart: no pod was replaced, and no node has lost its leadership.
 worse-do-later = Wait 90 s, and then compare a new snapshot with the first one.
 worse-do-interval = Enter how far apart the snapshots were taken.
 worse-idle = Not checked: whether brokers are frozen. No group is committing, and without the times that kaas-orrery copy records, an idle cluster looks the same.

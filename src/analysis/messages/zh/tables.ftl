@@ -289,7 +289,7 @@ gate-cause-notes = 报告中有 { $count } 条提示，而 --fail-on info 遇到
 gate-cause-unknown = 输入不足以完成所有检查
 gate-notes-hint = 健康的集群也有提示；请改用 --fail-on warning 或 --require-healthy。
 gate-health-hint = --fail-on 只检查发现的问题。如需确认所有 broker 存活且所有检查通过，请加上 --require-healthy。
-gate-trend-invalid = { $value } 不是有效的条件；应为 worse、lost、reset、stalled、slow 或 none
+gate-trend-invalid = { $value } 不是有效的条件；应为 worse、lost、reset、stalled、slow、no-restart 或 none
 gate-trend = --fail-on { $trend }：{ $items } 的{ $trend ->
     [lost] 部分已提交 Offset 已丢失
     [reset] 部分已提交 Offset 发生回退
@@ -975,6 +975,7 @@ worse-do-copy =
 worse-do-compare =
     .action = 所有 broker 恢复之后，比较一份新快照，并同样执行它给出的步骤。
     .note = 在此之前，可能还有 Offset 丢失。
+worse-no-restart = 快照没有显示任何重启：没有 Pod 被替换，也没有节点失去 leader 身份。
 worse-do-later = 等待 90 秒，再把新快照与第一份快照比较。
 worse-do-interval = 输入两份快照相隔的时间。
 worse-idle = 没有检查：是否有 broker 已卡死。没有组在提交，而缺少 kaas-orrery copy 记录的时间时，空闲集群看起来完全相同。
