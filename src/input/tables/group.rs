@@ -63,6 +63,8 @@ pub struct Member {
     pub partitions: u32,
     /// Its partitions by topic and number, as far as they are shown.
     pub assignment: Vec<(Arc<str>, u32)>,
+    /// Whether it has yet to get a partition of its target assignment, in a KIP-848 group.
+    pub is_reconciling: bool,
 }
 
 /// A row of `--describe`.
@@ -242,6 +244,15 @@ impl Group {
         )
     }
 
+    /// The line that shows it in a rebalance, in any table.
+    #[must_use]
+    pub fn rebalance(&self) -> Option<&Location> {
+        let waiting = || self.member_rows.iter().find(|member| member.is_reconciling);
+        (self.rebalance_warning.as_ref())
+            .or(self.is_rebalancing().then_some(&self.at))
+            .or_else(|| Some(&waiting()?.at))
+    }
+
     /// Whether the tables show that it uses KIP-848.
     #[must_use]
     pub fn uses_consumer_protocol(&self) -> bool {
@@ -312,16 +323,19 @@ impl Group {
                 self.reported_members = row.count(Column::MemberCount);
             }
             Layout::Offsets => self.add_offset(header, row, at),
-            Layout::Members => self.member_rows.push(Member {
-                at: at.clone(),
-                id: row.text(Column::Member).unwrap_or_default().into(),
-                instance_id: owned(Column::Instance),
-                partitions: row.count(Column::PartitionCount).unwrap_or_default(),
-                assignment: row
-                    .cell(Column::Assignment)
-                    .and_then(assignment)
-                    .unwrap_or_default(),
-            }),
+            Layout::Members => {
+                let [assignment, target] = [Column::Assignment, Column::TargetAssignment]
+                    .map(|column| row.cell(column).and_then(assignment).unwrap_or_default());
+                self.member_rows.push(Member {
+                    at: at.clone(),
+                    id: row.text(Column::Member).unwrap_or_default().into(),
+                    instance_id: owned(Column::Instance),
+                    partitions: row.count(Column::PartitionCount).unwrap_or_default(),
+                    is_reconciling: !BTreeSet::from_iter(&target)
+                        .is_subset(&BTreeSet::from_iter(&assignment)),
+                    assignment,
+                });
+            }
         }
     }
 

@@ -145,11 +145,7 @@ fn of_group(
     let mut found = Vec::from_iter(mismatch(group, tables.coordinator_of(group)));
     found.extend(lag::beyond_end(group));
     found.extend(lag::before_start(group, extras));
-    if let Some(at) = group
-        .rebalance_warning
-        .as_ref()
-        .or(group.is_rebalancing().then_some(&group.at))
-    {
+    if let Some(at) = group.rebalance() {
         // Idle members and unassigned partitions are normal during a rebalance.
         found.push(Problem::in_tables(registry::GROUP_REBALANCING, at));
     } else {

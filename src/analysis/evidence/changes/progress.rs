@@ -72,7 +72,7 @@ impl<'g> GroupPair<'g> {
 
 /// Whether any table shows the group in a rebalance.
 pub fn is_rebalancing(group: &Group) -> bool {
-    group.is_rebalancing() || group.rebalance_warning.is_some()
+    group.rebalance().is_some()
 }
 
 /// Whether a partition may be consumed by a member although its row names none.
