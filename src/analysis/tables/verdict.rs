@@ -25,6 +25,10 @@ pub(super) fn assess(
 ) -> Assessment {
     let unchecked = unchecked(tables);
     let (lagging, trend) = lagging(tables, extras, &states).unzip();
+    let groups = tables.groups.iter();
+    let silent = groups.filter(|(_, group)| lag::has_member_without_commits(group));
+    let silent = GroupNames::new(silent.map(|(id, _)| id), quoted);
+    let lagging = lagging.or(silent.clone().map(Headline::LagUnknown));
     let has_fault = totals.errors > 0 || totals.warnings > 0;
     let status = match coverage(totals.groups, &unchecked).conclude(has_fault) {
         GateStatus::Failed if totals.errors > 0 => Status::Errors,
@@ -40,9 +44,10 @@ pub(super) fn assess(
     let is_stalled = matches!(lagging, Some(Headline::Stalled { .. }));
     let problem = problem.filter(|_| totals.errors > 0 || !is_stalled);
     let headline = headline(tables, status, problem.or(lagging));
-    if let Headline::LagUnknown(_) = headline {
-        summary.push(Line::NoCommits);
-    }
+    summary.extend(match &headline {
+        Headline::LagUnknown(groups) => Some(Line::NoCommits(groups.clone())),
+        _ => silent.map(Line::NoCommits),
+    });
     Assessment {
         upgrade: None,
         status,

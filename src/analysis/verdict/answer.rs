@@ -298,9 +298,9 @@ fn part_of(
 ) -> Part {
     let status = assessment.status;
     match (line, finding) {
-        (Line::Outage { .. } | Line::NoCommits | Line::Trend { .. }, None) => Part::Reason,
+        (Line::Outage { .. } | Line::NoCommits(_) | Line::Trend { .. }, None) => Part::Reason,
         (Line::UnfinishedRollout, None) => Part::Reason,
-        (Line::UnfinishedRollout, Some(_)) => Part::Limit,
+        (Line::UnfinishedRollout | Line::NoCommits(_), Some(_)) => Part::Limit,
         (Line::RemovedBrokers(_), _) if assessment.headline == Headline::UnlistedBroker => {
             Part::Reason
         }

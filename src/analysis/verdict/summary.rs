@@ -5,6 +5,7 @@ use orrery_input::tables::Location;
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::version::Version;
 
+use super::GroupNames;
 use crate::evidence::version;
 use crate::keys;
 use crate::problem::Precondition;
@@ -76,8 +77,8 @@ pub(crate) enum Line {
     },
     /// A group is stalled, and only its logs can show why.
     CheckConsumers,
-    /// Partitions with records have no committed offset.
-    NoCommits,
+    /// These groups have no committed offset in partitions with records.
+    NoCommits(GroupNames),
 }
 
 /// The state of a broker that is not alive.
@@ -164,7 +165,9 @@ impl Line {
                 .with("before", *before)
                 .with("after", *after),
             Self::CheckConsumers => keys::TABLES_STALLED_ADVICE.into(),
-            Self::NoCommits => keys::TABLES_NO_COMMITS.into(),
+            Self::NoCommits(groups) => {
+                Message::new(keys::TABLES_NO_COMMITS).with("items", groups.listed.as_str())
+            }
         }
     }
 

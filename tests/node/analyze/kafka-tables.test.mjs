@@ -102,6 +102,23 @@ test("a cut table is read as far as it goes, and passes no gate", () => {
 const HEADER = "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID";
 const described = (committed, end) => `${HEADER}\nbilling orders 0 ${committed} ${end} ${end - committed} c-1 /h c\n`;
 
+test("a member without commits is healthy only while its partitions cannot hide a large lag", () => {
+  const tables = (end) =>
+    ["offsets-topic", "list-state-type", "describe", "members", "state"]
+      .map((name) => text(`healthy/${name}.txt`))
+      .join("")
+      .replace(/(?<=^cedar .* - +)10\b/gm, end);
+  const results = ["10", "40"].map((end) => analyze(tables(end), { requireHealthy: true }));
+  assert.deepEqual(
+    results.map(({ verdict, gate }) => [verdict.status, gate.exitCode]),
+    [
+      ["healthy", 0],
+      ["inconclusive", 2],
+    ],
+  );
+  assert.equal(analyze(tables("40"), { requireHealthy: true, ignore: "group=cedar,code=lag" }).gate.exitCode, 0);
+});
+
 test("the library decides as the command does", async () => {
   const volume = join(tests, "snapshots/messy.tar");
   const cases = [

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use orrery_input::copy::{Extras, Progress};
 use orrery_input::tables::{Group, Offset, Tables};
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Message;
 use serde::Serialize;
 
@@ -246,6 +247,17 @@ pub(crate) fn without_commits(tables: &Tables) -> impl Iterator<Item = &String> 
         .map(|(id, _)| id)
 }
 
+/// Whether one of its members has never committed, although its partitions have enough records for a large lag.
+pub(crate) fn has_member_without_commits(group: &Group) -> bool {
+    let rows = group.offsets.iter();
+    let owned = grouped(rows.filter_map(|row| Some((row.member.as_ref()?, row))));
+    owned.iter().any(|(_, rows)| {
+        let ends = rows.iter().filter_map(|row| row.end);
+        rows.iter().all(|row| row.committed.is_none())
+            && ends.fold(0, u64::saturating_add) >= LAG_MIN
+    })
+}
+
 /// Compares the partitions that members consume within one topic, and else the members.
 pub(super) fn skew(group: &Group) -> Option<Problem> {
     if group.lag()? < SKEW_LAG_MIN || group.is_stopped() {
@@ -330,14 +342,12 @@ fn outlier<T>(items: Vec<(u64, T)>) -> Option<(T, Spread)> {
 /// Longer than the longest usual commit interval, which is the minute of Kafka Connect.
 const STALL_MS_MIN: u64 = 75_000;
 
-/// The groups whose lag is too large for one table to show that they are healthy, and those that stand still.
+/// The groups whose lag is unknown or too large for one table to show that they are healthy, and those that stand still.
 pub fn states(Input { judged, extras, .. }: Input<'_>, ignore: &mut Ignore) -> Vec<Problem> {
-    let mut lagging = Vec::from_iter(
-        judged
-            .groups
-            .iter()
-            .filter(|(_, group)| group.lag() >= Some(LAG_MIN)),
-    );
+    let mut lagging =
+        Vec::from_iter(judged.groups.iter().filter(|(_, group)| {
+            group.lag() >= Some(LAG_MIN) || has_member_without_commits(group)
+        }));
     lagging.retain(|(id, _)| {
         ignore.is_empty() || !ignore.exempt(&Subject::of_group(id, registry::LAG))
     });

@@ -6,7 +6,7 @@ tables-more-unread = Further lines that could not be read: { $count }.
 
 tables-healthy = Healthy: no errors or warnings
 tables-lag-unknown = No errors or warnings, but the lag of { $items } is unknown
-tables-no-commits = Partitions with records have no committed offset. That is normal for an application that stores its own offsets. Otherwise check that the group commits: after a restart it starts from auto.offset.reset.
+tables-no-commits = Partitions with records have no committed offset in { $items }. That is normal for an application that stores its own offsets. Otherwise check that it commits: after a restart it starts from auto.offset.reset.
 tables-incomplete = No problems found, but some checks need more tables
 tables-summary-groups = Apache Kafka, { $count ->
     [0] no groups in the input
@@ -324,7 +324,7 @@ finding-offset-beyond-end = Group "{ $group }" has committed offset { $committed
 }
 finding-offset-before-start = Group "{ $group }" has not committed { $count } records of { $items } that are no longer in the log.
 finding-offset-before-start-advice = Check whether the group needed the deleted records. If so, have their producers send them again, and raise the topic's retention.
-tables-lagging-groups = Groups with a lag: { $items }.
+tables-lagging-groups = Groups with a large or unknown lag: { $items }.
 finding-offset-beyond-end-advice = { step-confirm-beyond-end } { step-stop-for-reset } { step-reset-beyond-end } { step-start-after-reset }
 
 ## diff

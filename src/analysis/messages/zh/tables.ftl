@@ -6,7 +6,7 @@ tables-more-unread = 另有 { $count } 行无法读取。
 
 tables-healthy = 健康：没有错误或警告
 tables-lag-unknown = 没有错误或警告，但 { $items } 的积压未知
-tables-no-commits = 部分有记录的分区没有已提交的 Offset。对于自行保存 Offset 的应用，这是正常的。否则请确认该组确实在提交：重启后它会从 auto.offset.reset 开始。
+tables-no-commits = { $items } 在部分有记录的分区中没有已提交的 Offset。对于自行保存 Offset 的应用，这是正常的。否则请确认它确实在提交：重启后它会从 auto.offset.reset 开始。
 tables-incomplete = 未发现问题，但部分检查需要更多表格
 tables-summary-groups = Apache Kafka，{ $count ->
     [0] 输入中没有消费者组
@@ -223,7 +223,7 @@ finding-offset-beyond-end = 消费者组 "{ $group }" 在分区 { $partition } �
 }
 finding-offset-before-start = 消费者组“{ $group }”尚未提交 { $items } 中的 { $count } 条记录，而这些记录已不在日志中。
 finding-offset-before-start-advice = 检查该消费者组是否需要这些已删除的记录。如果需要，请让生产者重新发送，并延长该主题的保留时间。
-tables-lagging-groups = 有积压的消费者组：{ $items }。
+tables-lagging-groups = 积压较大或未知的消费者组：{ $items }。
 finding-offset-beyond-end-advice = { step-confirm-beyond-end }{ step-stop-for-reset }{ step-reset-beyond-end }{ step-start-after-reset }
 
 ## diff
