@@ -75,7 +75,10 @@ impl Checked {
             .coverage
             .read
             .push(Message::new(keys::COVERAGE_GROUPS).with("count", u32_of(groups.len())));
-        if groups.is_empty() {
+        let has_groups = |sides: [&Tables; 2]| sides.iter().any(|own| !own.groups.is_empty());
+        let are_all_exempt =
+            has_groups(facts.whole) && !has_groups(facts.judged) && !facts.changes.reversed;
+        if groups.is_empty() && !are_all_exempt {
             checked.problems.push(Problem::of(
                 registry::NOT_COMPARED,
                 Standing::Unknown,

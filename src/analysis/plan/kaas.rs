@@ -217,7 +217,7 @@ fn uncounted(metric: Metric, plan: &Plan, start: &PlanStart) -> Option<Lack> {
 
 /// Why the plan's groups may not be those of the cluster.
 fn missing_groups(start: &PlanStart, active: &Active) -> Option<Lack> {
-    if start.groups.is_empty() {
+    if start.groups.is_empty() && !start.has_exempt_groups {
         return Some(Lack::new(keys::GATE_NO_OFFSETS));
     }
     let Active::These(listed) = active else {

@@ -32,6 +32,8 @@ pub struct PlanStart {
     pub staged_offsets: Vec<(String, String)>,
     /// The groups. A pinned group need not be listed.
     pub groups: BTreeMap<Arc<str>, GroupFacts>,
+    /// Whether `--ignore` has taken some out of them.
+    pub has_exempt_groups: bool,
     /// What the copy of the volume lacks.
     pub gaps: Vec<Gap>,
     /// The problems before the first step.
@@ -101,6 +103,7 @@ impl PlanStart {
                 .into_iter()
                 .map(|id| (id, GroupFacts::default()))
                 .collect(),
+            has_exempt_groups: false,
             gaps: Vec::new(),
             has_file_times: true,
             unheard: None,
@@ -160,6 +163,7 @@ impl PlanStart {
             assignment: assignment.clone(),
             version: volume.version,
             groups: groups.collect(),
+            has_exempt_groups: false,
             gaps: volume.gaps(),
             problems: Vec::new(),
             has_file_times: clock.has_file_times(),
@@ -186,7 +190,8 @@ impl PlanStart {
     /// Leaves out the exempt groups.
     fn exempt(&mut self, ignore: &mut Ignore) {
         if !ignore.is_empty() {
-            self.groups.retain(|id, _| !ignore.exempt_group(id));
+            let exempt = self.groups.extract_if(.., |id, _| ignore.exempt_group(id));
+            self.has_exempt_groups = exempt.count() > 0;
             (self.staged_offsets).retain(|(_, group)| !ignore.exempt_group(group));
             let entries = &mut Arc::make_mut(&mut self.assignment).consumer_groups;
             entries.retain(|entry| !ignore.exempt_group(&entry.group_id));
@@ -223,6 +228,7 @@ impl PlanStart {
             version: RunningVersion::Known(cluster.design().version),
             staged_offsets: Vec::new(),
             groups: groups.collect(),
+            has_exempt_groups: false,
             gaps: Vec::new(),
             has_file_times: true,
             unheard: None,

@@ -37,7 +37,7 @@ pub(super) fn assess(
         GateStatus::Passed if lagging.is_some() => Status::Inconclusive,
         GateStatus::Passed => Status::Healthy,
     };
-    let mut summary = overview(tables, lag);
+    let mut summary = overview(tables, totals.groups, lag);
     summary.extend(trend.into_iter().flatten());
     let problem = worst_problem(findings, &[]).map(Headline::Problem);
     // A stalled group is worse than any warning.
@@ -110,8 +110,9 @@ fn headline(tables: &Tables, status: Status, found: Option<Headline>) -> Headlin
     }
 }
 
-fn overview(tables: &Tables, lag: Option<Lag>) -> Vec<Line> {
-    let mut lines = vec![Line::Groups(u32_of(tables.groups.len()))];
+/// `groups` counts the ignored ones too.
+fn overview(tables: &Tables, groups: u32, lag: Option<Lag>) -> Vec<Line> {
+    let mut lines = vec![Line::Groups(groups)];
     lines.extend(lag.map(Line::Lag));
     if let Some(topic) = &tables.offsets_topic {
         lines.push(Line::OffsetsTopic {

@@ -88,7 +88,9 @@ impl Conditions {
     pub fn judge_tables(&self, analysis: &tables::Analysis<'_>) -> Judged {
         let (tables, report) = (&*analysis.judged, &analysis.report);
         let mut coverage = coverage(report.totals.groups, &[]);
-        let limit = self.lag.and_then(|limit| lag_limit::check(tables, limit));
+        let limit = self
+            .lag
+            .and_then(|limit| lag_limit::check(tables, report.totals.groups > 0, limit));
         coverage
             .missing
             .extend((!tables.unread.is_empty()).then(|| keys::GATE_DAMAGED.into()));

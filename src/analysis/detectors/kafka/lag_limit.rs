@@ -9,8 +9,8 @@ use crate::problem::{Problem, Standing};
 use crate::wording::listed_groups;
 use crate::{keys, registry};
 
-/// The groups that lag by more than the limit, or else those that may.
-pub fn check(tables: &Tables, limit: u64) -> Option<Problem> {
+/// The groups that lag by more than the limit, or else those that may. If the input `has_groups` and `tables` has none, all are exempt.
+pub fn check(tables: &Tables, has_groups: bool, limit: u64) -> Option<Problem> {
     let may_exceed = may_exceed(tables, limit);
     let select = |standing, key: Key, is_affected: &dyn Fn(&Group) -> bool| {
         let groups = tables.groups.iter().filter(|(_, group)| is_affected(group));
@@ -35,8 +35,7 @@ pub fn check(tables: &Tables, limit: u64) -> Option<Problem> {
     let exceeded = select(Standing::Worse, keys::GATE_LAG, &|group| {
         group.lag() > Some(limit)
     });
-    if exceeded.is_none()
-        && (tables.groups.is_empty() && !tables.has_all_groups || !tables.failures.is_empty())
+    if exceeded.is_none() && (!has_groups && !tables.has_all_groups || !tables.failures.is_empty())
     {
         let unknown = Problem::of(registry::LAG, Standing::Unknown, keys::GATE_NO_LAG);
         return Some(unknown.with("limit", limit.to_string()).about([]));

@@ -344,7 +344,7 @@ tables-diff-headline = { $total ->
    *[caught-up] caught up
 }
 tables-diff-reversed = The second tables are older than the first, or their topics were created again. Swap the snapshots
-tables-diff-no-offsets = No lag to compare: no group has offsets in both sets of tables
+tables-diff-no-offsets = No lag to compare: each group is ignored, or has no offsets in one set of tables
 tables-diff-interval = The tables are { $time } apart.
 tables-diff-no-interval = The tables have no times, so no time left is estimated, and the records that arrive between two commits can look like a slow group. Run date before each command, or give --interval (library: intervalMs).
 tables-diff-same = No offset has changed at all. Check that the two inputs are not the same output.

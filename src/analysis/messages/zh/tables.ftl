@@ -240,7 +240,7 @@ tables-diff-headline = { $total ->
    *[caught-up] 已追上
 }
 tables-diff-reversed = 第二份表格早于第一份，或其主题被重新创建过。请交换两份快照
-tables-diff-no-offsets = 没有可比较的积压：没有消费者组在两份表格中都有 Offset
+tables-diff-no-offsets = 没有可比较的积压：每个消费者组都被忽略，或在其中一份表格中没有 Offset
 tables-diff-interval = 两份表格相隔 { $time }。
 tables-diff-no-interval = 表格中没有时间，因此未估算剩余时间，两次提交之间到达的记录也可能被当作消费缓慢。请在每条命令前运行 date，或指定 --interval（库：intervalMs）。
 tables-diff-same = 没有任何 Offset 发生变化。请确认两份输入不是同一份输出。
