@@ -169,15 +169,10 @@ impl DiagnosedCause {
     /// A reset under a pseudonym would succeed, for a new group of that name.
     pub(crate) fn reset(&self, advice: &Advice) -> Option<Command> {
         let mut facts = self.diagnosis.facts.clone();
-        let (mut partitions, mut offset) = (self.reset_partitions.clone(), None);
-        if let Some(record) = &self.failed_record {
-            facts.topic = Some(record.topic.clone());
-            (partitions, offset) = (vec![record.partition], record.offset.checked_add(1));
-        }
         if self.is_redacted {
             (facts.group, facts.topic) = (None, None);
         }
-        advice.reset(&facts, &partitions, offset)
+        advice.reset(&facts, &self.reset_partitions)
     }
 
     /// The id of the runbook entry that says more about it.

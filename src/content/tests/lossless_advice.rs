@@ -137,6 +137,26 @@ fn sarama_retries_or_saves_a_failed_record_before_it_marks_the_next() {
 }
 
 #[test]
+fn the_runbook_skips_a_record_only_after_the_check_that_only_one_is_bad() {
+    for skip in [
+        "--to-offset",
+        "--from-file",
+        "errors.tolerance=all",
+        "LogAndContinue",
+        "`ErrorHandlingDeserializer`",
+        "`seek()`",
+        "failure-strategy",
+    ] {
+        assert_remedies(
+            "poison-record",
+            skip,
+            &["checked that one record is bad"],
+            &["仅有一条记录有问题"],
+        );
+    }
+}
+
+#[test]
 fn kafkajs_saves_the_record_whose_error_it_catches() {
     assert_remedies(
         "poison-record",

@@ -41,8 +41,8 @@ fn set_headings(remedies: &mut [CauseRemedy], found: &DiagnosedCause) {
     );
     for (index, remedy) in remedies.iter_mut().enumerate() {
         remedy.heading = Some(match remedy.is_alternative {
-            // Only a skip has sentences that it shares with other remedies, and so without a heading.
-            true => keys::HEADING_SKIP.into(),
+            // Its heading is in its text.
+            true => continue,
             false if has_choice => keys::HEADING_EITHER.into(),
             false if index > 0 && remedy.stops_consumers() => keys::HEADING_RESET.into(),
             false => repair.clone(),

@@ -19,7 +19,7 @@ pub fn advice(cause: Cause, facts: &Facts) -> Vec<Message> {
     let target = &Target::default();
     Vec::from_iter(all.iter().map(|advice| {
         let text = advice.message(facts, target);
-        with_reset(text, advice.reset(facts, &[], None), target)
+        with_reset(text, advice.reset(facts, &[]), target)
     }))
 }
 
@@ -37,7 +37,7 @@ pub(crate) enum Advice {
 }
 
 impl Advice {
-    /// The advice that applies, in the order of the catalogue.
+    /// The advice that applies, in the order of the catalogue. None of it skips a record.
     pub fn all(cause: Cause, case: Option<&Case>, facts: &Facts) -> Vec<Self> {
         let incident = Incident::new(cause, facts);
         let of_case = case
@@ -45,7 +45,8 @@ impl Advice {
             .filter(|lists| !lists.is_empty());
         let lists = of_case.unwrap_or(std::slice::from_ref(&entry(cause).remedies));
         let (mut all, mut differs_by_client) = (Vec::new(), false);
-        for instruction in lists.iter().copied().flatten() {
+        let listed = lists.iter().copied().flatten();
+        for instruction in listed.filter(|one| !one.skips_record) {
             let conditions = || instruction.conditions.iter();
             differs_by_client |= conditions()
                 .any(|condition| matches!(condition, Condition::Client(_) | Condition::Java));
@@ -87,7 +88,7 @@ impl Advice {
     }
 
     /// The command of a reset. `partitions` is empty if they are unknown.
-    pub fn reset(&self, facts: &Facts, partitions: &[u32], offset: Option<u64>) -> Option<Command> {
+    pub fn reset(&self, facts: &Facts, partitions: &[u32]) -> Option<Command> {
         let Self::Remedy(instruction) = self else {
             return None;
         };
@@ -106,7 +107,7 @@ impl Advice {
                 partitions.to_vec()
             },
             to,
-            offset,
+            offset: None,
         })
     }
 

@@ -23,6 +23,9 @@ pub(crate) struct Instruction {
     pub tool: Option<Tool>,
     /// Whether it prevents a loss, so that no summary leaves it out.
     pub(super) is_caution: bool,
+    /// Whether it gets past a record without processing it. A log rarely proves that only one record is bad, so
+    /// only the runbook has such a remedy.
+    pub(super) skips_record: bool,
 }
 
 #[derive(Clone, Copy)]
@@ -57,6 +60,11 @@ impl Instruction {
 
     pub(super) const fn caution(mut self) -> Self {
         self.is_caution = true;
+        self
+    }
+
+    pub(super) const fn skipping(mut self) -> Self {
+        self.skips_record = true;
         self
     }
 
@@ -118,6 +126,7 @@ impl Purpose {
             reset: None,
             tool: None,
             is_caution: false,
+            skips_record: false,
         }
     }
 }

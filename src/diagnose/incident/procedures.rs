@@ -184,11 +184,13 @@ fn remedy(action: &Action, flavor: Flavor) -> CauseRemedy {
         has_settings: true,
         ..Facts::default()
     };
-    let reset = |advice: &Advice| advice.reset(&facts, &[], None);
+    let reset = |advice: &Advice| advice.reset(&facts, &[]);
     let mut remedy = action.remedy(&facts, &Target::default(), reset);
     remedy.scope = instruction
         .and_then(Instruction::scope)
         .map(|scope| Message::new(keys::RUNBOOK_SCOPE).with("scope", scope));
+    let skips_record = instruction.is_some_and(|one| one.skips_record);
+    remedy.condition = skips_record.then(|| keys::RUNBOOK_ONLY_ONE_RECORD.into());
     // An alternative without a heading in its text is a skip.
     remedy.heading = remedy.is_alternative.then(|| keys::HEADING_SKIP.into());
     remedy

@@ -1,7 +1,5 @@
 //! Reports `poison-record` for a record that cannot be deserialized, an offset that fails repeatedly, or a
 //! framework that keeps retrying.
-//!
-//! Only a line that names a failed record leads to the advice to skip it, and only while no other system is down.
 
 use std::collections::BTreeMap;
 

@@ -503,10 +503,9 @@ fn markdown_names_every_group() {
 
 #[test]
 fn how_a_client_does_an_action_is_no_further_step() {
-    use ClientLibrary::{ConnectTask, ConnectWorker, Kafkajs, SmallRye, Spring, Streams};
+    use ClientLibrary::{ConnectTask, ConnectWorker, SmallRye, Streams};
     for (cause, clients) in [
         (Cause::ProtocolMismatch, &[Streams, ConnectWorker][..]),
-        (Cause::PoisonRecord, &[Spring, SmallRye, Kafkajs]),
         (Cause::TopicMissing, &[Streams]),
         (Cause::ProcessingStalled, &[ConnectTask]),
         (Cause::UncleanShutdown, &[Streams]),

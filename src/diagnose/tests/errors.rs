@@ -203,17 +203,16 @@ fn advice_suits_the_system_and_the_client() {
         flavor,
         ..Facts::default()
     };
-    for cause in [Cause::OffsetOutOfRange, Cause::PoisonRecord] {
-        let is_warned = |flavor| {
-            let text = text(cause, &on(flavor));
-            text.contains("--from-file") || text.contains("Save the offsets of all")
-        };
-        assert_eq!(
-            [Some(Flavor::Kafka), Some(Flavor::Kaas), None].map(is_warned),
-            [false, true, true]
-        );
-        assert!(!text(cause, &on(Some(Flavor::Kaas))).contains("--topic="));
-    }
+    let reset = |flavor| text(Cause::OffsetOutOfRange, &on(flavor));
+    let is_warned = |flavor| {
+        let text = reset(flavor);
+        text.contains("--from-file") || text.contains("Save the offsets of all")
+    };
+    assert_eq!(
+        [Some(Flavor::Kafka), Some(Flavor::Kaas), None].map(is_warned),
+        [false, true, true]
+    );
+    assert!(!reset(Some(Flavor::Kaas)).contains("--topic="));
     let on_kaas = text(Cause::CoordinatorMoved, &on(Some(Flavor::Kaas)));
     assert!(on_kaas.contains("Check for lost offsets"));
 

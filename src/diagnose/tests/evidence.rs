@@ -1,6 +1,6 @@
 //! Advice is one action first, and uses what the evidence shows.
 
-use orrery_diagnose::incident::{Cause, ClientLibrary, Facts, Protocol, advice};
+use orrery_diagnose::incident::{Cause, ClientLibrary, Detail, Facts, Protocol, advice};
 use orrery_model::base::messages::Locale;
 use orrery_scenario::Flavor;
 
@@ -37,6 +37,45 @@ fn matching(pattern: &str, facts: &Facts) -> Vec<String> {
 fn an_unknown_client_gets_no_setting_of_the_java_client() {
     let names = r"`(max\.poll\.|session\.timeout|heartbeat\.interval|auto\.offset|partition\.assignment|enable\.auto)";
     assert_none(&matching(names, &Facts::default()));
+}
+
+#[test]
+fn no_client_gets_a_way_to_skip_a_record() {
+    use ClientLibrary::{ConnectTask, Java, Kafkajs, Librdkafka, SmallRye, Spring, Streams};
+    let skips = r"--to-offset|--shift-by|--to-latest|errors\.tolerance|ErrorHandlingDeserializer|LogAndContinue|exception\.handler|seek\(|FailureHandler|`ignore`";
+    for client in [
+        ConnectTask,
+        Java,
+        Kafkajs,
+        Librdkafka,
+        SmallRye,
+        Spring,
+        Streams,
+    ] {
+        for (detail, offset_keeper, flavor) in [
+            (None, None, Flavor::Kafka),
+            (None, Some("Flink"), Flavor::Kafka),
+            (Some(Detail::Deserialization), None, Flavor::Kafka),
+            (Some(Detail::Deserialization), None, Flavor::Kaas),
+        ] {
+            let facts = Facts {
+                client: Some(client),
+                flavor: Some(flavor),
+                detail,
+                offset_keeper,
+                ..Facts::default()
+            };
+            assert_none(&matching(
+                skips,
+                &Facts {
+                    detail: None,
+                    ..facts.clone()
+                },
+            ));
+            // Whatever a client or a system adds to these two steps would get past the record.
+            assert_eq!(advice(Cause::PoisonRecord, &facts).len(), 2);
+        }
+    }
 }
 
 #[test]

@@ -194,9 +194,10 @@ test("a comparison that cannot tell gets its evidence first, and prints --ignore
   assert.match(run(2, ...args, "--all").stdout, /--ignore group=billing/);
 });
 
-test("the step that skips a record has its topic, its partition and the next offset", () => {
+test("a record that fails is named with its partition and offset, and no command skips it", () => {
   const log = changed("edited/poison.log", (text) => text.replace("events-2 at offset 22", "eu-audit-11 at offset 99"));
-  assert.match(commandsOf(answerOf(1, "diagnose", log)), /--topic=eu-audit:11 --to-offset 100 /);
+  assert.match(run(1, "diagnose", log).stdout, /"eu-audit-11" .* offset 99\b/);
+  assert.doesNotMatch(commandsOf(answerOf(1, "diagnose", log)), /--reset-offsets/);
 });
 
 test("a consumer that the group refuses is named, whichever assignor it has", () => {

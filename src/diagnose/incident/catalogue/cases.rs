@@ -361,7 +361,7 @@ impl Case {
         ..Self::FAILING_SINK
     };
 
-    /// No line shows that a record is at fault, so no remedy skips one.
+    /// No line shows that a record is at fault.
     pub const SAME_SEEK: Self = Self {
         cause: Cause::PoisonRecord,
         summary: keys::SAME_SEEK,
@@ -372,10 +372,7 @@ impl Case {
             &[Action
                 .of(keys::POISON_RECORD_ADVICE_UNPROVEN, &[])
                 .caution()],
-            &[
-                Action.of(keys::POISON_RECORD_ADVICE_HANDLER, &[]),
-                Remark.of(keys::POISON_RECORD_ADVICE_SPRING, &[SPRING]),
-            ],
+            &[Action.of(keys::POISON_RECORD_ADVICE_HANDLER, &[])],
         ],
         ..Self::FAILING_SINK
     };

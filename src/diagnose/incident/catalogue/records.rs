@@ -219,6 +219,8 @@ pub(super) const UNSTABLE_OFFSETS: Entry = Entry {
     ],
 };
 
+const UNREADABLE: Condition = Variant(Detail::Deserialization);
+
 pub(super) const POISON_RECORD: Entry = Entry {
     kind: Kind::of_log(
         "poison-record",
@@ -240,66 +242,74 @@ pub(super) const POISON_RECORD: Entry = Entry {
         "Tolerance exceeded in error handler",
     ],
     remedies: &[
-        Action.of(
-            keys::POISON_RECORD_ADVICE_HANDLER,
-            &[Not(&Variant(Detail::Deserialization))],
-        ),
+        Action.of(keys::POISON_RECORD_ADVICE_CHECK, &[]).caution(),
+        Action.of(keys::POISON_RECORD_ADVICE_HANDLER, &[Not(&UNREADABLE)]),
+        Action
+            .of(keys::POISON_RECORD_ADVICE_FORMAT, &[UNREADABLE])
+            .caution(),
+        Action
+            .of(keys::POISON_RECORD_ADVICE_JAVA, &[PLAIN_JAVA, UNREADABLE])
+            .skipping(),
+        Remark
+            .of(
+                keys::POISON_RECORD_ADVICE_SPRING,
+                &[SPRING, Not(&UNREADABLE)],
+            )
+            .skipping(),
         Action
             .of(
-                keys::POISON_RECORD_ADVICE_FORMAT,
-                &[Variant(Detail::Deserialization)],
+                keys::POISON_RECORD_ADVICE_SPRING_FORMAT,
+                &[SPRING, UNREADABLE],
             )
-            .caution(),
-        Action.of(
-            keys::POISON_RECORD_ADVICE_JAVA,
-            &[PLAIN_JAVA, Variant(Detail::Deserialization)],
-        ),
-        Remark.of(
-            keys::POISON_RECORD_ADVICE_SPRING,
-            &[SPRING, Not(&Variant(Detail::Deserialization))],
-        ),
-        Action.of(
-            keys::POISON_RECORD_ADVICE_SPRING_FORMAT,
-            &[SPRING, Variant(Detail::Deserialization)],
-        ),
-        Action.of(
-            keys::POISON_RECORD_ADVICE_STREAMS,
-            &[STREAMS, Not(&Variant(Detail::Deserialization))],
-        ),
-        Action.of(
-            keys::POISON_RECORD_ADVICE_STREAMS_FORMAT,
-            &[STREAMS, Variant(Detail::Deserialization)],
-        ),
-        Remark.of(keys::POISON_RECORD_ADVICE_STREAMS_DEAD_LETTER, &[STREAMS]),
-        Action.of(keys::POISON_RECORD_ADVICE_TASK, &[TASK]),
-        Remark.of(
-            keys::POISON_RECORD_ADVICE_SMALLRYE,
-            &[SMALLRYE, Not(&Variant(Detail::Deserialization))],
-        ),
-        Action.of(
-            keys::POISON_RECORD_ADVICE_SMALLRYE_FORMAT,
-            &[SMALLRYE, Variant(Detail::Deserialization)],
-        ),
-        Remark.of(keys::POISON_RECORD_ADVICE_KAFKAJS, &[KAFKAJS]),
-        Alternative
+            .skipping(),
+        Action
             .of(
-                keys::POISON_RECORD_ADVICE_SKIP,
-                &[KAFKA, Not(&KEEPS_OFFSETS)],
+                keys::POISON_RECORD_ADVICE_STREAMS,
+                &[STREAMS, Not(&UNREADABLE)],
             )
-            .resetting(ResetTo::Offset),
+            .skipping(),
+        Action
+            .of(
+                keys::POISON_RECORD_ADVICE_STREAMS_FORMAT,
+                &[STREAMS, UNREADABLE],
+            )
+            .skipping(),
+        Remark
+            .of(keys::POISON_RECORD_ADVICE_STREAMS_DEAD_LETTER, &[STREAMS])
+            .skipping(),
+        Action
+            .of(keys::POISON_RECORD_ADVICE_TASK, &[TASK])
+            .skipping(),
+        Remark
+            .of(
+                keys::POISON_RECORD_ADVICE_SMALLRYE,
+                &[SMALLRYE, Not(&UNREADABLE)],
+            )
+            .skipping(),
+        Action
+            .of(
+                keys::POISON_RECORD_ADVICE_SMALLRYE_FORMAT,
+                &[SMALLRYE, UNREADABLE],
+            )
+            .skipping(),
+        Remark
+            .of(keys::POISON_RECORD_ADVICE_KAFKAJS, &[KAFKAJS])
+            .skipping(),
+        Alternative
+            .of(keys::POISON_RECORD_ADVICE_SKIP, &[KAFKA])
+            .resetting(ResetTo::Offset)
+            .skipping(),
         // A framework that keeps its own offsets skips a record by setting them.
-        Alternative.of(keys::ADVICE_OWN_OFFSETS, &[KEEPS_OFFSETS]),
-        AlternativeReset.of(
-            keys::POISON_RECORD_ADVICE_SKIP,
-            &[KAAS, Not(&KEEPS_OFFSETS)],
-        ),
+        Alternative
+            .of(keys::ADVICE_OWN_OFFSETS, &[KEEPS_OFFSETS])
+            .skipping(),
+        AlternativeReset
+            .of(keys::POISON_RECORD_ADVICE_SKIP, &[KAAS])
+            .skipping(),
         ResetMethod
-            .of(keys::ADVICE_RESET_ON_KAAS, &[KAAS, Not(&KEEPS_OFFSETS)])
-            .resetting(ResetTo::File),
-        Precaution.of(
-            keys::ADVICE_RESET_SAVE,
-            &[UNKNOWN_SYSTEM, Not(&KEEPS_OFFSETS)],
-        ),
+            .of(keys::ADVICE_RESET_ON_KAAS, &[KAAS])
+            .resetting(ResetTo::File)
+            .skipping(),
     ],
 };
 

@@ -464,7 +464,7 @@ offset-out-of-range-advice-recreated =
     .note = Records already read from the new topic are repeated.
 offset-out-of-range-advice-no-policy =
     .action = If a partition has no offset and `auto.offset.reset` is `none`, choose where it starts.
-    .note = `earliest` reads all its records, and `latest` skips them. If the group has read it before, restore its offset instead.
+    .note = `earliest` reads all its records. If the group has read it before, restore its offset instead.
 offset-out-of-range-advice-election =
     .action = To prevent truncation, keep `unclean.leader.election.enable=false` and produce with `acks=all`.
     .note = A partition without an in-sync replica then stays offline.
@@ -557,10 +557,13 @@ rebalance-loop-advice-config-topic =
     .note = If it was recreated, stop all workers before starting any.
 
 poison-record-title = One record fails again and again
-poison-record-repair = Find out why the record fails, and then get past it
+poison-record-repair = Find out why the record fails, and remove the cause
 poison-record-explanation = The application fails on one record and does not commit past it. Every retry, restart or rebalance delivers it again, so the rest of its partition waits.
 poison-record-confirmation = The consumer's log repeats one error for the same partition and offset. On Kafka, `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group }` shows that the partition's CURRENT-OFFSET does not advance.
-poison-record-advice-handler = Fix the handler, or limit its retries and send the record to a dead-letter topic.
+poison-record-advice-check =
+    .action = Find out whether only this record fails, or the next ones would too.
+    .note = Read the record and the next ones with `--partition` and `--offset` of the console consumer, which moves no offset of the group. If they have the same form, or the exception names a setting or another system, the fault is not in one record.
+poison-record-advice-handler = Fix the handler, so that it can process the record.
 poison-record-advice-unproven =
     .action = If no line names a failed record, read the exception that comes with each retry.
     .note = If it shows that a database or another service is down, restore that service. Valid records then fail too, so skipping would lose them.
@@ -846,6 +849,7 @@ runbook-variant = { $name ->
    *[other] In another case
 }
 runbook-own-offsets = If a framework keeps the offsets
+runbook-only-one-record = Go on only if you have checked that one record is bad, and that the next ones can be processed.
 runbook-other-cases = In other cases
 runbook-client = With { $client }
 runbook-case-of-client = { $case }, with { $client }

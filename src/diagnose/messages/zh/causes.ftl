@@ -464,7 +464,7 @@ offset-out-of-range-advice-recreated =
     .note = 已从新主题读取的记录会被重复处理。
 offset-out-of-range-advice-no-policy =
     .action = 如果分区没有 Offset 且 `auto.offset.reset` 为 `none`，请选择它的起始位置。
-    .note = `earliest` 会读取它的全部记录，`latest` 会跳过它们。如果该组以前读过它，请改为恢复它的 Offset。
+    .note = `earliest` 会读取它的全部记录。如果该组以前读过它，请改为恢复它的 Offset。
 offset-out-of-range-advice-election =
     .action = 为避免截断，请保持 `unclean.leader.election.enable=false`，并以 `acks=all` 写入。
     .note = 此时没有同步副本的分区会保持离线。
@@ -557,10 +557,13 @@ rebalance-loop-advice-config-topic =
     .note = 如果它被重建过，请先停止所有 worker 再启动。
 
 poison-record-title = 同一条记录反复处理失败
-poison-record-repair = 查明该记录失败的原因，然后越过它
+poison-record-repair = 查明该记录失败的原因并消除它
 poison-record-explanation = 应用处理某条记录时失败，提交无法越过它。每次重试、重启或重平衡都会再次投递该记录，分区中其余的记录只能等待。
 poison-record-confirmation = 消费者日志会针对同一分区和 Offset 反复出现同一个错误。在 Kafka 上，`{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group }` 会显示该分区的 CURRENT-OFFSET 不再增长。
-poison-record-advice-handler = 修复处理逻辑，或限制重试次数并把该记录发送到死信主题。
+poison-record-advice-check =
+    .action = 查明是只有这条记录失败，还是后续记录也会失败。
+    .note = 用控制台消费者的 `--partition` 和 `--offset` 读取该记录及其后的几条，这不会移动该组的 Offset。如果它们的形式相同，或者异常提到了某项配置或其他系统，问题就不在某一条记录。
+poison-record-advice-handler = 修复处理逻辑，使它能够处理该记录。
 poison-record-advice-unproven =
     .action = 如果没有日志指明哪条记录失败，请查看每次重试时的异常。
     .note = 如果异常表明数据库或其他服务不可用，请恢复该服务。此时正常的记录也会失败，跳过会丢失它们。
@@ -846,6 +849,7 @@ runbook-variant = { $name ->
    *[other] 其他情况
 }
 runbook-own-offsets = 如果框架自行保存 Offset
+runbook-only-one-record = 只有在确认仅有一条记录有问题、后续记录都能处理之后，才可继续。
 runbook-other-cases = 其他情况
 runbook-client = 使用 { $client } 时
 runbook-case-of-client = { $case }（{ $client }）
