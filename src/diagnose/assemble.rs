@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
 
 use orrery_analysis::answer::Costs;
-use orrery_input::log::{Field, GROUPS_MAX, Kind, Program, Setting, Signal, client_of};
+use orrery_input::log::{Fault, Field, GROUPS_MAX, Kind, Program, Setting, Signal, client_of};
 use orrery_model::base::cast::{u64_of, usize_of};
 use orrery_model::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
 
@@ -204,7 +204,7 @@ fn outages(inputs: &Inputs, entries: &[Entry<'_>]) -> BTreeMap<u32, [i64; 2]> {
         .map(|tally| (&tally.example, tally.span));
     let mut outages = BTreeMap::new();
     for (line, span) in judged.chain(others) {
-        if line.kind() == Some(Kind::Outage) {
+        if line.fault == Some(Fault::Outage) {
             let [from, to] = span.map_or([i64::MIN, i64::MAX], |span| span.map(|time| time.ms));
             let [first, last] = outages.entry(line.file).or_insert([from, to]);
             (*first, *last) = (from.min(*first), to.max(*last));
@@ -405,6 +405,9 @@ fn causes<'a>(
                         offset,
                     })
                 }),
+            setting: (finding.evidence.iter())
+                .find_map(|line| line.get(Field::Setting).map(str::to_owned))
+                .filter(|_| !names.redacts),
             target: target.clone(),
             diagnosis,
             case: finding.case,

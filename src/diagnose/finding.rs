@@ -228,16 +228,6 @@ impl<'a> Finding<'a> {
         if self.cause == Cause::RecordSkipped {
             return None;
         }
-        let record = |entry: &Entry<'a>| {
-            let apart = || {
-                Some((
-                    entry.event.get(Field::Topic)?,
-                    entry.number(Field::Partition)?.try_into().ok()?,
-                ))
-            };
-            let (topic, partition) = apart().or_else(|| entry.event.topic_partition())?;
-            Some((topic, partition, entry.number(Field::Offset)?))
-        };
         // A framework also seeks back in the partitions whose records it has not tried yet.
         let failures = self.evidence.iter().filter(|entry| {
             matches!(
@@ -245,14 +235,15 @@ impl<'a> Finding<'a> {
                 Signal::Undeserializable | Signal::RecordFailed
             )
         });
-        let mut records = BTreeSet::from_iter(failures.filter_map(record));
+        let mut records = BTreeSet::from_iter(failures.filter_map(Entry::record));
         records.pop_first().filter(|_| records.is_empty())
     }
 
-    /// Sorts lasting and damaging faults before those that heal by themselves.
-    pub fn rank(&self) -> (bool, (Urgency, Stage), Confidence) {
+    /// Sorts a loss of records first, and then lasting and damaging faults before those that heal by themselves.
+    pub fn rank(&self) -> (bool, bool, (Urgency, Stage), Confidence) {
         (
             self.confidence == Confidence::Low,
+            self.cause != Cause::RecordSkipped,
             Case::rank(self.case, self.cause),
             self.confidence,
         )

@@ -53,7 +53,7 @@ pub(super) struct Cluster<'a> {
     pub offset_keepers: &'a BTreeMap<u32, &'static str>,
     /// The time of the last line of each log.
     pub last_times: &'a BTreeMap<u32, i64>,
-    /// For each log that shows a [`Kind::Outage`], the times of its first and last such line.
+    /// For each log that shows an outage of another system, the times of its first and last such line.
     pub outages: BTreeMap<u32, [i64; 2]>,
     /// The time of the last event.
     pub end: i64,

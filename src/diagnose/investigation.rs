@@ -98,6 +98,8 @@ pub struct DiagnosedCause {
     /// The partitions in which consumers lost their positions. Empty if they are not all known.
     pub(crate) reset_partitions: Vec<u32>,
     pub(crate) failed_record: Option<FailedRecord>,
+    /// The setting that an exception in the evidence names.
+    pub(crate) setting: Option<String>,
     /// The consumer in the evidence, and how many others it names.
     pub(crate) affected: Option<(String, u64)>,
     /// The controller of kaas that wrote the evidence.

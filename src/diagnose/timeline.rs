@@ -39,6 +39,16 @@ impl<'a> Entry<'a> {
         self.record_time.is_some() && earlier.record_time.is_some() && self.at - earlier.at < ms
     }
 
+    /// The topic, partition and offset of the record that it names.
+    pub fn record(&self) -> Option<(&'a str, u32, u64)> {
+        let apart = || {
+            let partition = self.number(Field::Partition)?.try_into().ok()?;
+            Some((self.event.get(Field::Topic)?, partition))
+        };
+        let (topic, partition) = apart().or_else(|| self.event.topic_partition())?;
+        Some((topic, partition, self.number(Field::Offset)?))
+    }
+
     fn names(&self) -> impl Iterator<Item = &'a str> + use<'a> {
         [
             self.event.get(Field::Instance),

@@ -179,7 +179,9 @@ impl DiagnosedCause {
             let often = Message::new(keys::TIMER_RECURS).with("count", count);
             reason = then(reason, often.with("time", vec![approximate(within)]));
         }
-        let reason = self.outcome().into_iter().fold(reason, then);
+        let named = |name| Message::new(keys::NAMED_SETTING).with("setting", name);
+        let setting = self.setting.as_deref().map(named);
+        let reason = setting.into_iter().chain(self.outcome()).fold(reason, then);
         let (steps, notes) = steps::of(self, values.unwrap_or_default());
         Answer {
             urgency: Some(self.urgency()),

@@ -12,11 +12,13 @@ mod broker_connection;
 mod churn;
 mod common;
 mod coordinator;
+mod dead_letter;
 mod deleted_offsets;
 mod eviction;
 mod expired_offsets;
 mod expiry_without_coordinator;
 mod failing_sink;
+mod failures;
 mod fence_after_failover;
 mod fetch_error;
 mod forced_rebalance;
@@ -43,6 +45,7 @@ mod recreated_topic;
 mod remaining_error;
 mod repeated_refusal;
 mod settings;
+mod shared_fault;
 mod shared_member_id;
 mod silent_fencing;
 mod skipped_record;
@@ -93,6 +96,9 @@ const PRECEDENCE: &[Rule] = &[
     rule!(recreated_topic, Always),
     // The error blames a second consumer, whatever the cause.
     rule!(fence_after_failover, Always),
+    // The retries of a record that was given up have ended. A dead-letter topic has the errors of a subscribed one.
+    rule!(skipped_record, Always),
+    rule!(dead_letter, Always),
     // Settings and stated causes need no other evidence. A poll timeout must be known before the expired
     // session and the leave that follow from it.
     rule!(settings, Always),
@@ -112,8 +118,8 @@ const PRECEDENCE: &[Rule] = &[
     // Missing topics and failing records end consumers, which then log further errors.
     rule!(lasting_wait, Always),
     rule!(unassigned_topic, Always),
-    // The retries of a record that was given up have ended.
-    rule!(skipped_record, Always),
+    // A record is to blame only if no fault explains its failure.
+    rule!(shared_fault, Always),
     rule!(poison_record, Always),
     // A task that a record has ended did not fail to write.
     rule!(failing_sink, Always),

@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 
 use orrery_input::log::{ClientLibrary, Field, Signal};
 
-use super::common::{MINUTE, SECOND, WORKING, episodes};
+use super::common::{SECOND, WORKING, episodes};
+use super::failures::{RETRY_MS, deliveries};
 use crate::Confidence::{High, Low, Medium};
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
@@ -15,33 +16,25 @@ use crate::timeline::Entry;
 
 /// An error and the seek that retries its record are at most this far apart.
 const SEEK_MS: i64 = SECOND;
-/// A retry this soon after a failed record is for that record.
-const RETRY_MS: i64 = MINUTE;
 
 pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
-    undeserializable(group, cluster);
+    undeserializable(group);
     same_offset(group, cluster);
     retries(group, cluster);
 }
 
-fn undeserializable(group: &mut Group<'_>, cluster: &Cluster<'_>) {
+fn undeserializable(group: &mut Group<'_>) {
     let unreadable = group.open(&[Signal::Undeserializable]);
     let has_offset = unreadable
         .iter()
         .any(|entry| entry.get(Field::Offset).is_some());
-    let lacks_schema =
-        |entry: &Entry<'_>| entry.says(&["Error retrieving "]) || cluster.has_outage_at(entry);
-    let finding = if unreadable.iter().any(lacks_schema) {
-        Finding::of_case(&Case::SCHEMA_UNAVAILABLE, Low, unreadable)
-    } else {
-        let confidence = if has_offset { High } else { Medium };
-        Finding::new(
-            Cause::PoisonRecord,
-            confidence,
-            keys::UNDESERIALIZABLE,
-            unreadable,
-        )
-    };
+    let confidence = if has_offset { High } else { Medium };
+    let finding = Finding::new(
+        Cause::PoisonRecord,
+        confidence,
+        keys::UNDESERIALIZABLE,
+        unreadable,
+    );
     group.report(finding.detailed(Detail::Deserialization));
 }
 
@@ -61,11 +54,8 @@ fn same_offset(group: &mut Group<'_>, cluster: &Cluster<'_>) {
     }
     for ((.., offset), attempts) in by_record {
         let count = |signal| {
-            attempts
-                .iter()
-                .filter(|entry| entry.signal() == signal)
-                .map(|entry| entry.count)
-                .sum::<u64>()
+            let own = attempts.iter().filter(|entry| entry.signal() == signal);
+            deliveries(&Vec::from_iter(own.copied()))
         };
         let (failures, seeks) = (count(Signal::RecordFailed), count(Signal::Seek));
         // An application may also seek to one offset after each rebalance.

@@ -18,6 +18,7 @@ mod combined;
 mod coverage;
 mod errors;
 mod evidence;
+mod failed_records;
 mod field;
 mod kaas;
 mod layouts;

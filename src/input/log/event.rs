@@ -4,7 +4,7 @@ use strum::{EnumString, IntoStaticStr};
 
 use super::assignment::{index, words};
 use super::{
-    Author, ClientLibrary, KafkaError, Kind, Partitions, Pattern, Program, Signal, Timestamp,
+    Author, ClientLibrary, Fault, KafkaError, Kind, Partitions, Pattern, Program, Signal, Timestamp,
 };
 
 /// A value in a message or in its logging context.
@@ -21,6 +21,8 @@ pub enum Field {
     /// The partitions that the message lists, in the form of `assignment.rs`.
     Partitions,
     Assignor,
+    /// The name of a setting in an error.
+    Setting,
     /// kaas' alive brokers before a change.
     Before,
     After,
@@ -59,6 +61,8 @@ pub struct Event {
     pub client: Option<ClientLibrary>,
     /// The protocol error that the line names.
     pub error: Option<&'static KafkaError>,
+    /// What an error shows of a reason for which valid records fail too.
+    pub fault: Option<Fault>,
     /// Whether the message says that the consumer has given up, whatever error it quotes.
     pub is_fatal: bool,
     /// Whether the application only lists or quotes it at INFO, as when it logs its own settings.

@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use super::fault::setting_in;
 use super::level::ends_program;
 use super::pattern::{Fallback, Position, WriterCheck};
 use super::relevance::{is_brokers_own, is_fatal_rejoin, is_normal, is_quotation, is_relevant};
@@ -12,7 +13,7 @@ use super::vocabulary::quoted_kind;
 use super::wrapped::begins_record;
 use super::writers::{has_no_message, is_of_kafka, mentions_kafka, without_threads};
 use super::{
-    Author, ClientLibrary, Event, Field, Kind, Level, Pattern, Program, Signal, Timestamp,
+    Author, ClientLibrary, Event, Fault, Field, Kind, Level, Pattern, Program, Signal, Timestamp,
     assignment, layout, metadata,
 };
 
@@ -66,6 +67,8 @@ pub(super) struct Reader {
     pub skips_excerpts: bool,
     events: u64,
     traces: Traces,
+    /// Whether an earlier line of the current record says that a record or its consumer has failed.
+    has_failed: bool,
 }
 
 impl Reader {
@@ -122,6 +125,7 @@ impl Reader {
 
     /// The event of a record, unless it is known as normal or has nothing to do with Kafka.
     pub fn read(&mut self, source: Source<'_>) -> Option<Event> {
+        self.has_failed &= source.head.is_some();
         let found = self.find(source.text);
         // Most lines of a large log are a broker's normal operation, and need nothing else.
         match &found {
@@ -228,6 +232,9 @@ impl Reader {
                 ..source
             };
             return Some(self.event(start, &Fallback::Exception.into(), client));
+        }
+        if self.has_failed && starts_trace(source.text) && Fault::shown_in(source.text).is_some() {
+            return Some(self.accept(record, &Fallback::Exception.into()));
         }
         self.other_errors += u64::from(level == Some(Level::Error));
         self.counted(record)
@@ -353,6 +360,21 @@ impl Reader {
         let message = text.get(found.range.start..).filter(|_| has_list);
         let list = message.and_then(|text| assignment::listed(program, text, found.range.len()));
         captures.extend(list.as_deref().map(|list| (Field::Partitions, list)));
+        self.has_failed |= signal.may_be_of_record();
+        let is_error = signal.may_be_of_record() || signal == Signal::OtherError;
+        let fault = match pattern.kind {
+            Some(Kind::Outage) => Some(Fault::Outage),
+            _ if is_error || signal == Signal::Foreign => Fault::shown_in(text),
+            _ => None,
+        };
+        let setting = fault.filter(|_| is_error).and_then(|_| setting_in(text));
+        captures.extend(setting.map(|name| (Field::Setting, name)));
+        let kind = pattern.kind.map(|kind| match kind {
+            Kind::SkippedAtWarning if self.candidates.level(text) == Some(Level::Warning) => {
+                Kind::Skipped
+            }
+            _ => kind,
+        });
         let time = Timestamp::find(text);
         let is_skipped =
             self.skips_excerpts && (signal.is_expendable() || pattern.is_normal_at_broker());
@@ -364,6 +386,7 @@ impl Reader {
             program,
             client: client.or_else(|| ClientLibrary::of_program(program)),
             error: pattern.error.or_else(|| self.error_in(text)?.pattern.error),
+            fault,
             is_fatal: self
                 .matches(text, |own| own.signal == Signal::GaveUp)
                 .next()
@@ -383,7 +406,7 @@ impl Reader {
             // A line without an excerpt is written anew from its pattern.
             author: excerpt.map_or(Author::Kafka, |excerpt| Author::of(text, excerpt, pattern)),
             parts: Vec::new(),
-            kind: pattern.kind.or_else(|| quoted_kind(signal, excerpt?)),
+            kind: kind.or_else(|| quoted_kind(signal, excerpt?)),
         }
     }
 }

@@ -211,6 +211,14 @@ impl Signal {
         matches!(self, Self::Normal | Self::Occasional)
     }
 
+    /// Whether its exception may say why a record has failed.
+    pub(super) const fn may_be_of_record(self) -> bool {
+        matches!(
+            self,
+            Self::RecordFailed | Self::Undeserializable | Self::GaveUp
+        )
+    }
+
     /// Whether the consumer is no longer a member after it.
     pub const fn ends_membership(self) -> bool {
         use Signal::{
@@ -341,6 +349,14 @@ pub enum Kind {
     UndecodableBatch,
     /// A framework has given up on a record, and goes on without it.
     Skipped,
+    /// Kafka Streams' handlers log the same words: at WARN if they go on, and at ERROR if they fail.
+    SkippedAtWarning,
+    /// Connect reports a failed record. Unless the task then ends, it goes on without the record.
+    Reported,
+    /// A failed record cannot be written to the dead-letter topic.
+    DeadLetter,
+    /// The same, in a framework that then goes on without the record.
+    LostLetter,
     /// The client has read an absurd length at the start of a response, or found no memory for one.
     ForeignResponse,
     /// The Java heap is full, or too small for one request of memory.

@@ -38,17 +38,11 @@ pub fn patterns() -> &'static [Pattern] {
 /// Reasons that any client may quote in a message of these classes. The first that matches applies.
 /// SCRAM's "invalid credentials" is none: it answers both a wrong password and an expired delegation token.
 #[rustfmt::skip]
-const REASONS: [(&[Signal], Option<Kind>, &[&str]); 5] = [
+const REASONS: [(&[Signal], Option<Kind>, &[&str]); 4] = [
     (&[Signal::AuthenticationFailed], Some(Kind::WrongIdentity), &["Invalid username or password", "Cannot change principals"]),
     (&[Signal::AuthenticationFailed], Some(Kind::Expiry), &["Session too short", "re-authentication", " expired", "certificate_expired", "Expired"]),
     (&[Signal::CoordinatorLost, Signal::Transient], None, &["JoinGroup", "SyncGroup"]),
     (&[Signal::CoordinatorLost, Signal::Transient, Signal::BrokerUnreachable], Some(Kind::Unanswered), &["imed out", "TimedOut", "due to request timeout"]),
-    (&[Signal::RecordFailed, Signal::GaveUp, Signal::OtherError, Signal::Foreign], Some(Kind::Outage), &[
-        "onnection refused", "onnection reset", "onnection timed out", "onnect timed out", "Read timed out", "Flush timeout",
-        "ECONNREFUSED", "ECONNRESET", "ETIMEDOUT", "ENOTFOUND", "SocketTimeoutException", "UnknownHostException", "NoRouteToHostException",
-        "Service Unavailable", "Bad Gateway", "Gateway Time", "Too Many Requests",
-        "Communications link failure", "Connection is not available", "JDBC Connection", "SQLTransientConnectionException",
-    ]),
 ];
 
 pub(super) fn quoted_kind(signal: Signal, message: &str) -> Option<Kind> {

@@ -92,6 +92,10 @@ impl Case {
         Self::SAME_SEEK,
         Self::RECORD_RETRIED,
         Self::SCHEMA_UNAVAILABLE,
+        Self::REFUSED_LOGIN,
+        Self::WRONG_SETUP,
+        Self::DEAD_LETTER_FAILS,
+        Self::DEAD_LETTER_LOST,
         Self::REFUSED_VALUE,
     ];
 
@@ -384,12 +388,63 @@ impl Case {
 
     pub const SCHEMA_UNAVAILABLE: Self = Self {
         summary: keys::SCHEMA_UNAVAILABLE,
-        // The runbook has it among the remedies of the cause.
+        effect: keys::EFFECT_SHARED_FAULT,
+        heading: Some([
+            keys::SCHEMA_UNAVAILABLE_TITLE,
+            keys::PROCESSING_STALLED_REPAIR,
+        ]),
+        remedies: &[&[Action
+            .of(keys::PROCESSING_STALLED_ADVICE_REGISTRY, &[])
+            .caution()]],
+        ..Self::FAILING_SINK
+    };
+
+    pub const REFUSED_LOGIN: Self = Self {
+        summary: keys::REFUSED_LOGIN,
+        heading: Some([keys::REFUSED_LOGIN_TITLE, keys::PROCESSING_STALLED_REPAIR]),
+        remedies: &[&[Action
+            .of(keys::PROCESSING_STALLED_ADVICE_LOGIN, &[])
+            .caution()]],
+        ..Self::SCHEMA_UNAVAILABLE
+    };
+
+    pub const WRONG_SETUP: Self = Self {
+        summary: keys::WRONG_SETUP,
+        heading: Some([keys::WRONG_SETUP_TITLE, keys::PROCESSING_STALLED_REPAIR]),
+        confirmation: Some(keys::PROCESSING_STALLED_CONFIRMATION_SETUP),
+        remedies: &[
+            &[Action
+                .of(keys::PROCESSING_STALLED_ADVICE_SETUP, &[])
+                .caution()],
+            &[Remark.of(keys::PROCESSING_STALLED_ADVICE_CONVERTER, &[TASK])],
+        ],
+        ..Self::SCHEMA_UNAVAILABLE
+    };
+
+    pub const DEAD_LETTER_FAILS: Self = Self {
+        summary: keys::DEAD_LETTER_FAILS,
+        effect: keys::EFFECT_DEAD_LETTER,
+        heading: Some([keys::DEAD_LETTER_TITLE, keys::DEAD_LETTER_REPAIR]),
+        remedies: &[&[Action
+            .of(keys::POISON_RECORD_ADVICE_DEAD_LETTER, &[])
+            .caution()]],
+        ..Self::SAME_SEEK
+    };
+
+    pub const DEAD_LETTER_LOST: Self = Self {
+        cause: Cause::RecordSkipped,
+        summary: keys::DEAD_LETTER_LOST,
+        effect: keys::EFFECT_RECORD_SKIPPED,
+        heading: None,
         remedies: &[
             &[],
-            &[Action.of(keys::POISON_RECORD_ADVICE_FORMAT, &[]).caution()],
+            &[
+                Action.of(keys::RECORD_SKIPPED_ADVICE_STOP, &[]),
+                Action.of(keys::POISON_RECORD_ADVICE_DEAD_LETTER, &[]),
+                Action.of(keys::RECORD_SKIPPED_ADVICE_READ, &[]),
+            ],
         ],
-        ..Self::SAME_SEEK
+        ..Self::DEAD_LETTER_FAILS
     };
 
     pub const REFUSED_VALUE: Self = Self {

@@ -419,9 +419,20 @@ pub(super) const RECORD_SKIPPED: Entry = Entry {
         ],
     ),
     confirmation: keys::RECORD_SKIPPED_CONFIRMATION,
-    error_texts: &["exhausted for", "Records discarded"],
-    remedies: &[Action.of(keys::RECORD_SKIPPED_ADVICE_CAUSE, &[]).then(&[
-        keys::RECORD_SKIPPED_ADVICE_KEEP,
-        keys::RECORD_SKIPPED_ADVICE_READ,
-    ])],
+    error_texts: &[
+        "exhausted for",
+        "Records discarded",
+        "Skipping record due to",
+        "SRMSG18204",
+    ],
+    remedies: &[
+        Action.of(keys::RECORD_SKIPPED_ADVICE_STOP, &[]),
+        Action.of(keys::RECORD_SKIPPED_ADVICE_CAUSE, &[]),
+        Action.of(keys::RECORD_SKIPPED_ADVICE_KEEP, &[]),
+        Remark.of(keys::RECORD_SKIPPED_ADVICE_SPRING, &[SPRING]),
+        Remark.of(keys::RECORD_SKIPPED_ADVICE_TASK, &[TASK]),
+        Remark.of(keys::RECORD_SKIPPED_ADVICE_STREAMS, &[STREAMS]),
+        Remark.of(keys::RECORD_SKIPPED_ADVICE_SMALLRYE, &[SMALLRYE]),
+        Action.of(keys::RECORD_SKIPPED_ADVICE_READ, &[]),
+    ],
 };

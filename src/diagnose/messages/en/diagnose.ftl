@@ -73,6 +73,8 @@ effect-blocked = A partition of { $group } is held up by a record that fails
 effect-stuck = Partition { $partition } of { $group } is stuck at offset { $offset }, where a record fails
 effect-failing-sink = A Connect sink of { $group } cannot write its records, so lag grows
 effect-retrying = { $who } of { $group } keeps failing at the same offset, so lag grows
+effect-dead-letter = { $who } of { $group } cannot write a failed record to the dead-letter topic, so lag grows
+effect-shared-fault = { $who } of { $group } cannot process records, and the fault is not in one record
 effect-behind = { $who } of { $group } fell behind, so lag grows
 effect-stalled-rebalance = { $who } of { $group } stalled in a rebalance
 effect-no-assignment = The consumers of { $group } get no new assignment
@@ -288,12 +290,32 @@ outage-title = A system that the consumer depends on is down or too slow
 failing-sink = The system that the sink writes to is probably down, too slow or refusing the writes. No line shows that a record is at fault.
 failing-dependency = Records fail while the log shows that another system is down or too slow, so valid records probably fail too.
 undeserializable = A record cannot be deserialized.
-schema-unavailable = The schema of a record could not be fetched. If the registry is down, valid records fail too: restore it, and do not skip or dead-letter them.
+schema-unavailable = The schema of a record could not be fetched. If the schema registry is at fault, valid records fail too.
+schema-unavailable-title = A schema cannot be fetched from the schema registry
+registry-down = The deserializer cannot reach the schema registry, so valid records fail too.
+registry-refuses-login = The schema registry refuses the consumer's credentials or denies it access, so valid records fail too.
+refused-login = A system that the consumer calls refuses its credentials or denies it access, so valid records fail too.
+refused-login-title = A system that the consumer depends on refuses its login
+wrong-setup = The exception points to the consumer's configuration, so all records of the same form fail.
+wrong-setup-title = The consumer's configuration does not suit the records
+named-setting = The exception names the setting `{ $setting }`.
 same-seek = The consumer went back to offset { $offset } { $count } times, as it does to retry a record.
 same-offset = The record at offset { $offset } was tried { $count } times and failed.
 commit-too-large = The coordinator refuses the commit, because it is too large.
 missing-codec = The client lacks the codec with which the batch is compressed.
-records-skipped = Spring Kafka only logged them, and went on.
+records-skipped = A skipped record is lost unless a dead-letter topic has it.
+dead-letter-fails = The consumer is set up to keep failed records in a dead-letter topic, but its write to that topic fails.
+dead-letter-title = The write to the dead-letter topic fails
+dead-letter-repair = Repair the write to the dead-letter topic
+dead-letter-lost = A write to the dead-letter topic failed too, so a skipped record is missing there.
+records-skipped-at = At least { $count ->
+    [one] 1 record was skipped, at offset { $first }
+   *[other] { $count } records were skipped, between offsets { $first } and { $last }
+}.
+records-skipped-count = At least { $count ->
+    [one] 1 record was
+   *[other] { $count } records were
+} skipped.
 record-retried = The listener failed on a record, and the framework delivered it again. Retries: { $count }.
 forced-rebalances = The worker's config topic ends before the offset in the leader's assignment, so it forces a rebalance.
 joins-without-leaves = A new member joined { $count } times in a row, each time into an otherwise empty group, although no member left.
