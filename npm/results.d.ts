@@ -188,7 +188,7 @@ timer: string,
 };
 
 /** The root cause of an incident. Up to `DuplicateMemberId`, the commonest come first. */
-export type CauseId = "poll-timeout" | "session-timeout" | "member-churn" | "coordinator-moved" | "coordinator-unavailable" | "rebalance-timeout" | "coordinator-loading" | "metadata-changed" | "offsets-expired" | "duplicate-instance-id" | "protocol-mismatch" | "not-authorized" | "invalid-session-timeout" | "conflicting-settings" | "sync-timeout" | "group-full" | "duplicate-member-id" | "offset-out-of-range" | "offsets-deleted" | "unstable-offsets" | "unclean-shutdown" | "commit-during-rebalance" | "rebalance-loop" | "poison-record" | "processing-stalled" | "topic-missing" | "broker-unreachable" | "assignor-failed" | "group-id-shared" | "producer-fenced" | "record-skipped" | "missing-codec" | "commit-too-large";
+export type CauseId = "poll-timeout" | "session-timeout" | "member-churn" | "coordinator-moved" | "coordinator-unavailable" | "rebalance-timeout" | "coordinator-loading" | "metadata-changed" | "offsets-expired" | "duplicate-instance-id" | "protocol-mismatch" | "not-authorized" | "invalid-session-timeout" | "conflicting-settings" | "sync-timeout" | "group-full" | "duplicate-member-id" | "offset-out-of-range" | "offsets-deleted" | "unstable-offsets" | "unclean-shutdown" | "commit-during-rebalance" | "rebalance-loop" | "poison-record" | "processing-stalled" | "topic-missing" | "broker-unreachable" | "assignor-failed" | "group-id-shared" | "producer-fenced" | "record-skipped" | "missing-codec" | "commit-too-large" | "multi-threaded-access";
 
 /** A checkable statement. Serializes as `Claim` of the npm package. */
 export type Claim = {

@@ -26,6 +26,7 @@ fn a_cause_links_an_existing_lesson_unless_none_fits() {
                 "broker-unreachable",
                 "commit-too-large",
                 "missing-codec",
+                "multi-threaded-access",
                 "not-authorized",
                 "producer-fenced",
                 "protocol-mismatch",

@@ -76,6 +76,7 @@ fn key(cause: Cause, facts: &Facts) -> Key {
         Cause::RecordSkipped => keys::EFFECT_RECORD_SKIPPED,
         Cause::MissingCodec => keys::EFFECT_UNREAD_BATCH,
         Cause::CommitTooLarge => keys::EFFECT_CANNOT_COMMIT,
+        Cause::MultiThreadedAccess => keys::EFFECT_TWO_THREADS,
         Cause::ProducerFenced => keys::EFFECT_ABORTED,
         Cause::NotAuthorized if is(Detail::TopicAccess) => keys::EFFECT_NO_TOPIC,
         Cause::TopicMissing => keys::EFFECT_NO_TOPIC,

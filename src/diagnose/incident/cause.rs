@@ -95,6 +95,8 @@ pub enum Cause {
     MissingCodec,
     /// The coordinator refuses a commit for its size.
     CommitTooLarge,
+    /// Two threads call one consumer.
+    MultiThreadedAccess,
 }
 
 impl Cause {

@@ -67,6 +67,7 @@ pub fn removes_member<'a>(finding: &Finding<'a>, line: &Entry<'a>, symptom: &Ent
         | Cause::RecordSkipped
         | Cause::MissingCodec
         | Cause::CommitTooLarge
+        | Cause::MultiThreadedAccess
         | Cause::UnstableOffsets
         | Cause::GroupIdShared => {
             !symptom.signal().ends_membership() && symptom.at - line.at <= FAILOVER_MS

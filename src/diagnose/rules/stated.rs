@@ -33,6 +33,7 @@ const STATED: &[(Signal, Cause, Option<Detail>, Key)] = &[
     (Signal::WriteRejected, Cause::CoordinatorUnavailable, Some(Detail::WriteRejected), keys::ASSIGNMENT_NOT_STORED),
     (Signal::CommitTooLarge, Cause::CommitTooLarge, None, keys::COMMIT_TOO_LARGE),
     (Signal::MissingCodec, Cause::MissingCodec, None, keys::MISSING_CODEC),
+    (Signal::MultiThreadedAccess, Cause::MultiThreadedAccess, None, keys::MULTI_THREADED_ACCESS),
     (Signal::GroupFull, Cause::GroupFull, None, keys::GROUP_FULL),
     (Signal::InvalidSessionTimeout, Cause::InvalidSessionTimeout, None, keys::SESSION_REJECTED),
     (Signal::NotAuthorized, Cause::NotAuthorized, None, keys::NOT_AUTHORIZED),

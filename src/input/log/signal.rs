@@ -144,6 +144,8 @@ pub enum Signal {
     MissingCodec,
     Seek,
     ProcessingStalled,
+    /// The Java consumer refused a call, because another thread was in one.
+    MultiThreadedAccess,
 
     UnknownMember,
     IllegalGeneration,

@@ -394,3 +394,20 @@ pub(super) const REBALANCE_LOOP: Entry = Entry {
         ),
     ],
 };
+
+pub(super) const MULTI_THREADED_ACCESS: Entry = Entry {
+    kind: Kind::of_log(
+        "multi-threaded-access",
+        None,
+        Urgency::ActNow,
+        Stage::Clients,
+        [
+            keys::MULTI_THREADED_ACCESS_TITLE,
+            keys::MULTI_THREADED_ACCESS_REPAIR,
+            keys::MULTI_THREADED_ACCESS_EXPLANATION,
+        ],
+    ),
+    confirmation: keys::MULTI_THREADED_ACCESS_CONFIRMATION,
+    error_texts: &["not safe for multi-threaded access"],
+    remedies: &[Action.of(keys::MULTI_THREADED_ACCESS_ADVICE, &[])],
+};

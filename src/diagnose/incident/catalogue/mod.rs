@@ -70,6 +70,7 @@ pub(super) const fn entry(cause: Cause) -> &'static Entry {
         Cause::RecordSkipped => &records::RECORD_SKIPPED,
         Cause::MissingCodec => &settings::MISSING_CODEC,
         Cause::CommitTooLarge => &settings::COMMIT_TOO_LARGE,
+        Cause::MultiThreadedAccess => &members::MULTI_THREADED_ACCESS,
     }
 }
 

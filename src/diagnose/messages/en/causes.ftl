@@ -799,6 +799,14 @@ commit-too-large-advice-limit =
     .action = For `INVALID_COMMIT_OFFSET_SIZE`, raise `max.message.bytes` of `__consumer_offsets`.
     .note = For `OFFSET_METADATA_TOO_LARGE`, raise `offset.metadata.max.bytes` on the brokers, which needs their restart.
 
+multi-threaded-access-title = Two threads call one consumer
+multi-threaded-access-repair = Call the consumer from one thread
+multi-threaded-access-explanation = The Java consumer is not thread-safe. While one thread is in a call such as `poll()`, another thread's call fails with `ConcurrentModificationException`. A refused commit stores no offsets, and a refused `close()` does not leave the group.
+multi-threaded-access-confirmation = The stack trace of the exception shows the call that was refused, and its thread.
+multi-threaded-access-advice =
+    .action = Make every call to the consumer on the thread that polls it.
+    .note = Hand the offsets of finished work to that thread through a queue, or give each thread its own consumer. To stop it from another thread, call only `wakeup()`, and let the polling thread close it.
+
 advice-unknown-client = The input does not show which client library this is. Add the consumer's log for the names of its settings, or see the runbook.
 advice-concept = { $setting ->
     [session] the session timeout

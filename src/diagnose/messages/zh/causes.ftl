@@ -799,6 +799,14 @@ commit-too-large-advice-limit =
     .action = 对于 `INVALID_COMMIT_OFFSET_SIZE`，请调高 `__consumer_offsets` 的 `max.message.bytes`。
     .note = 对于 `OFFSET_METADATA_TOO_LARGE`，请调高 broker 的 `offset.metadata.max.bytes`，这需要重启 broker。
 
+multi-threaded-access-title = 两个线程调用同一个消费者
+multi-threaded-access-repair = 只从一个线程调用消费者
+multi-threaded-access-explanation = Java 消费者不是线程安全的。一个线程正在执行 `poll()` 等调用时，另一个线程的调用会以 `ConcurrentModificationException` 失败。被拒绝的提交不会保存 Offset，被拒绝的 `close()` 不会离开消费者组。
+multi-threaded-access-confirmation = 异常的堆栈会显示被拒绝的调用及其线程。
+multi-threaded-access-advice =
+    .action = 在执行 poll 的线程上进行对该消费者的所有调用。
+    .note = 通过队列把已完成工作的 Offset 交给该线程，或者为每个线程创建各自的消费者。要从其他线程停止它，只能调用 `wakeup()`，再由执行 poll 的线程关闭它。
+
 advice-unknown-client = 输入没有显示使用的是哪个客户端库。请加入消费者的日志以得到其配置项的名称，或查看值班手册。
 advice-concept = { $setting ->
     [session] 会话超时
