@@ -15,6 +15,8 @@ const REPETITION_MS: i64 = 30 * MINUTE;
 
 /// The failed call is among this many lines of a stack trace that the rules know.
 const FRAMES_MAX: usize = 1;
+/// Or it is this close below the error, after the frames that create it.
+const LINES_MAX: u64 = 6;
 /// Several brokers can take the Lease within this time, and the first may be the one that keeps it.
 const ELECTION_MS: i64 = 5_000;
 
@@ -34,9 +36,8 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
         };
         let mut evidence = of_kind(statement.kind);
         evidence.retain(|line| {
-            !statement
-                .unless
-                .is_some_and(|kind| has_frame(line, kind, group))
+            let has = |kind| has_frame(line, kind, group);
+            !statement.unless.is_some_and(has) && statement.only_with.is_none_or(has)
         });
         evidence.retain(|line| {
             group
@@ -65,7 +66,10 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
 fn has_frame(line: &Entry<'_>, kind: Kind, group: &Group<'_>) -> bool {
     let mut routine = group.index.of(Signal::Routine).iter();
     routine.any(|next| {
-        next.kind() == Some(kind) && (line.id..=line.id + FRAMES_MAX).contains(&next.id)
+        let is_below =
+            next.file == line.file && (line.line..=line.line + LINES_MAX).contains(&next.line);
+        next.kind() == Some(kind)
+            && (is_below || (line.id..=line.id + FRAMES_MAX).contains(&next.id))
     })
 }
 

@@ -367,6 +367,10 @@ pub enum Kind {
     RevokedPartition,
     /// The same error, in a line that does not name the call.
     ErroneousState,
+    /// The same error, in a binding whose other calls commonly give it too.
+    BareState,
+    /// A frame of a stack trace names a call that stores an offset.
+    StoreCall,
     /// The controller of kaas cannot write `assignment.json`.
     UnwrittenAssignment,
     /// The controller of kaas has lost its Lease, or given it up.

@@ -20,6 +20,8 @@ pub(crate) struct Statement {
     pub along: Option<Kind>,
     /// A line does not show the case if its stack trace has a frame of this kind.
     pub unless: Option<Kind>,
+    /// Nor does it if its stack trace lacks a frame of this kind.
+    pub only_with: Option<Kind>,
     /// Nor does it if its consumer goes on with one of these.
     pub handled_by: &'static [Signal],
     /// Nor does it after one of these in its group.
@@ -47,6 +49,7 @@ const fn states(kind: Kind, case: &'static Case) -> Statement {
         passed: None,
         along: None,
         unless: None,
+        only_with: None,
         handled_by: &[],
         ruled_out_by: &[],
         outlasts_cause: false,
@@ -84,6 +87,10 @@ pub(crate) const STATEMENTS: &[Statement] = &[
         unless: Some(Kind::OtherCall),
         confidence: Medium,
         ..states(Kind::ErroneousState, &REVOKED_PARTITION)
+    },
+    Statement {
+        only_with: Some(Kind::StoreCall),
+        ..states(Kind::BareState, &REVOKED_PARTITION)
     },
     Statement {
         passed: Some((&WRITTEN_AGAIN, Ending::FollowedBy(Kind::Published))),

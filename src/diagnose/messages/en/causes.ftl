@@ -525,8 +525,8 @@ commit-during-rebalance-advice-librdkafka =
     .action = Keep auto-commit on, set `enable.auto.offset.store=false`, and store each offset after processing.
     .note = The client then commits when partitions are revoked. { commit-during-rebalance-advice-store }
 commit-during-rebalance-advice-store =
-    .action = Since librdkafka 1.9, storing an offset fails with `Local: Erroneous state` if its partition has been revoked.
-    .note = Catch that error around this call only, and go on; the new owner processes the record again.
+    .action = Catch `Local: Erroneous state` around the call that stores an offset, and go on.
+    .note = Since librdkafka 1.9, that call fails if its partition has been revoked. The new owner processes the record again. If the error has ended the process, start it again.
 commit-during-rebalance-confirmation-store = The stack trace names `StoreOffset`, and the log shows a revocation just before it.
 commit-during-rebalance-advice-franz-go =
     .action = Use `kgo.BlockRebalanceOnPoll` and commit before `AllowRebalance`.

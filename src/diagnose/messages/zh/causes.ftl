@@ -525,8 +525,8 @@ commit-during-rebalance-advice-librdkafka =
     .action = 保持自动提交开启，设置 `enable.auto.offset.store=false`，并在处理完成后保存 Offset。
     .note = 客户端会在分区被撤销时提交。{ commit-during-rebalance-advice-store }
 commit-during-rebalance-advice-store =
-    .action = 从 librdkafka 1.9 起，如果分区已被撤销，保存其 Offset 会以 `Local: Erroneous state` 失败。
-    .note = 请只在这个调用处捕获该错误并继续；新的消费者会再次处理该记录。
+    .action = 在保存 Offset 的调用处捕获 `Local: Erroneous state` 并继续。
+    .note = 从 librdkafka 1.9 起，如果分区已被撤销，该调用就会失败。新的消费者会再次处理该记录。如果该错误已使进程退出，请重新启动它。
 commit-during-rebalance-confirmation-store = 堆栈中有 `StoreOffset`，且日志显示紧接在它之前发生了分区撤销。
 commit-during-rebalance-advice-franz-go =
     .action = 使用 `kgo.BlockRebalanceOnPoll`，并在 `AllowRebalance` 之前提交。
