@@ -55,6 +55,7 @@ mod stated;
 mod stated_case;
 mod stopped_consumer;
 mod transient_failure;
+mod two_controllers;
 mod unassigned_topic;
 mod unclean_shutdown;
 mod unfinished_rebalance;
@@ -170,6 +171,7 @@ const PRECEDENCE: &[Rule] = &[
     rule!(high_generation, WithoutCause),
     rule!(stopped_consumer, WithoutCause),
     rule!(kaas_controller, Always),
+    rule!(two_controllers, Always),
     rule!(harmless_line, Always),
 ];
 

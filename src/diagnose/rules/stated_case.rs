@@ -100,7 +100,7 @@ fn has_passed(lines: &[Entry<'_>], ending: Ending, cluster: &Cluster<'_>) -> boo
 }
 
 /// Whether the broker that wrote this line has since stopped or lost the Lease.
-fn has_abdicated(last: &Entry<'_>, cluster: &Cluster<'_>) -> bool {
+pub(super) fn has_abdicated(last: &Entry<'_>, cluster: &Cluster<'_>) -> bool {
     let of = |signal| cluster.index.of(signal).iter();
     let lost = of(Signal::Stated)
         .filter(|line| matches!(line.kind(), Some(Kind::LostLease | Kind::DeletedLease)));

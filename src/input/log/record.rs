@@ -360,6 +360,9 @@ impl Reader {
         let message = text.get(found.range.start..).filter(|_| has_list);
         let list = message.and_then(|text| assignment::listed(program, text, found.range.len()));
         captures.extend(list.as_deref().map(|list| (Field::Partitions, list)));
+        if matches!(pattern.kind, Some(Kind::Elected | Kind::Published)) {
+            captures.extend(epoch_in(text).map(|epoch| (Field::Generation, epoch)));
+        }
         self.has_failed |= signal.may_be_of_record();
         let is_error = signal.may_be_of_record() || signal == Signal::OtherError;
         let fault = match pattern.kind {
@@ -409,6 +412,16 @@ impl Reader {
             kind: kind.or_else(|| quoted_kind(signal, excerpt?)),
         }
     }
+}
+
+/// The field `epoch` of a line of kaas, in text or in JSON.
+fn epoch_in(text: &str) -> Option<&str> {
+    let (_, rest) = text
+        .split_once(" epoch=")
+        .or_else(|| text.split_once("\"epoch\":"))?;
+    rest.trim_start()
+        .split(|mark: char| !mark.is_ascii_digit())
+        .next()
 }
 
 /// Some releases of kafka-go quote the group id, and old brokers end a reason with the member id.

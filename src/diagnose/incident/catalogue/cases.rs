@@ -76,6 +76,8 @@ impl Case {
         Self::LONG_WITHOUT_COORDINATOR,
         Self::ASSIGNED_TO_DEAD_BROKER,
         Self::REJECTED_ASSIGNMENT,
+        Self::TWO_CONTROLLERS,
+        Self::TWO_CONTROLLERS_REPLACED,
         Self::UNREAD_OFFSETS_FILE,
         Self::UNWRITTEN_OFFSETS_FILE,
         Self::TOPIC_RECREATED,
@@ -157,6 +159,40 @@ impl Case {
                 .using(Tool::AnalyzeVolume)],
         ],
         ..Self::ASSIGNED_TO_DEAD_BROKER
+    };
+
+    pub const TWO_CONTROLLERS: Self = Self {
+        summary: keys::TWO_CONTROLLERS,
+        effect: keys::EFFECT_TWO_CONTROLLERS,
+        heading: Some([keys::TWO_CONTROLLERS_TITLE, keys::TWO_CONTROLLERS_REPAIR]),
+        entry: Some("assignment-version-reused"),
+        confirmation: Some(keys::TWO_CONTROLLERS_CONFIRMATION),
+        remedies: &[
+            &[],
+            &[
+                Action
+                    .of(keys::TWO_CONTROLLERS_ADVICE, &[KAAS])
+                    .caution()
+                    .following(shared::NEW_ASSIGNMENT),
+                Action.of(keys::TWO_CONTROLLERS_ADVICE_UPGRADE, &[KAAS]),
+            ],
+        ],
+        ..Self::REJECTED_ASSIGNMENT
+    };
+
+    pub const TWO_CONTROLLERS_REPLACED: Self = Self {
+        summary: keys::TWO_CONTROLLERS_REPLACED,
+        urgency: Urgency::Check,
+        stage: Stage::Rest,
+        heading: Some([
+            keys::TWO_CONTROLLERS_TITLE,
+            keys::TWO_CONTROLLERS_REPLACED_REPAIR,
+        ]),
+        remedies: &[
+            &[],
+            &[Action.of(keys::TWO_CONTROLLERS_ADVICE_UPGRADE, &[KAAS])],
+        ],
+        ..Self::TWO_CONTROLLERS
     };
 
     pub const UNREAD_OFFSETS_FILE: Self = Self {
