@@ -124,6 +124,9 @@ impl Investigation {
             Some(Note::UnexplainedLines(_) | Note::SnapshotTrouble) => Headline::Unexplained,
             Some(Note::UnknownLines(_)) => Headline::UnknownLines,
             Some(Note::NoOperation) if !has_harmless => Headline::TooLittle,
+            Some(Note::NoOperation | Note::EndsInRebalance) if self.other_errors().is_some() => {
+                Headline::TooLittle
+            }
             Some(Note::NoOperation | Note::EndsInRebalance) => Headline::Harmless,
             Some(_) => Headline::Incomplete,
             None if has_operation => Headline::Healthy(seen::span(entries)),

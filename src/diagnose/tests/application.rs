@@ -1,5 +1,6 @@
 //! The application's own lines, beside those of a working consumer.
 
+use orrery_analysis::answer::Urgency;
 use orrery_diagnose::{Report, Status};
 use orrery_input::log::kafka_errors;
 use orrery_model::base::messages::Locale;
@@ -38,6 +39,67 @@ fn a_fatal_line_rules_out_healthy_and_is_shown_without_personal_data() {
         );
         let text = &report.unexplained[0].example.text;
         assert!(text.contains("cannot bill [hidden]"), "{text}");
+    }
+}
+
+#[test]
+fn an_error_of_a_consumer_that_no_rule_knows_is_shown_and_rules_out_healthy() {
+    for lines in [
+        "09:01:00 ERROR [main] com.acme.OrderListener - Zqx",
+        "09:01:00 WARN [main] com.acme.OrderConsumer - Giving up\njava.lang.IllegalStateException: Zqx",
+        "2026/03/09 09:01:00 Error from consumer: Zqx",
+        "2026/03/09 09:01:00 failed to process message: Zqx",
+        r#"time=2026-03-09T09:01:00Z level=WARN msg="handler failed" partition=3 err=Zqx"#,
+        r#"{"level":50,"offset":"7","msg":"Zqx"}"#,
+        "Consumer error: Zqx",
+        "java.lang.IllegalStateException: Zqx\n\tat com.acme.Worker.run(Worker.java:8)",
+        "TypeError: Zqx\n    at handle (/app/worker.js:7:12)",
+    ] {
+        let report = after_join(lines);
+        assert_eq!(report.status, Status::Inconclusive, "{lines}");
+        let mut shown = report.unexplained.iter();
+        assert!(shown.any(|own| own.example.text.contains("Zqx")), "{lines}");
+    }
+}
+
+#[test]
+fn a_field_that_counts_errors_is_no_error() {
+    for line in [
+        "2026/03/09 09:01:00 consumed offset=7 failed=0 error=<nil>",
+        "09:01:00 INFO com.acme.OrderListener - Validation failed for offset 7",
+    ] {
+        let report = after_join(line);
+        assert_eq!(
+            (report.status, report.files[0].other_errors),
+            (Status::Healthy, 0),
+            "{line}"
+        );
+    }
+}
+
+#[test]
+fn any_other_error_prevents_nothing_to_do_and_harmless() {
+    let context = "09:00:00 INFO [Consumer clientId=c, groupId=g]";
+    let answer = |log: String| super::investigate(&[log]).answer();
+    let joined = format!("{context} Successfully joined group");
+    let alarming = format!("{context} Found no committed offset for partition t-0");
+    assert_eq!(answer(joined.clone()).urgency, Some(Urgency::Nothing));
+    assert_eq!(
+        answer(alarming.clone()).conclusion.key.id,
+        "headline-harmless"
+    );
+    for error in [
+        "09:01:00 ERROR com.acme.Db - Zqx",
+        "09:01:00 WARN com.acme.Db - Zqx\njava.lang.IllegalStateException: Zqx",
+        "09:01:00 query failed: Zqx",
+    ] {
+        assert_eq!(
+            answer(format!("{joined}\n{error}")).urgency,
+            None,
+            "{error}"
+        );
+        let headline = answer(format!("{alarming}\n{error}")).conclusion;
+        assert_eq!(headline.key.id, "headline-too-little", "{error}");
     }
 }
 

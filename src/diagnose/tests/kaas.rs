@@ -218,14 +218,15 @@ fn a_marker_is_a_fault_only_if_it_was_set_aside() {
 
 #[test]
 fn the_short_messages_of_another_program_are_not_those_of_kaas() {
-    for message in [
-        "lease acquired",
-        "lease renew failed",
-        "group delete failed",
-        "offset delete failed",
+    for (message, status) in [
+        ("lease acquired", Status::Unrecognized),
+        ("lease renew failed", Status::Unrecognized),
+        ("group delete failed", Status::Unrecognized),
+        // An error about offsets may be a consumer's.
+        ("offset delete failed", Status::Inconclusive),
     ] {
         for log in logs(&[("WARN", "shop::locks", message, &[("group", "admins")])]) {
-            assert_eq!(diagnose(&[&log]).status, Status::Unrecognized, "{log}");
+            assert_eq!(diagnose(&[&log]).status, status, "{log}");
         }
     }
 }

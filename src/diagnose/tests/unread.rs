@@ -105,7 +105,7 @@ fn after_join(text: &str) -> [Report; 3] {
 }
 
 #[test]
-fn a_kafka_stack_trace_after_a_join_is_not_healthy() {
+fn a_stack_trace_after_a_join_is_not_healthy() {
     for trace in [
         format!("org.apache.kafka.common.KafkaException: Unexpected error in join group response\n{POLL}"),
         format!("java.lang.IllegalStateException: This consumer has already been closed.\n{POLL}"),
@@ -120,6 +120,7 @@ fn a_kafka_stack_trace_after_a_join_is_not_healthy() {
         "java.io.IOException: org.apache.kafka.common.KafkaException: Failed to close".to_owned(),
         "kafka.errors.KafkaTimeoutError: Failed to update metadata".to_owned(),
         "KafkaJSNonRetriableError: Consumer group was not initialized".to_owned(),
+        "java.lang.NullPointerException\n\tat com.example.Web.get(Web.java:1)".to_owned(),
         POLL.to_owned(),
     ] {
         for report in after_join(&trace) {
@@ -130,13 +131,12 @@ fn a_kafka_stack_trace_after_a_join_is_not_healthy() {
 }
 
 #[test]
-fn routine_and_unrelated_exceptions_stay_healthy() {
+fn routine_exceptions_stay_healthy() {
     let wakeup = "\tat org.apache.kafka.clients.consumer.internals.ConsumerNetworkClient.maybeThrowException(C.java:1)";
     for text in [
         "09:00:01 INFO Error sending fetch request:\norg.apache.kafka.common.errors.DisconnectException".to_owned(),
         format!("java.io.EOFException\n{POLL}"),
         format!("org.apache.kafka.common.errors.WakeupException\n{wakeup}\n{POLL}"),
-        "java.lang.NullPointerException\n\tat com.example.Web.get(Web.java:1)".to_owned(),
         "handler = class org.apache.kafka.streams.errors.LogAndFailExceptionHandler".to_owned(),
         "WARN [Producer clientId=p] due to org.apache.kafka.common.errors.NotLeaderOrFollowerException".to_owned(),
     ] {

@@ -309,7 +309,8 @@ fn an_applications_line_is_judged_alike_on_every_thread() {
         ("WARN", "Duplicate order 7, skipping", true),
         ("ERROR", "Payment of order 7 was declined", true),
         ("ERROR", "Rejected order 7: INVALID_REQUEST", true),
-        ("ERROR", own, true),
+        ("WARN", own, true),
+        ("ERROR", own, false),
         ("ERROR", flink, false),
         (
             "WARN",

@@ -6,11 +6,11 @@ use regex::Regex;
 
 use super::dotnet;
 
-/// A line with a level of [`Level::Warning`] or above has one of these.
-pub(super) const ANCHORS: [&str; 27] = [
-    "WARN", "Warn", "warn", "WRN", "ERR", "Error", "error", "FATA", "atal", "FTL", "=panic",
-    "\"panic", "SEVERE", "CRITICAL", "%0|", "%1|", "%2|", "%3|", "%4|", "fail: ", "crit: ",
-    "\":40", "\":50", "\":60", "\": 40", "\": 50", "\": 60",
+/// A line with a level of [`Level::Warning`] or above has one of these, as do most errors without a level.
+pub(super) const ANCHORS: [&str; 28] = [
+    "ailed", "WARN", "Warn", "warn", "WRN", "ERR", "Error", "error", "FATA", "atal", "FTL",
+    "=panic", "\"panic", "SEVERE", "CRITICAL", "%0|", "%1|", "%2|", "%3|", "%4|", "fail: ",
+    "crit: ", "\":40", "\":50", "\":60", "\": 40", "\": 50", "\": 60",
 ];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -145,6 +145,18 @@ pub(super) fn ends_program(text: &str) -> bool {
         && LAYOUTS
             .as_ref()
             .is_some_and(|layouts| layouts.is_match(text))
+}
+
+/// Whether the words of a line report an error, whatever its level. Fields such as `error=<nil>` and `failed=0` do not.
+pub(super) fn reports_error(text: &str) -> bool {
+    static WORDS: LazyLock<Option<Regex>> = LazyLock::new(|| {
+        let error = r#"(?:Exception|[Ee]rror)(?:: | [a-z]|="?[^"<n0 ]|": ?"[^"])"#;
+        Regex::new(&format!(
+            r#"{error}|[Ff]ailed(?::? [A-Za-z]|"|$)|[a-z]Exception$"#
+        ))
+        .ok()
+    });
+    WORDS.as_ref().is_some_and(|words| words.is_match(text))
 }
 
 /// Whether the line is a setting, such as `log4j.logger.kafka=WARN, stdout` or `LOGGERS: a=WARN,b=ERROR`.

@@ -3,15 +3,17 @@
 use std::ops::Range;
 
 use super::fault::setting_in;
-use super::level::ends_program;
+use super::level::{ends_program, reports_error};
 use super::pattern::{Fallback, Position, WriterCheck};
 use super::relevance::{is_brokers_own, is_fatal_rejoin, is_normal, is_quotation, is_relevant};
 use super::search::Candidates;
 use super::template::Captures;
-use super::trace::{Traces, starts_trace};
+use super::trace::{Traces, starts_exception, starts_trace};
 use super::vocabulary::quoted_kind;
 use super::wrapped::begins_record;
-use super::writers::{has_no_message, is_of_kafka, mentions_kafka, without_threads};
+use super::writers::{
+    has_no_message, is_of_kafka, mentions_consuming, mentions_kafka, without_threads,
+};
 use super::{
     Author, ClientLibrary, Event, Fault, Field, Kind, Level, Pattern, Program, Signal, Timestamp,
     assignment, layout, metadata,
@@ -173,7 +175,7 @@ impl Reader {
         let is_by_application =
             is_logged && ClientLibrary::of_line(&without_threads(first_line)).is_none();
         self.traces
-            .follow(text, line, is_handled, is_logged, is_by_application)
+            .follow(text, line, is_handled, level, is_by_application)
     }
 
     /// A known message is an error after all if it ends a thread or the program, or a client logs a normal one as an error.
@@ -202,7 +204,7 @@ impl Reader {
         self.counted(record)
     }
 
-    /// Without a pattern, only a client's warning, an error that involves Kafka and a stack trace are for the rules.
+    /// Without a pattern, only a client's warning, an error that involves Kafka or consuming, and a stack trace are for the rules.
     fn read_unknown(&mut self, record: Record<'_>, trace: Option<(u64, String)>) -> Option<Event> {
         let Record {
             source,
@@ -236,8 +238,44 @@ impl Reader {
         if self.has_failed && starts_trace(source.text) && Fault::shown_in(source.text).is_some() {
             return Some(self.accept(record, &Fallback::Exception.into()));
         }
+        if let Some(start) = self.start_of_own_error(record) {
+            if mentions_consuming(source.text) || mentions_consuming(start) {
+                return Some(self.accept(record, &Fallback::Error.into()));
+            }
+            // The exception of an error has been counted with it.
+            let is_counted = Level::find(start).is_some_and(|(own, _)| own >= Level::Error);
+            self.other_errors += u64::from(!is_counted);
+        }
         self.other_errors += u64::from(level == Some(Level::Error));
         self.counted(record)
+    }
+
+    /// The first line of the record, if the application reports an error in this line, at a level or only in words.
+    fn start_of_own_error<'a>(&self, record: Record<'a>) -> Option<&'a str> {
+        let Source { text, head, .. } = record.source;
+        let is_error = match record.level {
+            Some(Level::Info) => false,
+            Some(Level::Error) => true,
+            // Frames and source code are indented, or have calls.
+            None if head.is_some() && (text.starts_with([' ', '\t']) || text.contains("(\"")) => {
+                false
+            }
+            _ => reports_error(text),
+        };
+        if !is_error
+            || record.quiet.is_some()
+            || record.client.is_some()
+            || self.candidates.writers().next().is_some()
+        {
+            return None;
+        }
+        let Some(head) = head.filter(|_| starts_exception(text)) else {
+            return Some(text);
+        };
+        // Clients and brokers log the exceptions that they have handled.
+        let is_own =
+            ClientLibrary::of_line(&without_threads(head)).is_none() && !is_brokers_own(Some(head));
+        is_own.then_some(head)
     }
 
     /// The event of a line for the rules. It stands for the stack trace that the line belongs to.

@@ -1,6 +1,6 @@
 //! Finds stack traces of Kafka's libraries and of the frameworks around them.
 
-use super::kafka_errors;
+use super::{Level, kafka_errors};
 
 /// Every line that [`Traces::follow`] needs has one of these, or of [`FRAMES`].
 const CLASS_ENDINGS: [&str; 3] = ["Exception", "Error", "Traceback"];
@@ -73,18 +73,21 @@ pub(super) struct Traces {
 impl Traces {
     /// Returns the line number and text of the exception if this line shows that Kafka's code failed.
     /// `is_handled` says that the rules judge the line, or that the client only mentions the exception.
-    /// `is_logged` says that it belongs to a warning or an error record, and `is_by_application` that no client wrote that.
+    /// `level` is that of its record, and `is_by_application` says that this is a warning or an error that no client wrote.
     pub fn follow(
         &mut self,
         text: &str,
         line: u64,
         is_handled: bool,
-        is_logged: bool,
+        level: Option<Level>,
         is_by_application: bool,
     ) -> Option<(u64, String)> {
         let has = |parts: &[&str]| parts.iter().any(|part| text.contains(part));
-        let classes: Vec<_> = exceptions(text).collect();
-        let mut has_failed = false;
+        let mut classes: Vec<_> = exceptions(text).collect();
+        let printed = leading_class(text).filter(|_| Level::find(text).is_none());
+        let is_whole_trace = has(&["\n\tat ", "\n    at ", "\n   at "]);
+        classes.extend(printed);
+        let (is_logged, mut has_failed) = (level > Some(Level::Info), false);
         // Python prints the frames before the exception.
         if text.contains("Traceback (") {
             (self.pending, self.is_settled, self.is_uncaught) = (None, false, !is_logged);
@@ -108,6 +111,11 @@ impl Traces {
             let mut own = classes.iter().filter(is_kafka);
             // The thread that has ended may be the one that polls.
             has_failed = is_uncaught || own.any(|class| !(is_handled || is_routine(class)));
+            // So may the code that logs an exception as an error, or prints it without a logger.
+            let is_severe = !is_logged || is_by_application && level > Some(Level::Warning);
+            has_failed |= (printed.is_some() || is_whole_trace)
+                && is_severe
+                && !(is_handled || self.is_settled);
         }
         if !has_failed && (self.is_settled || !has(&FRAMES)) {
             return None;
@@ -131,6 +139,26 @@ pub(super) fn starts_trace(text: &str) -> bool {
     ["Exception: ", "Error: "]
         .iter()
         .any(|end| text.contains(end))
+}
+
+/// Whether a line of a stack trace begins an exception or its cause.
+pub(super) fn starts_exception(text: &str) -> bool {
+    leading_class(text.strip_prefix("Caused by: ").unwrap_or(text)).is_some()
+}
+
+/// The exception class with which a line begins, also without a package or after a collector's prefix.
+fn leading_class(text: &str) -> Option<&str> {
+    let mut words = text
+        .split_once(": ")
+        .map_or(text, |(start, _)| start)
+        .split_whitespace();
+    let class = words.next_back()?;
+    let is_name = class
+        .chars()
+        .all(|mark| mark.is_ascii_alphanumeric() || "._$".contains(mark));
+    let is_first = words.all(|word| !word.chars().all(char::is_alphabetic));
+    (is_name && is_first && (class.ends_with("Exception") || class.ends_with("Error")))
+        .then_some(class)
 }
 
 /// The exception classes in a line, which in a JSON log holds a whole trace with its causes. A method

@@ -133,6 +133,24 @@ pub(super) fn mentions_kafka(record: &str) -> bool {
     })
 }
 
+/// Whether the application's logger or words are about consuming. A thread's name does not count, nor does a broker's line.
+pub(super) fn mentions_consuming(record: &str) -> bool {
+    static WORDS: LazyLock<Option<Regex>> = LazyLock::new(|| {
+        let terms = "consum|listener|offset|partition|topic|poll|rebalanc|deseriali|dead.?letter";
+        let work = "(?:process|handl|decod|pars|commit|read|fetch)[a-z]* (?:the |a )?(?:message|record|event|batch)";
+        Regex::new(&format!(
+            "{terms}|{work}|(?:message|record) (?:process|handl)"
+        ))
+        .ok()
+    });
+    let text = without_threads(record).to_ascii_lowercase();
+    !has_broker_logger(record)
+        && !["kaas_", "kaas::"]
+            .iter()
+            .any(|logger| record.contains(logger))
+        && WORDS.as_ref().is_some_and(|words| words.is_match(&text))
+}
+
 /// Whether a line has the logger of a part of a broker other than the group coordinator.
 pub(super) fn has_broker_logger(text: &str) -> bool {
     let packages = [

@@ -42,7 +42,7 @@ test("the logs of real clients of Kafka 4.4.0 show their causes", () => {
 });
 
 test("lines that only resemble those causes do not show them", () => {
-  assert.deepEqual(causes("written/snappy-of-parquet.log"), []);
+  assert.deepEqual(causes("written/snappy-of-parquet.log"), ["unexplained"]);
   assert.deepEqual(causes("written/out-of-memory-in-fetch.log"), ["unexplained"]);
   assert.deepEqual(causes("written/same-record-exhausted.log"), ["poison-record"]);
 });
