@@ -120,6 +120,7 @@ const RELEASES_OF_FORMAT_2 = [
   "d6d55a7e",
   "d5295ecc",
   "7c977fc6",
+  "d670b8a9",
 ];
 const linksOfFormat2 = RELEASES_OF_FORMAT_2.flatMap((release) =>
   read(`stored-${release}/links.json`).map((link) => ({ ...link, release })),
@@ -151,6 +152,7 @@ for (const release of [
   "d6d55a7e",
   "d5295ecc",
   "7c977fc6",
+  "d670b8a9",
 ]) {
   test(`a stored session of format 2 comes back with its volume and its view: ${release}`, async (t) => {
     const { localStorage, mustComeBack } = read(`stored-${release}/storage.json`);

@@ -184,3 +184,34 @@ test("the snapshots by release 7c977fc6 open whole", () => {
     "adhoc-debug 11960, billing 18, hourly-report 7681, ledger 21, shipping 42",
   );
 });
+
+test("the snapshots of kaas by release d670b8a9 open whole, with their version of kaas", () => {
+  const kaas = open("../stored-d670b8a9/kaas-copy.tar.gz");
+  assert.deepEqual(
+    [kaas.groups.length, kaas.brokers.length, kaas.assignmentVersion, kaas.kaasVersion],
+    [10, 3, 8, "0.3.63"],
+  );
+  // Only 0.3.63 stores this group in team%25a.json.
+  assert.ok(kaas.groups.some(({ groupId }) => groupId === "team%a"));
+  const later = open("../stored-d670b8a9/kaas-0.3.68-copy.tar.gz");
+  assert.deepEqual([later.groups.length, later.brokers.length, later.assignmentVersion], [4, 3, 2]);
+  assert.match(JSON.stringify(later.answer), /kaas 0\.3\.68\b/);
+});
+
+test("a snapshot of Kafka by release d670b8a9 opens whole, with its brokers' settings", () => {
+  const name = "../stored-d670b8a9/kafka-copy.tar.gz";
+  const { groups, brokers } = open(name, "warnings");
+  assert.equal(brokers.length, 3);
+  assert.equal(
+    groups.map(({ groupId, lag }) => `${groupId} ${lag}`).join(", "),
+    "audit 25, billing 69, nightly 1200, shipping 12",
+  );
+
+  const after = folder();
+  execFileSync("tar", ["-xzf", name, "-C", after], { cwd });
+  const manifest = JSON.parse(readFileSync(join(after, "kaas-orrery.json"), "utf8"));
+  manifest.brokerSettings["2"]["log.retention.hours"] = "1";
+  writeFileSync(join(after, "kaas-orrery.json"), JSON.stringify(manifest));
+  const { stdout } = cli(1, ["diff", name, after, "--fail-on", "worse", "--format", "json"], { cwd });
+  assert.match(stdout, /log\.retention\.hours.*\b168\b/);
+});
