@@ -42,6 +42,8 @@ pub struct Clients {
     /// Events that have not been drained yet.
     events: Vec<Event>,
     revision: u64,
+    /// The partitions of the first classic group that was too large to assign.
+    pub(crate) excess_partitions: Option<u64>,
 }
 
 /// Compiles each pattern once for all consumers. An invalid one is `None`.
@@ -462,6 +464,7 @@ impl Clients {
         self.impacts.set_topics(cluster.topics, cluster.now);
         consumer.see_topics(&self.impacts.topics, cluster.now);
         let outbox = consumer.act(cluster);
+        self.excess_partitions = self.excess_partitions.or(consumer.excess_partitions);
         let error_responses = consumer.take_error_responses();
         let events = consumer.take_events();
         self.revision += u64::from(!error_responses.is_empty() || !events.is_empty());

@@ -11,7 +11,7 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use super::network::{Network, SentRequest};
 use super::{Command, Setup, Snapshot, System};
 use crate::base::error::ModelError;
-use crate::base::limits::{CLIENTS_MAX, INSTANTS_MAX, TIME_MAX, within};
+use crate::base::limits::{CLIENTS_MAX, INSTANTS_MAX, PARTITIONS_MAX, TIME_MAX, within};
 use crate::base::time::Millis;
 use crate::client::{self, Clients, ClusterMetadata, Impact, ImpactTotals};
 use crate::protocol::Cluster;
@@ -290,6 +290,8 @@ impl Simulation {
 
     /// Fails from the moment at which a group is too large to simulate.
     pub fn check_size(&self) -> Result<(), ModelError> {
+        let partitions = self.clients.excess_partitions.unwrap_or_default();
+        within("group-partitions", partitions, PARTITIONS_MAX)?;
         match &self.system {
             System::Kafka(cluster) => cluster.check_size(),
             System::Kaas(_) => Ok(()),

@@ -8,6 +8,7 @@ use super::{
     Consumer, NO_GENERATION, RETRY_BACKOFF_MS, RebalanceStep, Termination, interval, signed,
 };
 use crate::assignor::{Assignor, Partition, user_data};
+use crate::base::limits::PARTITIONS_MAX;
 use crate::base::time::Millis;
 use crate::client::leader::assignments;
 use crate::client::{ClusterMetadata, rules};
@@ -101,7 +102,14 @@ impl Consumer {
         self.refresh_if_unknown(read.iter().map(String::as_str), cluster);
         let read: Vec<Arc<str>> = read.into_iter().map(Arc::from).collect();
         let counts = self.count(read.iter().chain(self.subscribed.iter()));
+        let partitions = counts.values().copied().map(u64::from).sum();
         self.assigned_partition_counts = Some(Arc::new(counts));
+        if partitions > PARTITIONS_MAX {
+            // The leader sends no SyncGroup. `Simulation::check_size` then stops the simulation.
+            self.excess_partitions = Some(partitions);
+            self.next = RebalanceStep::Idle;
+            return;
+        }
         let assigned = if joined.skip_assignment {
             Ok(Vec::new())
         } else {

@@ -111,6 +111,8 @@ pub struct Consumer {
     last_assignment: Option<(Arc<[Partition]>, i32)>,
     /// On the group leader, the partition counts used for the current assignment.
     assigned_partition_counts: Option<Arc<Topics>>,
+    /// Their sum, if it is too large to simulate.
+    pub(super) excess_partitions: Option<u64>,
     /// The subscription in the last JoinGroup request.
     subscribed: Arc<[Arc<str>]>,
     assignments_received: u32,
@@ -237,6 +239,7 @@ impl Consumer {
             queued_commit: None,
             last_assignment: None,
             assigned_partition_counts: None,
+            excess_partitions: None,
             subscribed: Arc::default(),
             assignments_received: 0,
             last_error: None,

@@ -1,0 +1,3 @@
+import { testCases } from "../../support/node/cases.mjs";
+
+testCases("node/input");
