@@ -27,9 +27,10 @@ const PAUSE = new Int32Array(new SharedArrayBuffer(4));
  * @param {import("./types.js").VolumeLimits} [options.limits]
  * @param {(bytes: number) => void} [options.onProgress] Receives the number of bytes read so far.
  * @param {boolean} [options.expectsText] Selects the error for binary data.
+ * @param {boolean} [options.search] Reports the encoding only of text that may be a table.
  * @returns {Promise<Input>}
  */
-export async function openInput(path, { limits = {}, onProgress, expectsText = false } = {}) {
+export async function openInput(path, { limits = {}, onProgress, expectsText = false, search = false } = {}) {
   /** @param {NodeJS.ErrnoException} error */
   const unreadable = ({ code }) => /** @type {never} */ (refuse("usage-file", { path, reason: code }));
   // A link may have another name than its target.
@@ -37,7 +38,8 @@ export async function openInput(path, { limits = {}, onProgress, expectsText = f
   const file = path === STDIN ? undefined : await open(path).catch(unreadable);
   try {
     const source = await sourceOf(file?.fd ?? 0).catch(unreadable);
-    return ask(() => new Input(onProgress ? counting(source, onProgress) : source, path, limits, expectsText));
+    const bytes = onProgress ? counting(source, onProgress) : source;
+    return ask(() => new Input(bytes, path, limits, expectsText, search));
   } finally {
     await file?.close();
   }

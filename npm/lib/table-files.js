@@ -33,7 +33,7 @@ export async function tablesInFolder(folder, limits) {
   const hasManifest = names.some((name) => core().isManifest(name));
   const found = [];
   for (const path of names.sort().map((name) => join(folder, name))) {
-    const input = await openInput(path, { limits }).catch((error) => skipUndecodable(error, path));
+    const input = await openInput(path, { limits, search: true }).catch((error) => skipUndecodable(error, path));
     if (input && (input.isTables() || (hasManifest && input.isPart()))) found.push({ path, input });
     else input?.free();
   }
@@ -84,7 +84,7 @@ export function readInputs(found) {
  * @param {string} path
  */
 function skipUndecodable(error, path) {
-  if (!(error instanceof OrreryError) || error.code === "usage-file") throw error;
-  if (core().isManifest(path) || (error.code === "volume-unread" && core().isTableName(path))) throw error;
+  if (!(error instanceof OrreryError) || ["usage-file", "input-encoding"].includes(error.code)) throw error;
+  if (core().isManifest(path) || (error.code !== "volume-nothing" && core().isTableName(path))) throw error;
   return undefined;
 }

@@ -36,12 +36,14 @@ pub struct Input {
 #[wasm_bindgen]
 impl Input {
     /// Reads and decodes the bytes. `expects_text` only selects the error for binary data.
+    /// In a `search` for tables, the error of encoding is only for text that may be one.
     #[wasm_bindgen(constructor)]
     pub fn new(
         bytes: &Bytes,
         name: String,
         limits: JsValue,
         expects_text: bool,
+        search: bool,
     ) -> Result<Self, JsValue> {
         let limits: Limits = from_value(limits)?;
         let opened = match bytes.length() {
@@ -50,6 +52,11 @@ impl Input {
         };
         let opened = match opened {
             Err(InputError::NoArchive | InputError::NoVolume) if expects_text => {
+                Err(InputError::NotText)
+            }
+            Err(InputError::Encoding { may_be_table, .. })
+                if search && !may_be_table && !input::tables::is_table_name(&name) =>
+            {
                 Err(InputError::NotText)
             }
             other => other,

@@ -5,8 +5,10 @@ use std::io::Read;
 
 use orrery_input::archive::Bundle;
 use orrery_input::copy::{Extras, is_manifest};
-use orrery_input::detect::Format;
-use orrery_input::log::{Decoder, Ending, LINE_BYTES_MAX, Scanner, Store, archive_limit};
+use orrery_input::detect::{Format, is_log};
+use orrery_input::log::{
+    Decoder, Ending, LINE_BYTES_MAX, Scanner, Store, archive_limit, undecoded_line,
+};
 use orrery_input::policy::{Limits, ROOT_DIR, is_partition_file, is_secret, may_open};
 use orrery_input::settings::{self, RefusedValue, Settings};
 use orrery_input::tables::NamedText;
@@ -210,6 +212,10 @@ impl Inputs {
         match decoder.finish(&mut |text| content.push(text, &mut self.store)) {
             Ending::Text(_) if content.is_manifest => self.end_manifest(&name, &content.document),
             Ending::Text(problem) => self.end_text(name, content, problem),
+            Ending::Mixed(line) => {
+                content.scanner.note_undecoded(line);
+                self.end_text(name, content, None);
+            }
             Ending::Binary if is_never_a_log(&name) => self.list(&name, FileKind::Unknown, None),
             Ending::Binary => self.list_unread(&name, Message::new(keys::FILE_BINARY)),
             Ending::Archive(bundle, bytes) if depth < 2 => {
@@ -238,7 +244,7 @@ impl Inputs {
     }
 
     fn end_text(&mut self, name: String, content: Content, mut problem: Option<Message>) {
-        let counts = content.scanner.finish(&mut self.store);
+        let mut counts = content.scanner.finish(&mut self.store);
         let document = String::from_utf8_lossy(&content.document);
         let reading = settings::read(&document, &name, counts.events > 0);
         let refused = settings::refused_values(&document, &name);
@@ -254,8 +260,11 @@ impl Inputs {
             self.last_quoted = Some(file);
         }
         for owner in reading.owners {
-            self.store.add_settings(Settings { file, ..owner });
+            if !counts.rejects_settings(&owner) {
+                self.store.add_settings(Settings { file, ..owner });
+            }
         }
+        problem = problem.or(counts.first_undecoded_line.map(undecoded_line));
         problem = problem.or(reading.problem.map(|(problem, line)| {
             Message::new(keys::FILE_SETTINGS)
                 .with("problem", <&str>::from(problem))
@@ -275,9 +284,17 @@ impl Inputs {
             && (text.text.is_empty() || tables::is_group_list(&name, &text.text) || has_manifest());
         let is_table = is_part || tables::is_table(&text.text);
         let is_assignment = !is_table && recognized == 0 && text.format() == Format::Assignment;
+        // A document is refused for any invalid byte, unless that is in a log which was pasted with it.
+        let invalid_line = counts.first_invalid_line.and_then(|_| {
+            let is_lost = |line: &str| line.contains(char::REPLACEMENT_CHARACTER) && !is_log(line);
+            Some(u64_of(text.text.lines().position(is_lost)?) + 1)
+        });
+        let lost_line = counts.first_undecoded_line.or(invalid_line);
         if content.is_too_large && (is_table || is_assignment) {
             let limit = u64_of(DOCUMENT_BYTES_MAX >> 20);
             problem.get_or_insert(Message::new(keys::FILE_DOCUMENT_LIMIT).with("limit", limit));
+        } else if let Some(line) = lost_line.filter(|_| is_table || is_assignment) {
+            problem.get_or_insert(undecoded_line(line));
         } else if is_table {
             self.add_table(&name, text.text);
         } else if is_assignment {

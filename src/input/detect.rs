@@ -110,7 +110,8 @@ pub fn may_belong_to_volume(file: &File) -> bool {
 }
 
 /// Whether one of the first lines has a log level and a time.
-pub(crate) fn is_log(text: &str) -> bool {
+#[must_use]
+pub fn is_log(text: &str) -> bool {
     text.lines().take(LOG_LINES_CHECKED).any(|line| {
         let mut words = line.split(|ch: char| !ch.is_ascii_uppercase());
         line.contains(':')

@@ -37,10 +37,12 @@ pub enum InputError {
     },
     /// A shell converted an archive as if it were text, which loses data.
     Reencoded,
-    /// The text is not valid Unicode.
+    /// The text is not valid Unicode, or mixes encodings.
     Encoding {
-        /// The line of the first invalid byte, from 1.
+        /// The first line that was not decoded, from 1.
         line: u64,
+        /// Whether a search for tables must not skip the file, whatever its name.
+        may_be_table: bool,
     },
     /// The archive or folder contains no volume.
     NoVolume,
@@ -92,7 +94,7 @@ impl InputError {
             } => Message::new(keys::INPUT_REFUSED).with("reason", vec![unsupported(format)]),
             Self::Unsupported { format } => no_archive(unsupported(format)),
             Self::Reencoded => no_archive(Message::new(keys::INPUT_REENCODED)),
-            Self::Encoding { line } => Message::new(keys::INPUT_ENCODING).with("line", *line),
+            Self::Encoding { line, .. } => Message::new(keys::INPUT_ENCODING).with("line", *line),
             Self::NoVolume => Message::new(keys::VOLUME_NO_VOLUME),
             Self::Unread { problem } => {
                 Message::new(keys::VOLUME_UNREAD).with("reason", vec![problem.message()])
@@ -181,6 +183,7 @@ impl Problem {
             Self::Total { limit } => new(keys::PROBLEM_TOTAL).with("limit", limit),
             Self::Utf8 => new(keys::FILE_NOT_UTF8),
             Self::Utf16 => new(keys::PROBLEM_UTF16),
+            Self::Encoding { line } => new(keys::PROBLEM_ENCODING).with("line", line),
             Self::Damaged => new(keys::PROBLEM_DAMAGED),
             Self::Count { limit } => new(keys::PROBLEM_COUNT).with("limit", limit),
             Self::Unpacked { limit } => new(keys::PROBLEM_UNPACKED).with("limit", limit),

@@ -9,6 +9,7 @@ pub mod brokers;
 mod compression;
 pub mod copy;
 pub mod detect;
+mod encoding;
 mod error;
 pub mod list;
 pub mod log;

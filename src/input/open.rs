@@ -16,7 +16,7 @@ use super::error::{LONG_ZSTD, OTHER_TABLE, QUOTED_TABLE, SHORTENED, WRAPPED};
 use super::paste::{is_shortened, is_wrapped};
 use super::policy::{Limits, Problem, STREAM_BYTES_MAX, is_at_top, is_secret};
 use super::settings::is_settings;
-use super::signature::{HEAD_BYTES, LAYERS_MAX, Signature};
+use super::signature::{HEAD_BYTES, LAYERS_MAX, Signature, turns_to_utf16};
 use super::tables::{belongs_to_tables, is_table};
 use super::volume::{File, FileKind};
 use super::{InputError, Repair, Steps, Text};
@@ -422,6 +422,7 @@ impl Head {
         match self.signature {
             Signature::Reencoded => Err(InputError::Reencoded),
             _ if encoding_rs::Encoding::for_bom(self.data()).is_some() => Ok(()),
+            _ if turns_to_utf16(self.data()) => Ok(()),
             // Terminal recordings have stray zeros.
             Signature::Text | Signature::Binary if is_recorded_table(self.data()) => Ok(()),
             _ if after_zero.any(|byte| *byte != 0) => Err(InputError::NoArchive),

@@ -254,6 +254,11 @@ pub enum Problem {
     Utf8,
     /// The content is UTF-16. That comes from copying, so the file on the volume is unknown.
     Utf16,
+    /// A file that may hold tables is not valid Unicode, or mixes encodings.
+    Encoding {
+        /// The first line that was not decoded, from 1.
+        line: u64,
+    },
     /// The entry is corrupt or truncated.
     Damaged,
     /// The volume exceeds [`Limits::files`].

@@ -4,6 +4,7 @@ use super::archive::is_tar;
 use super::error::{PDF, RICH_TEXT};
 use encoding_rs::{Encoding, UTF_8};
 
+use super::encoding::find_utf16;
 use super::text::notices_length;
 
 /// How many bytes [`Signature::of`] examines: enough for some notices and a tar header.
@@ -58,11 +59,20 @@ impl Signature {
 fn is_reencoded_binary(data: &[u8]) -> bool {
     // Tar headers are padded with NUL; the others are in the magic numbers of zip and gzip.
     let is_binary = |character| matches!(character, '\0' | '\u{3}' | '\u{1f}');
-    Encoding::for_bom(data).is_some() && UTF_8.decode(data).0.chars().any(is_binary)
+    Encoding::for_bom(data).is_some_and(|_| {
+        let text = UTF_8.decode(data).0;
+        text.chars().any(is_binary) && !turns_to_utf16(text.as_bytes())
+    })
 }
 
 /// A log can have a run of zeros from a crash, and further down the bytes of a record.
 fn is_binary(data: &[u8]) -> bool {
     let runs = data.get(..512).unwrap_or(data).split(|byte| *byte < 7);
-    runs.filter(|run| !run.is_empty()).count() > 2
+    runs.filter(|run| !run.is_empty()).count() > 2 && !turns_to_utf16(data)
+}
+
+/// Whether the first bytes that no text has are the zeros of UTF-16. The reader of text then names their line.
+pub(super) fn turns_to_utf16(data: &[u8]) -> bool {
+    let first = data.iter().position(|byte| *byte < 7);
+    find_utf16(data, 1).is_some_and(|start| first.is_some_and(|first| start <= first + 1))
 }

@@ -3,12 +3,12 @@
 use std::borrow::Cow;
 
 use encoding_rs::UTF_8;
-use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use serde::{Deserialize, Serialize};
 
-use super::detect::Format;
-use super::tables::{is_only_interruption, is_table};
+use super::detect::{Format, is_log};
+use super::encoding::lost_line;
+use super::tables::{belongs_to_tables, is_only_interruption, is_table};
 use super::{InputError, paste};
 use crate::keys;
 
@@ -55,16 +55,14 @@ impl Text {
     /// Decodes UTF-8, or what a byte order mark names.
     ///
     /// # Errors
-    /// [`InputError::Encoding`]. Legacy code pages cannot be told apart, so none is guessed.
+    /// [`InputError::Encoding`], also for a file that mixes encodings. No other encoding is tried.
     pub fn decode(bytes: Vec<u8>) -> Result<Self, InputError> {
-        let (text, encoding, is_invalid) = UTF_8.decode(&bytes);
-        if is_invalid {
-            let valid = text
-                .split(char::REPLACEMENT_CHARACTER)
-                .next()
-                .unwrap_or_default();
+        let (text, encoding, has_errors) = UTF_8.decode(&bytes);
+        if let Some(lost) = lost_line(&bytes, &text, has_errors) {
             return Err(InputError::Encoding {
-                line: u64_of(valid.split('\n').count()),
+                line: lost.number,
+                may_be_table: (lost.is_mixed && !is_log(&text))
+                    || belongs_to_tables("", &text, false),
             });
         }
         if encoding == UTF_8 {

@@ -145,3 +145,49 @@ fn routine_exceptions_stay_healthy() {
         }
     }
 }
+
+fn utf16(text: &str) -> Vec<u8> {
+    text.encode_utf16().flat_map(u16::to_le_bytes).collect()
+}
+
+#[test]
+fn a_part_in_another_encoding_is_named() {
+    let log = sample("16");
+    let marked = utf16(&format!("\u{feff}{log}"));
+    for part in [sample("01"), sample("01") + "\n", "group.id=glazed".into()] {
+        for bytes in [
+            [&marked, part.as_bytes()].concat(),
+            [log.as_bytes(), &utf16(&part)].concat(),
+            [log.as_bytes(), &utf16(&format!("\u{feff}{part}"))].concat(),
+            [&b"group.id=kiln\n"[..], &utf16(&part)].concat(),
+        ] {
+            assert_problem(&bytes, "file-encoding");
+            assert_problem(&tar(&[("app.log.gz", &gzip(&bytes))]), "file-encoding");
+        }
+    }
+}
+
+#[test]
+fn an_invalid_byte_counts_in_a_name_and_not_in_the_applications_words() {
+    let legacy = case("safe/input/legacy.log");
+    assert_problem(&legacy, "file-encoding");
+    assert!(diagnose(&[legacy]).groups.is_empty());
+    assert_problem(
+        b"group.id=m\xfcller\nmax.poll.interval.ms=300000\n",
+        "file-encoding",
+    );
+    assert_problem(
+        b"ConsumerConfig values:\n\tgroup.id = m\xfcller\n",
+        "file-encoding",
+    );
+    let table = case("safe/input/lagging.txt");
+    let row = b"m\xfcller pots 0 1 1 0 - - -\n";
+    assert_problem(&[&table[..], row].concat(), "file-encoding");
+    for own in [
+        &b"2026-03-09 09:14:02 INFO com.example.Shop - Gr\xfc\xdfe \0\0\0\x07a\0b\0\n"[..],
+        b"# Gr\xfc\xdfe\n",
+    ] {
+        let bytes = [sample("16").as_bytes(), own].concat();
+        assert_eq!(diagnose(&[bytes]).status, Status::Healthy);
+    }
+}

@@ -44,10 +44,14 @@ impl Search {
             Ok(Opened::Text(text)) => Ok(text.text),
             Err(InputError::Nothing) => return,
             Ok(Opened::Oversized(problem)) | Err(InputError::Unread { problem }) => Err(problem),
+            Err(InputError::Encoding { line, may_be_table }) if may_be_table => {
+                Err(Problem::Encoding { line })
+            }
             Err(_) => Err(Problem::Utf8),
         };
         let is_kept = match &text {
             Ok(text) => belongs_to_tables(&path, text, true),
+            Err(Problem::Encoding { .. }) => true,
             Err(_) => is_table_name(&path),
         };
         if is_kept || is_manifest(&path) {

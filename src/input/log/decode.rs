@@ -3,12 +3,13 @@
 use std::io::Write;
 use std::mem;
 
-use encoding_rs::Encoding;
+use encoding_rs::{Encoding, UTF_8};
 use flate2::write::MultiGzDecoder;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 
 use crate::archive::Bundle;
+use crate::encoding::Utf16Check;
 use crate::keys;
 use crate::signature::{HEAD_BYTES, LAYERS_MAX, Signature};
 
@@ -21,6 +22,8 @@ type Sink<'a> = &'a mut dyn FnMut(&[u8]);
 pub enum Ending {
     /// Text, and why a part of it is lost, if one is.
     Text(Option<Message>),
+    /// Text with another encoding from this line on.
+    Mixed(u64),
     Binary,
     Archive(Bundle, Vec<u8>),
     /// A known format, and why it was not read.
@@ -31,8 +34,7 @@ pub enum Decoder {
     /// Not identified yet; inside this many layers of gzip.
     Head(Vec<u8>, u32),
     Utf8,
-    /// Text that begins with a byte order mark.
-    Marked(encoding_rs::Decoder),
+    Utf16(encoding_rs::Decoder, Utf16Check),
     /// Reads whatever text has survived the conversion of an archive.
     Reencoded(Box<Self>),
     Gzip(Box<MultiGzDecoder<Vec<u8>>>, Box<Self>),
@@ -56,11 +58,12 @@ impl Decoder {
                 }
             }
             Self::Utf8 => sink(bytes),
-            Self::Marked(decoder) => {
+            Self::Utf16(decoder, check) => {
                 let mut text =
                     String::with_capacity(decoder.max_utf8_buffer_length(bytes.len()).unwrap_or(0));
                 // It has room for all, and replaces what is invalid.
                 let _ = decoder.decode_to_string(bytes, &mut text, false);
+                check.push(&text);
                 sink(text.as_bytes());
             }
             Self::Reencoded(text) => text.push(bytes, sink),
@@ -89,7 +92,13 @@ impl Decoder {
     pub fn finish(mut self, sink: Sink<'_>) -> Ending {
         self.identify(sink);
         match self {
-            Self::Head(..) | Self::Utf8 | Self::Marked(_) => Ending::Text(None),
+            Self::Head(..) | Self::Utf8 => Ending::Text(None),
+            Self::Utf16(mut decoder, check) => {
+                let (.., is_cut) = decoder.decode_to_utf8(&[], &mut [0; 8], true);
+                check
+                    .finish(is_cut)
+                    .map_or(Ending::Text(None), Ending::Mixed)
+            }
             Self::Reencoded(_) => Ending::Text(Some(Message::new(keys::INPUT_REENCODED))),
             Self::Gzip(mut gzip, mut inner) => {
                 let is_complete = gzip.try_finish().is_ok();
@@ -113,9 +122,13 @@ impl Decoder {
         let (bytes, layers) = (mem::take(bytes), *layers);
         let (signature, notices) = Signature::of(&bytes);
         let data = bytes.get(notices..).unwrap_or_default();
-        let text = Encoding::for_bom(data).map_or(Self::Utf8, |(encoding, _)| {
-            Self::Marked(encoding.new_decoder())
-        });
+        let text = match Encoding::for_bom(data) {
+            Some((encoding, _)) if encoding != UTF_8 => {
+                Self::Utf16(encoding.new_decoder(), Utf16Check::default())
+            }
+            // The scanner decodes it line by line, and removes its byte order mark.
+            _ => Self::Utf8,
+        };
         *self = match signature {
             Signature::Gzip if layers < LAYERS_MAX => {
                 let inner = Self::Head(Vec::new(), layers + 1);
@@ -142,10 +155,15 @@ impl Ending {
     /// The readers of archives find damage themselves, and ignore padding after the end.
     fn damaged(self) -> Self {
         match self {
-            Self::Text(_) => Self::Text(Some(Message::new(keys::FILE_DAMAGED))),
+            Self::Text(_) | Self::Mixed(_) => Self::Text(Some(Message::new(keys::FILE_DAMAGED))),
             other => other,
         }
     }
+}
+
+/// Says that a line of a file was lost in decoding.
+pub fn undecoded_line(line: u64) -> Message {
+    Message::new(keys::FILE_ENCODING).with("line", line)
 }
 
 /// Says that an archive is too large or nested too deeply.

@@ -39,7 +39,7 @@ pub use self::assignment::Partitions;
 pub use self::author::Author;
 pub use self::clients::Client;
 pub use self::clients::ClientLibrary;
-pub use self::decode::{Decoder, Ending, archive_limit};
+pub use self::decode::{Decoder, Ending, archive_limit, undecoded_line};
 pub(crate) use self::dump::{DUMP_HEADER, is_dumped};
 pub use self::errors::{KafkaError, errors_named_in, kafka_errors};
 pub use self::event::{Event, Field, client_of};

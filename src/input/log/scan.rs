@@ -3,6 +3,8 @@
 use std::borrow::Cow;
 use std::mem;
 
+use encoding_rs::UTF_8;
+
 use super::dotnet::Header;
 use super::dump::{self, DUMP_HEADER};
 use super::export::Export;
@@ -11,10 +13,13 @@ use super::relevance::is_normal;
 use super::structured::Structured;
 use super::wrapped::{Wrapped, begins_record};
 use super::{Event, Field, Settings, Signal, Store, Timestamp, layout};
+use crate::encoding::find_utf16;
 use crate::paste;
 
 /// The rest of a longer line is skipped. In an export the limit applies to each record.
 pub const LINE_BYTES_MAX: usize = 1 << 20;
+/// The bytes of a record can have a few characters between zeros. A message in UTF-16 has more than these.
+const UTF16_CHARACTERS: usize = 8;
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Counts {
@@ -22,6 +27,10 @@ pub struct Counts {
     pub events: u64,
     pub settings: u64,
     pub first_long_line: Option<u64>,
+    /// The first line with a byte that is not UTF-8. In an application's own words, that is harmless.
+    pub first_invalid_line: Option<u64>,
+    /// The first line that was left out, because it is UTF-16 or has such a byte in a name.
+    pub first_undecoded_line: Option<u64>,
     /// The errors that have nothing to do with Kafka's clients.
     pub other_errors: u64,
     /// The lines of Kafka's clients and coordinators that are neither events nor known as normal.
@@ -34,6 +43,28 @@ pub struct Counts {
     pub last_time: Option<Timestamp>,
     /// A framework in the log that keeps offsets outside Kafka.
     pub offset_keeper: Option<&'static str>,
+}
+
+impl Counts {
+    /// Whether decoding has damaged one of the values of a line, which is then noted. Two names could have become one.
+    pub fn rejects<'v>(&mut self, line: u64, mut values: impl Iterator<Item = &'v str>) -> bool {
+        let is_damaged = self.first_invalid_line.is_some()
+            && values.any(|value| value.contains(char::REPLACEMENT_CHARACTER));
+        if is_damaged {
+            self.note_undecoded(line);
+        }
+        is_damaged
+    }
+
+    /// Like [`Self::rejects`], for the settings of one consumer or broker.
+    pub fn rejects_settings(&mut self, settings: &Settings) -> bool {
+        let mut lines = settings.lines.iter();
+        lines.any(|(key, line)| self.rejects(*line, settings.get(*key).into_iter()))
+    }
+
+    fn note_undecoded(&mut self, line: u64) {
+        self.first_undecoded_line = Some(line.min(self.first_undecoded_line.unwrap_or(line)));
+    }
 }
 
 /// Reads one file.
@@ -77,6 +108,11 @@ impl Scanner {
             bytes = rest.get(1..).unwrap_or_default();
         }
         self.hold(bytes, store);
+    }
+
+    /// Notes a line that the decoder has lost.
+    pub fn note_undecoded(&mut self, line: u64) {
+        self.counts.note_undecoded(line);
     }
 
     pub fn finish(mut self, store: &mut Store) -> Counts {
@@ -132,7 +168,7 @@ impl Scanner {
     fn line(&mut self, line: &[u8], store: &mut Store) {
         self.counts.lines += 1;
         let number = self.counts.lines;
-        let text = text_of(without_mark(self.within_limit(line, number)));
+        let text = self.decode(without_mark(line), number);
         let text = paste::Line::of(&text).text;
         if let Some(header) = self.header.take() {
             match header.continuation(&layout::plain(text)) {
@@ -187,16 +223,25 @@ impl Scanner {
         self.read_records(Source { text, line, head }, raw, store);
     }
 
-    fn within_limit<'l>(&mut self, line: &'l [u8], number: u64) -> &'l [u8] {
+    /// The text of a line or of an export's record, up to the limit.
+    fn decode<'l>(&mut self, line: &'l [u8], number: u64) -> Cow<'l, str> {
         if line.len() > LINE_BYTES_MAX {
             self.counts.first_long_line.get_or_insert(number);
         }
-        line.get(..LINE_BYTES_MAX).unwrap_or(line)
+        let line = line.get(..LINE_BYTES_MAX).unwrap_or(line);
+        if find_utf16(line, UTF16_CHARACTERS).is_some() {
+            self.counts.note_undecoded(number);
+        }
+        let (text, has_errors) = UTF_8.decode_without_bom_handling(line);
+        if has_errors {
+            self.counts.first_invalid_line.get_or_insert(number);
+        }
+        with_plain_characters(text)
     }
 
     fn read_export(&mut self, store: &mut Store) {
         for record in mem::take(self.export.ended()) {
-            let raw = text_of(self.within_limit(&record.text, record.line));
+            let raw = self.decode(&record.text, record.line);
             let text = layout::plain(&raw);
             if self.reader.candidates.find(&text) {
                 // Settings are read line by line, except from a line that is too long for that.
@@ -287,6 +332,12 @@ impl Scanner {
         let Some(event) = self.pending.take() else {
             return;
         };
+        let values = event.values.iter().map(|(_, value)| &**value);
+        if event.signal() != Signal::Foreign && self.counts.rejects(event.line, values) {
+            // The file is still a log.
+            self.counts.events += 1;
+            return;
+        }
         match event.signal() {
             Signal::Unknown => self.counts.unknown += 1,
             Signal::Foreign => self.counts.foreign += 1,
@@ -328,10 +379,10 @@ impl Scanner {
     }
 
     fn end_settings(&mut self, store: &mut Store) {
-        store.add_settings(Settings {
-            file: self.reader.file,
-            ..mem::take(&mut self.settings)
-        });
+        let (file, settings) = (self.reader.file, mem::take(&mut self.settings));
+        if !self.counts.rejects_settings(&settings) {
+            store.add_settings(Settings { file, ..settings });
+        }
     }
 }
 
@@ -345,16 +396,14 @@ fn without_mark(line: &[u8]) -> &[u8] {
     line.strip_prefix("\u{feff}".as_bytes()).unwrap_or(line)
 }
 
-/// `from_utf8` is much faster than the lossy conversion on valid text.
 fn lossy(bytes: &[u8]) -> Cow<'_, str> {
-    str::from_utf8(bytes).map_or_else(|_| String::from_utf8_lossy(bytes), Into::into)
+    UTF_8.decode_without_bom_handling(bytes).0
 }
 
 /// Browsers and chat programs replace spaces and quotes. A log's messages have no other spaces than plain ones.
-fn text_of(line: &[u8]) -> Cow<'_, str> {
-    let text = lossy(line);
+fn with_plain_characters(text: Cow<'_, str>) -> Cow<'_, str> {
     // These start the no-break spaces and the curly quotes in UTF-8.
-    match memchr::memchr2(0xc2, 0xe2, line) {
+    match memchr::memchr2(0xc2, 0xe2, text.as_bytes()) {
         Some(_) => {
             let spaced = text.replace(['\u{a0}', '\u{2007}', '\u{202f}'], " ");
             match paste::with_straight_quotes(&spaced) {

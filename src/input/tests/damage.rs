@@ -226,9 +226,47 @@ fn foreign_files_are_named() {
     );
     assert_eq!(
         load(b"a\ncaf\xe9").unwrap_err(),
-        InputError::Encoding { line: 2 }
+        InputError::Encoding {
+            line: 2,
+            may_be_table: false
+        }
     );
     assert_eq!(open(b"{}", "Credentials (1).json"), Err(InputError::Secret));
+}
+
+#[test]
+fn the_first_line_that_was_not_decoded_is_named() {
+    let line_of = |parts: &[&[u8]]| match open(&parts.concat(), "list") {
+        Err(InputError::Encoding { line, .. }) => Some(line),
+        other => other.map(|_| None).unwrap(),
+    };
+    let (wide, long) = (utf16("\u{feff}a\r\nb\r\n"), "kiln\n".repeat(3000));
+    assert_eq!(line_of(&["\u{fffd}\nb\n".as_bytes(), b"\xf6"]), Some(3));
+    assert_eq!(line_of(&[b"a\rb\r\xf6"]), Some(3));
+    assert_eq!(
+        line_of(&[&utf16("\u{feff}\u{fffd}\n"), b"\0\xd8\n\0"]),
+        Some(2)
+    );
+    for part in [
+        "glaze",
+        "glazed",
+        "glaze\n",
+        "glazed\n",
+        "glazed\r\n",
+        "möller\r\n",
+    ] {
+        assert_eq!(line_of(&[&wide, part.as_bytes()]), Some(3), "{part}");
+        for part in [utf16(part), utf16(&format!("\u{feff}{part}"))] {
+            assert_eq!(line_of(&[b"a\nb\n", &part]), Some(3));
+            assert_eq!(line_of(&["\u{feff}a\nb\n".as_bytes(), &part]), Some(3));
+            assert_eq!(line_of(&[long.as_bytes(), &part]), Some(3001));
+        }
+    }
+    assert_eq!(line_of(&[&wide, b"glazed\r\n", &utf16("c\r\n")]), Some(3));
+    assert_eq!(
+        line_of(&[&utf16("\u{feff}上海\r\n不是\r\nਪੰਜਾਬ\r\n发票-1")]),
+        None
+    );
 }
 
 #[test]

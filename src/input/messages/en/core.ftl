@@ -19,7 +19,7 @@ input-quoted-table = { $path }: this table stands in JSON strings, as in Ansible
 input-shortened = { $path }: this assignment.json was shortened. A part of it is cut off, or replaced by an ellipsis or a note. Get the whole file.
 input-wrapped = { $path }: the lines of this assignment.json were wrapped, which has broken its strings. Get the file itself.
 input-reencoded = It was converted to UTF-16 or UTF-8 text, as ">" does in Windows PowerShell, and that destroys binary data. Save it again in cmd.exe or PowerShell 7.4 or newer.
-input-encoding = { $path }: line { $line } is not UTF-8 or UTF-16. Save the file as UTF-8.
+input-encoding = { $path }: line { $line } is not UTF-8, or the file mixes encodings. Save the whole file as UTF-8.
 input-not-text = { $path }: expected a text file, found binary data such as an archive or a spreadsheet.
 input-is-scenario = It is a scenario, which "kaas-orrery run" plays.
 input-is-offsets = It is the offsets file of one group.
@@ -59,6 +59,7 @@ problem-broken = the archive is cut off or damaged{ $at ->
    *[other] {" "}after byte { $at }
 }; save it again, without kubectl's -t option
 problem-utf16 = the file is UTF-16, as PowerShell's ">" writes it; kaas reads only UTF-8, so save it again with kaas-orrery copy
+problem-encoding = line { $line } is not UTF-8, or the file mixes encodings; save the whole file as UTF-8
 problem-name = the name is not UTF-8; it is shown with replacement characters
 manifest-invalid = kaas-orrery.json is cut off or invalid at line { $line }, column { $column }; take the snapshot again
 manifest-format = kaas-orrery.json has format { $format }, which this version does not read; upgrade kaas-orrery

@@ -19,7 +19,7 @@ input-quoted-table = { $path }：这张表位于 JSON 字符串中，例如 Ansi
 input-shortened = { $path }：这个 assignment.json 被删节了：其中一部分被截断或被省略号或注释代替。请获取完整的文件。
 input-wrapped = { $path }：这份 assignment.json 的行被折行，字符串因此断开。请获取文件本身。
 input-reencoded = 它被转换成了 UTF-16 或 UTF-8 文本（Windows PowerShell 的 ">" 会这样做），二进制数据已损坏。请在 cmd.exe 或 PowerShell 7.4 及以上版本中重新保存。
-input-encoding = { $path }：第 { $line } 行不是 UTF-8 或 UTF-16。请将文件保存为 UTF-8。
+input-encoding = { $path }：第 { $line } 行不是 UTF-8，或文件混用了多种编码。请将整个文件保存为 UTF-8。
 input-not-text = { $path }：需要文本文件，但这是归档、电子表格等二进制数据。
 input-is-scenario = 这是一个场景，可用 "kaas-orrery run" 运行。
 input-is-offsets = 这是单个消费者组的 Offset 文件。
@@ -56,6 +56,7 @@ problem-broken = 归档{ $at ->
    *[other] 在第 { $at } 字节之后
 }被截断或已损坏；请重新获取快照，不要使用 kubectl 的 -t 选项
 problem-utf16 = 文件是 UTF-16 编码（PowerShell 的 ">" 会这样写入）；kaas 只读取 UTF-8，请用 kaas-orrery copy 重新获取快照
+problem-encoding = 第 { $line } 行不是 UTF-8，或文件混用了多种编码；请将整个文件保存为 UTF-8
 problem-name = 名称不是 UTF-8，显示时使用了替换字符
 manifest-invalid = kaas-orrery.json 在第 { $line } 行第 { $column } 列被截断或无效；请重新获取快照
 manifest-format = kaas-orrery.json 的格式为 { $format }，此版本无法读取；请升级 kaas-orrery
