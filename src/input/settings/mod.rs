@@ -74,6 +74,8 @@ struct Found {
     /// The size of all YAML so far, with its aliases expanded.
     weight: usize,
     problem: Option<(Problem, u64)>,
+    /// Whether the file is named `.properties`.
+    is_properties: bool,
 }
 
 /// Reads a settings file or, with `is_log`, the settings that were pasted among the lines of a log.
@@ -83,7 +85,10 @@ pub fn read(text: &str, name: &str, is_log: bool) -> Reading {
     if !keys::may_have_setting(start) {
         return Reading::default();
     }
-    let mut found = Found::default();
+    let mut found = Found {
+        is_properties: properties::is_properties(name),
+        ..Found::default()
+    };
     let start = paste::unwrapped(start)
         .replace("\r\n", "\n")
         .replace('\r', "\n")
@@ -168,7 +173,12 @@ impl Found {
         if self.mentions.len() >= MENTIONS_MAX {
             return self.refuse(Problem::Keys, line);
         }
-        let mention = Mention::parse(&self.path, key, value);
+        // Properties that were pasted, or embedded in YAML, have Java's escapes too.
+        let has_escapes = self.is_properties || last_wins && key.contains('.');
+        let plain = value
+            .filter(|_| has_escapes)
+            .and_then(properties::unescaped);
+        let mention = Mention::parse(&self.path, key, plain.as_deref().or(value));
         self.mentions.extend(mention.map(|mention| Mention {
             line,
             document: self.document,

@@ -109,7 +109,7 @@ const LIBRDKAFKA_KEYS: [&str; 6] = [
 
 /// The refused values of a file, by line. A file with another name may have another syntax, and has none.
 pub fn refused_values(text: &str, name: &str) -> Vec<RefusedValue> {
-    if !name.to_ascii_lowercase().contains(".properties") || text.len() > BYTES_MAX {
+    if !is_properties(name) || text.len() > BYTES_MAX {
         return Vec::new();
     }
     let entries = entries(text.trim_start_matches('\u{feff}'));
@@ -120,19 +120,20 @@ pub fn refused_values(text: &str, name: &str) -> Vec<RefusedValue> {
     let has_application = has("application.id");
     let refused = entries.iter().filter_map(|((_, written), (line, value))| {
         let (key, expected) = definition(written)?;
+        let is_escaped_well = value.is_some();
+        let value = value.as_deref().unwrap_or_default();
         let value = value.trim_matches(|ch| ch <= ' ');
         // Kafka Streams has a protocol of its own.
         let is_of_streams = (has_application || written.contains("streams."))
             && key == "group.protocol"
             && value.eq_ignore_ascii_case("streams");
         let line = *line;
-        (!is_of_streams && !is_placeholder(value) && !expected.accepts(value)).then_some(
-            RefusedValue {
-                line,
-                key,
-                expected,
-            },
-        )
+        let is_accepted = is_of_streams || is_placeholder(value) || expected.accepts(value);
+        (!(is_escaped_well && is_accepted)).then_some(RefusedValue {
+            line,
+            key,
+            expected,
+        })
     });
     let mut refused = Vec::from_iter(refused);
     refused.sort_by_key(|value| value.line);
@@ -140,8 +141,8 @@ pub fn refused_values(text: &str, name: &str) -> Vec<RefusedValue> {
     refused
 }
 
-/// The last line and value of each key, by Spring Boot's document.
-fn entries(text: &str) -> BTreeMap<(u32, String), (u64, String)> {
+/// The last line and value of each key, by Spring Boot's document. A value with an invalid escape is `None`.
+fn entries(text: &str) -> BTreeMap<(u32, String), (u64, Option<String>)> {
     const BLANKS: [char; 3] = [' ', '\t', '\u{c}'];
     let text = text.replace("\r\n", "\n");
     let mut lines = (1..).zip(
@@ -171,22 +172,30 @@ fn entries(text: &str) -> BTreeMap<(u32, String), (u64, String)> {
     entries
 }
 
-fn unescaped(value: &str) -> String {
-    let (mut plain, mut chars) = (String::new(), value.chars());
-    while let Some(ch) = chars.next() {
-        plain.extend(match ch {
-            '\\' => chars.next().map(|escaped| match escaped {
-                't' | 'n' | 'r' | 'f' => ' ',
-                'u' => u32::from_str_radix(&String::from_iter(chars.by_ref().take(4)), 16)
-                    .ok()
-                    .and_then(char::from_u32)
-                    .unwrap_or(char::REPLACEMENT_CHARACTER),
-                other => other,
-            }),
-            other => Some(other),
+/// The value that Java reads, or `None` if it has an invalid `\u`. Two such escapes can be one character.
+pub(super) fn unescaped(value: &str) -> Option<String> {
+    let (mut plain, mut units) = (Vec::new(), value.encode_utf16());
+    while let Some(unit) = units.next() {
+        if unit != u16::from(b'\\') {
+            plain.push(unit);
+            continue;
+        }
+        let Some(escaped) = units.next() else { break };
+        plain.push(match u8::try_from(escaped) {
+            Ok(b't' | b'n' | b'r' | b'f') => b' '.into(),
+            Ok(b'u') => (0..4).try_fold(0, |code, _| {
+                let digit = char::from_u32(units.next()?.into())?.to_digit(16)?;
+                Some(code * 16 + u16::try_from(digit).ok()?)
+            })?,
+            _ => escaped,
         });
     }
-    plain
+    Some(String::from_utf16_lossy(&plain))
+}
+
+/// Whether the name is that of a `.properties` file.
+pub(super) fn is_properties(name: &str) -> bool {
+    name.to_ascii_lowercase().contains(".properties")
 }
 
 /// The known key that a written one ends in, and what it accepts there.
@@ -252,7 +261,7 @@ impl Expected {
                 })
             }),
             Jaas => value.is_empty() || value.contains(';'),
-            Path => !value.contains(char::REPLACEMENT_CHARACTER),
+            Path => true,
             Name => !value.is_empty(),
             Plain => !value.contains(['#', '"', '\'', ';']),
         }

@@ -47,3 +47,13 @@ test("a note with an invalid byte does not refuse the tables beside it", () => {
   const cwd = withFile("notes.txt", Buffer.from("Viele Gr\xfc\xdfe\n", "latin1"));
   for (const path of ["cluster", "cluster.tar.gz"]) cli(0, ["analyze", path], { cwd });
 });
+
+test("the escapes of .properties are decoded, also from a pipe", () => {
+  const timers = "session.timeout.ms=10000\nheartbeat.interval.ms=12000\n";
+  const groupOf = (path, options) =>
+    JSON.parse(cli(1, ["diagnose", path, "--format", "json"], options).stdout).diagnoses[0].groupId;
+  assert.equal(groupOf("-", { input: `group.id=\\u53D1\\ud83e\\uddfe\\:a\n${timers}` }), "发🧾:a");
+  const cwd = folder();
+  writeFileSync(join(cwd, "a.properties"), `group.id: t\\u00f6\\\\u0041\n${timers.replaceAll("=", ": ")}`);
+  assert.equal(groupOf("a.properties", { cwd }), "tö\\u0041");
+});
