@@ -39,7 +39,7 @@ export function writeFiles(files: OutputFile[]): Promise<void> {
         at(given, () => {
           const path = replaces ? realpathSync(given) : given;
           if (!replaces && isTaken(path)) {
-            if (statSync(path).isFile() && readFileSync(path, "utf8") === text) return;
+            if (holds(path, text)) return;
             throw new UsageError("usage-exists", { path: safe(path) });
           }
           const draft = join(dirname(path), `.${randomBytes(8).toString("hex")}.tmp`);
@@ -55,10 +55,12 @@ export function writeFiles(files: OutputFile[]): Promise<void> {
   });
 }
 
-/** Gives a finished draft its name, unless that is taken. */
+/** Gives a finished draft its name, unless that is taken. It gets no permission that an empty file there lacks. */
 export function publish(draft: string, path: string): void {
+  const isEmpty = existsSync(path) && !isTaken(path);
   // A rename alone would overwrite, and not every file system has hard links.
-  closeSync(openSync(path, existsSync(path) && !isTaken(path) ? "r" : "wx"));
+  closeSync(openSync(path, isEmpty ? "r" : "wx"));
+  if (isEmpty) chmodSync(draft, statSync(draft).mode & statSync(path).mode);
   renameSync(draft, path);
 }
 
@@ -67,9 +69,18 @@ export function makeDirectory(path: string): void {
 }
 
 /** An empty file has nothing to lose, and is all that a killed `publish` can leave. */
-function isTaken(path: string): boolean {
+export function isTaken(path: string): boolean {
   const status = lstatSync(path, { throwIfNoEntry: false });
   return status !== undefined && !(status.isFile() && status.size === 0);
+}
+
+/** Whether the path is a file with exactly this text. One that cannot be read is not. */
+export function holds(path: string, text: string): boolean {
+  try {
+    return statSync(path).isFile() && readFileSync(path, "utf8") === text;
+  } catch {
+    return false;
+  }
 }
 
 function copyAccess(from: string, to: string): void {

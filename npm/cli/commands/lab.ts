@@ -1,4 +1,4 @@
-import { existsSync } from "node:fs";
+import { randomBytes } from "node:crypto";
 import { Command, Option } from "commander";
 
 import { startLab } from "../../lab/index.ts";
@@ -14,7 +14,8 @@ import { firstFew } from "../lists.ts";
 import { print, warn } from "../output.ts";
 import { collect, invalidValue, oneOf, parseDuration, parseInteger, parsePair, UsageError } from "../usage.ts";
 import { type VersionFlag, versionOption } from "../version-option.ts";
-import { writeFiles } from "../write-files.ts";
+import { safe } from "../words.js";
+import { holds, isTaken, writeFiles } from "../write-files.ts";
 
 interface Options extends ServiceFlags, VersionFlag {
   flavor?: string;
@@ -152,12 +153,20 @@ async function source(path: string | undefined): Promise<LabOptions> {
   return typeof input === "string" ? { scenario: input, volume: await loadSnapshot(path, input) } : { volume: input };
 }
 
-/** Fails now, and not after the experiment, if the scenario cannot be saved. */
+/** Fails now, and not after the experiment, if the scenario cannot be saved. Only the file written now is replaced. */
 async function prepareSave(lab: Lab, path: string): Promise<() => Promise<void>> {
-  await writeFiles([{ path, text: lab.scenario().text }]);
+  const first = lab.scenario().text;
+  await writeFiles([{ path, text: first }]);
   return async () => {
     const { text, complete, endsAt } = lab.scenario();
-    await writeFiles([{ path, text, replaces: existsSync(path) }]);
+    const replaces = holds(path, first);
+    if (!replaces && isTaken(path)) {
+      // The experiment cannot be repeated, so its recording is kept.
+      const other = `${path}.${randomBytes(4).toString("hex")}.json`;
+      await writeFiles([{ path: other, text }]);
+      throw new UsageError("lab-save-taken", { path: safe(path), other: safe(other) });
+    }
+    await writeFiles([{ path, text, replaces }]);
     warn(sentence(complete ? "lab-saved" : "lab-saved-part", { path, seconds: Math.floor(endsAt / 1000) }));
   };
 }

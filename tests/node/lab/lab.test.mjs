@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { request } from "node:http";
 import { connect } from "node:net";
 import { join } from "node:path";
@@ -187,6 +187,27 @@ test("the command serves a volume, and on exit saves a scenario that replays", {
   assert.match(cli(2, args, { timeout: 60_000 }).stderr, /exists, and is not replaced/);
   assert.match(readFileSync(file, "utf8"), /"extra".*"ListGroups".*"response"/s);
   assert.equal(cli(0, ["run", file]).status, 0);
+});
+
+test("--save keeps a file's mode, and a file that has appeared meanwhile", { timeout: 120_000 }, async (t) => {
+  const cwd = folder();
+  const file = join(cwd, "run.json");
+  const run = async (meanwhile) => {
+    const child = spawn(process.execPath, [join(home, "dist/cli.js"), "lab", "--no-page", "--save", file]);
+    t.after(() => child.kill("SIGKILL"));
+    await once(child.stdout, "data");
+    meanwhile();
+    child.kill("SIGINT");
+    return (await once(child, "exit"))[0];
+  };
+  writeFileSync(file, "", { mode: 0o600 });
+  assert.equal(await run(() => {}), 0);
+  assert.equal(statSync(file).mode & 0o777, 0o600);
+  rmSync(file);
+  assert.equal(await run(() => writeFileSync(file, "another's")), 2);
+  assert.equal(readFileSync(file, "utf8"), "another's");
+  const [other] = readdirSync(cwd).filter((name) => name !== "run.json");
+  cli(0, ["run", other], { cwd });
 });
 
 test("a drill logs its task and takes no cluster options", async (t) => {

@@ -210,6 +210,7 @@ lab-not-content = { $name } must be the content and not a path; read it with { $
 lab-port-range = no port is left for { $name }, because the brokers use consecutive ports up to 65535; choose a lower port
 lab-saved = Saved { $path }. To replay it, pass it to kaas-orrery run.
 lab-saved-part = Saved the first { $seconds } s in { $path }. The rest exceeds the size limit of a scenario file.
+lab-save-taken = { $path } was changed while the lab was running, and is not replaced. The run is saved in { $other } instead.
 lab-page = the page
 lab-port-busy = port { $port }, for { $name }, is already in use; stop the program that uses it or choose another port
 lab-port = cannot open port { $port } for { $name } ({ $reason }); choose another port

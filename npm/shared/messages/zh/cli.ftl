@@ -216,6 +216,7 @@ lab-not-content = { $name } 必须是内容而不是路径；请用 { $reader } 
 lab-port-range = 没有可供 { $name } 使用的端口，因为各 broker 使用连续端口，最大为 65535；请改用更小的端口
 lab-saved = 已保存 { $path }。可用 kaas-orrery run 回放。
 lab-saved-part = 已将前 { $seconds } 秒保存到 { $path }。其余部分超出场景文件的大小上限。
+lab-save-taken = { $path } 在实验运行期间被改动，不会被替换。本次运行改为保存到 { $other }。
 lab-page = 页面
 lab-port-busy = { $name } 所需的端口 { $port } 已被占用；请停止占用它的程序或改用其他端口
 lab-port = 无法为 { $name } 打开端口 { $port }（{ $reason }）；请改用其他端口
