@@ -105,7 +105,7 @@ test("the header and its menus fit a phone", async (t) => {
 
 test("a script that does not arrive, or a damaged file, is reported", async (t) => {
   const page = await open(t);
-  await page.route("**/app.js", (route) => route.abort());
+  await page.route("**/app.js?*", (route) => route.abort());
   await page.reload();
   const opacity = () => page.evaluate(() => getComputedStyle(document.querySelector(".skeleton"), "::after").opacity);
   assert.equal(await opacity(), "0");

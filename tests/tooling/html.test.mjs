@@ -16,7 +16,7 @@ test("the site allows only its own script, by hash", () => {
   const hash = "sha256-47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU=";
   const page = linkedPage(template, "");
   assert.equal(directive(page, "script-src"), `'${hash}' 'wasm-unsafe-eval'`);
-  assert.equal(page.match(/src="app.js" integrity="(.*?)"/)[1], hash);
+  assert.equal(page.match(/src="app\.js\?v=e3b0c44298fc1c14" integrity="(.*?)"/)[1], hash);
 });
 
 test("the single file escapes its script and allows the escaped text", () => {

@@ -19,25 +19,45 @@ export function styleSheets(template) {
  * The page that loads its script and styles from separate files.
  * @param {string} template
  * @param {string} script
+ * @param {Record<string, string>} [styles] By path.
  */
-export function linkedPage(template, script) {
-  const page = replaceOnce(template, "script-src ", `script-src '${hash(script)}' `);
-  return replaceOnce(page, SCRIPT, `<script type="module" src="app.js" integrity="${hash(script)}"></script>`);
+export function linkedPage(template, script, styles = {}) {
+  let page = replaceOnce(template, "script-src ", `script-src '${hash(script)}' `);
+  for (const [path, css] of Object.entries(styles)) {
+    page = replaceOnce(page, `href="${path}"`, `href="${versioned(path, css)}"`);
+  }
+  const source = `src="${versioned("app.js", script)}" integrity="${hash(script)}"`;
+  return replaceOnce(page, SCRIPT, `<script type="module" ${source}></script>`);
+}
+
+/**
+ * An address that changes with the content, so that a browser never uses the cached file of another build.
+ * @param {string} path
+ * @param {string} content
+ */
+function versioned(path, content) {
+  return `${path}?v=${shortHash(content)}`;
+}
+
+/** @param {string | Buffer} content */
+function shortHash(content) {
+  return createHash("sha256").update(content).digest("hex").slice(0, 16);
 }
 
 /**
  * The files of a site whose Wasm module is a file of its own, which browsers compile while it arrives and cache.
  * @param {string} template
- * @param {{ script: string, module: Buffer, page: string }} contents `page` is orrery.html, for the Share menu.
+ * @param {{ script: string, module: Buffer, page: string, styles: Record<string, string> }} contents `page` is
+ *   orrery.html, for the Share menu.
  */
-export function hostedFiles(template, { script, module, page }) {
-  const name = `app-${createHash("sha256").update(module).digest("hex").slice(0, 16)}.wasm`;
-  const fetchPage = `(await fetch("orrery.html", { integrity: "${hash(page)}" })).text()`;
+export function hostedFiles(template, { script, module, page, styles }) {
+  const name = `app-${shortHash(module)}.wasm`;
+  const fetchPage = `(await fetch("${versioned("orrery.html", page)}", { integrity: "${hash(page)}" })).text()`;
   const app = `globalThis.standalonePage = async () => ${fetchPage};\n${script}`;
   const preload = `<link id="wasm" rel="preload" as="fetch" crossorigin href="${name}">`;
   let index = replaceOnce(template, "connect-src 'none'", "connect-src 'self'");
   index = replaceOnce(index, "  </head>", `    ${preload}\n  </head>`);
-  return { "index.html": linkedPage(index, app), "app.js": app, [name]: module, "orrery.html": page };
+  return { "index.html": linkedPage(index, app, styles), "app.js": app, [name]: module, "orrery.html": page };
 }
 
 /**

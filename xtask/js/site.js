@@ -46,8 +46,8 @@ export async function buildSite() {
 
   const { page, app } = pageAndScript(template, { script, wasm, styles, licences });
   const common = { "LICENSE.txt": readFileSync("LICENSE"), "THIRD_PARTY_NOTICES.txt": licences, ...styles };
-  writeDirectory("dist/web", { "index.html": linkedPage(template, app), "app.js": app, ...common });
-  writeDirectory("dist/hosted", { ...hostedFiles(template, { script, module, page }), ...common });
+  writeDirectory("dist/web", { "index.html": linkedPage(template, app, styles), "app.js": app, ...common });
+  writeDirectory("dist/hosted", { ...hostedFiles(template, { script, module, page, styles }), ...common });
   writeFileSync("dist/orrery.html", page);
   return inputs;
 }
