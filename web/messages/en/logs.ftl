@@ -2,6 +2,7 @@ logs-submit = Find the cause
 logs-sample = Try an example log
 logs-collect = Apache Kafka: describe the cluster and its groups
 logs-gone = Logs are kept only while the page is open. Paste or drop them again.
+logs-supersede = { $name } may be out of date, because you opened other files in Diagnose after it
 logs-reading = Reading logs (MiB)…
 logs-too-many = The selection has more than { $limit } files. Choose only the logs of the incident.
 

@@ -6,6 +6,7 @@ plan-cancelled = The calculation was cancelled. Change a setting or reopen this 
 plan-download = Download { $format }
 plan-kaas-only = To plan for Apache Kafka, open a snapshot of your cluster
 plan-held = Resolve this first, and then plan from a new snapshot.
+plan-superseded = Open a new snapshot to plan from it. If this snapshot is still current, close the logs in Diagnose.
 plan-show-kaas = Switch to kaas
 plan-both = These steps in both systems
 

@@ -2,6 +2,7 @@ logs-submit = 查找原因
 logs-sample = 试用示例日志
 logs-collect = Apache Kafka：查询集群及其消费者组
 logs-gone = 日志只在页面打开期间保留。请重新粘贴或拖放。
+logs-supersede = { $name } 可能已过时，因为之后又在“诊断”中打开了其他文件
 logs-reading = 正在读取日志（MiB）…
 logs-too-many = 所选内容超过 { $limit } 个文件。请只选择与故障有关的日志。
 

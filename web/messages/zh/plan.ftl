@@ -6,6 +6,7 @@ plan-cancelled = 计算已取消。更改设置或重新打开此视图可再次
 plan-download = 下载 { $format }
 plan-kaas-only = 要为 Apache Kafka 制定计划，请打开集群的快照
 plan-held = 请先解决此问题，再用新快照制定计划。
+plan-superseded = 请打开新快照来制定计划。如果此快照仍是最新的，请在“诊断”中关闭日志。
 plan-show-kaas = 切换到 kaas
 plan-both = 这些步骤在两个系统中的结果
 

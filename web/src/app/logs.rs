@@ -4,6 +4,8 @@ use std::cell::{Cell, RefCell};
 
 use orrery_diagnose::{FileKind, Inputs, Investigation};
 
+use crate::app::document::Document;
+use crate::app::messages::{keys, say};
 use crate::app::notice::not_read;
 use crate::app::route::{Navigation, Options, View};
 use crate::app::storage::{Loaded, autosave};
@@ -47,7 +49,7 @@ impl Logs {
 
     /// Whether further input is added to these logs instead of replacing them.
     pub fn accepts_more(&self) -> bool {
-        !self.is_example && self.is_recognized()
+        !self.is_example && self.has_known_file()
     }
 
     /// The logs that the Diagnose view shows under these options.
@@ -71,7 +73,22 @@ impl Logs {
     /// Whether any file has a known message or setting.
     pub fn is_recognized(&self) -> bool {
         let mut files = self.investigation.files.iter();
-        files.any(|file| matches!(file.kind, FileKind::Log | FileKind::Settings))
+        files.any(|file| {
+            file.recognized > 0 || matches!(file.kind, FileKind::Log | FileKind::Settings)
+        })
+    }
+
+    /// Tables and snapshots count too.
+    fn has_known_file(&self) -> bool {
+        let mut files = self.investigation.files.iter();
+        files.any(|file| file.kind != FileKind::Unknown)
+    }
+
+    /// Says that the document's snapshot may be out of date, if Diagnose has later files or had them before a reload.
+    pub fn supersede(document: &Document) -> Option<String> {
+        let options = autosave::current()?.route.options(View::Diagnose);
+        let copy = document.copy().filter(|_| options.has(OPTION))?;
+        Some(say(keys::LOGS_SUPERSEDE).name("name", &copy.label()).text())
     }
 
     /// Keeps these logs, and returns the current document with the route that shows them.
@@ -83,7 +100,7 @@ impl Logs {
             .files
             .iter()
             .skip(known)
-            .filter(|_| self.is_recognized());
+            .filter(|_| self.has_known_file());
         let notice = not_read(&Vec::from_iter(
             added
                 .filter(|file| file.kind == FileKind::Unknown)

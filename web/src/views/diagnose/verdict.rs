@@ -8,6 +8,7 @@ use super::examined::use_examined;
 use super::{pair, use_source};
 use crate::app::copy::OpenedCopy;
 use crate::app::document::Document;
+use crate::app::logs::Logs;
 use crate::app::messages::{keys, t};
 use crate::app::route::{Options, View};
 use crate::app::storage::autosave;
@@ -29,6 +30,9 @@ pub fn Verdict(
         is_heading,
     }: &VerdictProps,
 ) -> Html {
+    if let Some(reason) = Logs::supersede(document) {
+        return html! { <h1>{ reason }</h1> };
+    }
     let copies = Vec::from_iter(
         document
             .before()

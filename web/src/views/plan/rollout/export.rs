@@ -8,6 +8,7 @@ use orrery_scenario::Flavor;
 use super::request::Request;
 use super::{lead, moves, paths, start_of, steps};
 use crate::app::document::Document;
+use crate::app::logs::Logs;
 use crate::app::messages::{keys, locale, t, tell};
 use crate::app::progress::{Task, TaskResult};
 use crate::app::route::Options;
@@ -21,6 +22,9 @@ pub async fn write(
     options: Options,
     task: &Task,
 ) -> TaskResult<String> {
+    if let Some(reason) = Logs::supersede(document) {
+        return Err(reason.into());
+    }
     if let (Report::Markdown, Some(hold)) = (report, pair::hold(document, task).await?) {
         return Ok(hold.markdown(2, locale()));
     }

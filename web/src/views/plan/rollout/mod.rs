@@ -22,7 +22,8 @@ use self::request::{Request, Start};
 use super::{PlanProps, baseline, parts};
 use crate::app::copy::OpenedCopy;
 use crate::app::document::Document;
-use crate::app::messages::{Say, keys, say, t};
+use crate::app::logs::Logs;
+use crate::app::messages::{Key, Say, keys, say, t};
 use crate::app::progress::{Task, TaskResult};
 use crate::app::route::{Navigation, Options, View};
 use crate::app::tables::PASTED_FILE;
@@ -49,18 +50,21 @@ pub fn RolloutView(props: &PlanProps) -> Html {
         },
     );
     let verdict = html! { <Verdict document={document.clone()} is_heading=false /> };
+    let held = |reason: Html, next: Key| {
+        let onclick = props
+            .on_navigate
+            .reform(|_| Navigation::Show(View::Diagnose));
+        let next = html! { <p class="card row">{ t(next) }<button type="button" class="btn primary" {onclick}>{ t(keys::STORY_COPY_STEPS) }</button></p> };
+        report(Html::default(), reason, next)
+    };
+    if let Some(reason) = Logs::supersede(document) {
+        return held(parts::heading(reason), keys::PLAN_SUPERSEDED);
+    }
     match start.as_ref().map(|start| start.as_deref()) {
-        Some(Ok((Some(hold), _))) => {
-            let onclick = props
-                .on_navigate
-                .reform(|_| Navigation::Show(View::Diagnose));
-            let next = html! { <p class="card row">{ t(keys::PLAN_HELD) }<button type="button" class="btn primary" {onclick}>{ t(keys::STORY_COPY_STEPS) }</button></p> };
-            report(
-                Html::default(),
-                answer::answer(hold, "h1", Additions::default()),
-                next,
-            )
-        }
+        Some(Ok((Some(hold), _))) => held(
+            answer::answer(hold, "h1", Additions::default()),
+            keys::PLAN_HELD,
+        ),
         Some(Ok((_, Some((start, document))))) => {
             let request = Request {
                 start: Start::clone(start),
