@@ -6,10 +6,11 @@ import { test } from "node:test";
 
 import { tests } from "../support/node/project.mjs";
 import { drop, pasteOnPage, reload } from "./support/documents.mjs";
-import { assertAccessible, button, openFile, openPage, showView } from "./support/page.mjs";
+import { assertAccessible, button, idle, openFile, openPage, showView } from "./support/page.mjs";
 
 const sample = (path) => join(tests, "cases", path);
 const title = (page) => page.getByRole("heading", { level: 1 });
+const showTab = (page, name) => page.getByRole("tab", { name }).click();
 
 test("a snapshot gives no plan and no verdict while Diagnose has later files", async (t) => {
   const page = await openPage(t);
@@ -49,6 +50,20 @@ test("a paste of tables and a log stays when an unknown file is added", async (t
     await page.getByRole("status").getByText(name).waitFor();
     assert.equal(await title(page).innerText(), cause);
   }
+});
+
+test("choosing a version of kaas keeps the entered release, and reaches the plan's command", async (t) => {
+  const page = await openPage(t);
+  await drop(page, sample("harms/pinned-and-marked.tar.gz"));
+  const release = page.getByRole("textbox", { name: "Helm release", exact: true }).first();
+  await release.fill("blue");
+  await showTab(page, "Snapshot");
+  await page.getByRole("combobox", { name: "Version of kaas" }).selectOption("0.3.7");
+  await idle(page);
+  assert.equal(await release.inputValue(), "blue");
+  await showView(page, "Plan");
+  await page.getByText("For a script").click();
+  await page.getByText(/^kaas-orrery plan pinned-and-marked\.tar\.gz --restart all --kaas-version 0\.3\.7$/).waitFor();
 });
 
 test("a file with a part in another encoding is named, and is not called healthy", async (t) => {

@@ -1,5 +1,7 @@
 //! An opened copy of a cluster of either system.
 
+use std::rc::Rc;
+
 use orrery_analysis::difference::overview::{Copies, Pair};
 use orrery_analysis::volume::File;
 
@@ -38,6 +40,14 @@ impl OpenedCopy {
         match self {
             Self::Volume(opened) => &opened.files,
             Self::Tables(opened) => &opened.tables.files,
+        }
+    }
+
+    /// Whether both are one snapshot, even if it was opened again as another version of kaas.
+    pub fn is_same(&self, other: &Self) -> bool {
+        match (self, other) {
+            (Self::Volume(own), Self::Volume(other)) => Rc::ptr_eq(&own.files, &other.files),
+            _ => self == other,
         }
     }
 

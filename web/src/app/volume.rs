@@ -43,10 +43,32 @@ impl OpenedVolume {
         task: &Task,
     ) -> TaskResult<Same<Self>> {
         task.begin(keys::OPEN_ANALYSING);
-        let (mut hasher, mut bytes) = (DefaultHasher::new(), 0);
         for file in &mut files {
             // The files end up in links and storage, so only coordination state keeps its text.
             file.text.take_if(|_| !may_open(&file.path));
+            task.pause().await?;
+        }
+        Self::of_files(name, Rc::new(files), version, task).await
+    }
+
+    /// The same files, as those of another release.
+    pub async fn in_version(
+        &self,
+        version: Option<Version>,
+        task: &Task,
+    ) -> TaskResult<Same<Self>> {
+        task.begin(keys::OPEN_ANALYSING);
+        Self::of_files(self.name.clone(), self.files.clone(), version, task).await
+    }
+
+    async fn of_files(
+        name: String,
+        files: Rc<Vec<File>>,
+        version: Option<Version>,
+        task: &Task,
+    ) -> TaskResult<Same<Self>> {
+        let (mut hasher, mut bytes) = (DefaultHasher::new(), 0);
+        for file in files.iter() {
             (&file.path, &file.text, &file.problem, file.modified_ms).hash(&mut hasher);
             bytes += file.text.as_ref().map_or(0, String::len);
             task.pause().await?;
@@ -63,7 +85,7 @@ impl OpenedVolume {
         let diagnosis = Diagnosis::of(&volume, &extras, options, task).await?;
         Ok(Same::new(Self {
             name,
-            files: Rc::new(files),
+            files,
             bytes,
             fingerprint: hasher.finish(),
             diagnosis: Same::new(diagnosis),

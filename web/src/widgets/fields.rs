@@ -29,10 +29,8 @@ pub struct OpenInput {
 impl OpenInput {
     /// A snapshot that is compared with an open one is of its cluster. Other input may be of another.
     fn continues(&self, earlier: &Self) -> bool {
-        let has_earlier = self
-            .snapshots
-            .iter()
-            .any(|own| earlier.snapshots.contains(own));
+        let is_earlier = |own: &OpenedCopy| earlier.snapshots.iter().any(|old| own.is_same(old));
+        let has_earlier = self.snapshots.iter().any(is_earlier);
         self.incident == earlier.incident && (self.document == earlier.document || has_earlier)
     }
 }

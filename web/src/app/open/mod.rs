@@ -94,8 +94,7 @@ impl Opener {
     /// Opens a volume again as one of this release of kaas. That can change the ids of its groups.
     pub fn open_in_version(&self, volume: Same<OpenedVolume>, version: Option<Version>) {
         self.load(async move |task| {
-            let (name, files) = (volume.name.clone(), volume.files.to_vec());
-            let volume = OpenedVolume::read_as(name, files, version, task).await?;
+            let volume = volume.in_version(version, task).await?;
             Ok(Loaded::new(OpenedCopy::Volume(volume).open(None)?))
         });
     }

@@ -202,7 +202,12 @@ impl Request {
             .into_iter()
             .chain(CONSUMER_SETTINGS.map(|(flag, _)| flag));
         let settings = flags.filter_map(|flag| Some((flag, self.options.get(flag)?.to_owned())));
-        let arguments = step_flags(&steps).into_iter().chain(settings);
+        let version = self.target.given_version;
+        let version = version.map(|version| ("kaas-version", version.as_str().to_owned()));
+        let arguments = step_flags(&steps)
+            .into_iter()
+            .chain(settings)
+            .chain(version);
         let paths = paths.iter().map(|path| path_word(path));
         arguments.fold(
             format!("kaas-orrery plan {}", Vec::from_iter(paths).join(" ")),
