@@ -93,12 +93,13 @@ function restartsInUse() {
   return [harmful.length, stopped.length - harmful.length, steps.length - harmful.length];
 }
 
-/** The harms that the code had not seen and that were stopped, and the harmless disturbances that passed, each with their total. */
-function unseenTrials() {
-  const trials = json("cases/guard/trials/trials.json").filter(({ isUnseen }) => isUnseen);
-  return [true, false].flatMap((harmful) => {
-    const own = trials.filter(({ isHarmful }) => isHarmful === harmful);
-    return [own.filter(({ exitCode }) => (exitCode !== 0) === harmful).length, own.length];
+/** The known harms, new harms and harmless restarts that got the README's answer, each with its total. */
+function trials() {
+  const rows = table(evidence, "| During the restart | Harm |");
+  const answers = { Known: "Stopped before damage", New: "Stopped after damage", None: "Passed" };
+  return Object.entries(answers).flatMap(([harm, answer]) => {
+    const own = rows.filter((cells) => cells[1] === harm);
+    return [own.filter((cells) => cells[2] === answer).length, own.length];
   });
 }
 
@@ -135,7 +136,7 @@ test("each figure of the README is that of its source", () => {
     ["EVIDENCE.md#coordinators", [vector.passed, vector.all]],
     ["EVIDENCE.md#simulated-consumers", schedules()],
     ["EVIDENCE.md#rolling-deployments", [within, heldOut.length, excess]],
-    ["EVIDENCE.md#the-three-questions", unseenTrials()],
+    ["EVIDENCE.md#the-three-questions", trials()],
     ["EVIDENCE.md#bug-reports", [excerpts + later[0], right + later[1], missed + later[3]]],
     ["EVIDENCE.md#runbook", stated(evidence, /Of \d+ unseen questions, \d+ had/).reverse()],
     ["BENCHMARKS.md#logs", logSpeed()],
