@@ -59,9 +59,9 @@ impl Signature {
 fn is_reencoded_binary(data: &[u8]) -> bool {
     // Tar headers are padded with NUL; the others are in the magic numbers of zip and gzip.
     let is_binary = |character| matches!(character, '\0' | '\u{3}' | '\u{1f}');
-    Encoding::for_bom(data).is_some_and(|_| {
-        let text = UTF_8.decode(data).0;
-        text.chars().any(is_binary) && !turns_to_utf16(text.as_bytes())
+    Encoding::for_bom(data).is_some_and(|(encoding, _)| {
+        let is_mixed = encoding == UTF_8 && turns_to_utf16(data);
+        !is_mixed && UTF_8.decode(data).0.chars().any(is_binary)
     })
 }
 
