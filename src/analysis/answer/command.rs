@@ -108,8 +108,6 @@ pub enum Command {
         topic: Name,
         partitions: Vec<u32>,
         to: ResetTo,
-        /// The offset for [`ResetTo::Offset`], if it is known.
-        offset: Option<u64>,
     },
 }
 
@@ -444,7 +442,6 @@ impl Command {
                 topic,
                 partitions,
                 to,
-                offset,
             } => {
                 // The tool prints a stack trace for a group that does not exist.
                 let (group, errors) = match to {
@@ -452,7 +449,7 @@ impl Command {
                     _ => (shell.value(group.as_deref(), Variable::Group), ""),
                 };
                 let wait = until_empty(&group, errors);
-                let to = to.options(shell, topic.as_deref(), partitions, *offset);
+                let to = to.options(shell, topic.as_deref(), partitions);
                 let arguments = format!("--group={group} --reset-offsets {to} --execute");
                 let reset = shell.tool("kafka-consumer-groups", &arguments);
                 format!("{wait}{AND}{reset} | {HAS_OFFSETS}")
@@ -495,13 +492,7 @@ impl System {
 }
 
 impl ResetTo {
-    fn options(
-        self,
-        shell: &Shell<'_>,
-        topic: Option<&str>,
-        partitions: &[u32],
-        offset: Option<u64>,
-    ) -> String {
+    fn options(self, shell: &Shell<'_>, topic: Option<&str>, partitions: &[u32]) -> String {
         let whole = || format!("--topic={}", shell.value(topic, Variable::Topic));
         let some = || {
             let list = partitions
@@ -514,10 +505,7 @@ impl ResetTo {
             Self::TopicStart => whole() + " --to-earliest",
             Self::PartitionStart => some() + " --to-earliest",
             Self::Time => whole() + " --to-datetime " + &shell.variable(Variable::Datetime),
-            Self::Offset => {
-                let offset = offset.map(|offset| offset.to_string());
-                some() + " --to-offset " + &shell.value(offset.as_deref(), Variable::Offset)
-            }
+            Self::Offset => some() + " --to-offset " + &shell.variable(Variable::Offset),
             Self::File | Self::NewGroup => {
                 format!("--from-file {}", shell.variable(Variable::OffsetsFile))
             }

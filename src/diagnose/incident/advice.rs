@@ -107,7 +107,6 @@ impl Advice {
                 partitions.to_vec()
             },
             to,
-            offset: None,
         })
     }
 

@@ -143,7 +143,6 @@ impl Action {
                 topic: None,
                 partitions: Vec::new(),
                 to,
-                offset: None,
             },
             Self::ExportGroup => Command::ExportGroup,
             Self::PrintOffsets => Command::PrintOffsets(group),
@@ -163,7 +162,6 @@ impl Command {
             topic,
             partitions,
             to: ResetTo::PartitionStart,
-            offset: None,
         }
     }
 }

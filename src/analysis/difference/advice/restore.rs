@@ -138,7 +138,6 @@ fn reset(rows: &[&LeftOut], to: ResetTo) -> Command {
         topic: names.map(|(_, topic)| topic.to_owned()),
         partitions,
         to,
-        offset: None,
     };
     let resets = grouped(
         rows.iter()
