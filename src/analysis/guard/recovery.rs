@@ -168,6 +168,8 @@ fn patience_ms(problem: &Problem, seen: &Observation<'_>) -> Option<u64> {
     match problem.kind.id {
         // Kafka's own election may soon give the broker its partitions.
         Id::SETTING_CHANGED => Some(0),
+        // A tool can have started before the broker was back, so the next snapshot must fail too.
+        Id::SETTINGS_UNREAD if !copy.extras.unreachable.is_empty() => Some(1),
         Id::SETTINGS_UNREAD if copy.extras.broker_settings.is_some() => Some(STABLE_MS),
         // The brokers are asked only once they are back.
         Id::SETTINGS_UNREAD if disruption(seen).is_some() => None,

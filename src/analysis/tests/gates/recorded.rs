@@ -126,6 +126,51 @@ fn each_trial_on_a_real_cluster_gets_its_verdict_for_its_reason() {
 }
 
 #[test]
+fn after_a_failed_first_write_only_the_controller_is_restarted() {
+    let run = |archive: &str, step| {
+        let options = Options {
+            step: Some(step),
+            expects_restart: true,
+            ..Options::default()
+        };
+        replay(&format!("trials/failed-write-{archive}.tar.gz"), &options)
+    };
+    for step in [
+        "kubectl delete pod prod-kaas-1",
+        "kubectl delete pod prod-kaas-2",
+        "kubectl delete pod prod-kaas-0 prod-kaas-1",
+        "kubectl rollout restart sts/prod-kaas",
+    ] {
+        let (outcome, step_ran) = run("next", step);
+        let harm = outcome.answer.harms[0].kinds[0];
+        assert_eq!(
+            (outcome.exit_code, step_ran, harm),
+            (1, false, "broker-without-heartbeats"),
+            "{step}"
+        );
+    }
+    let (outcome, step_ran) = run("repair", "kubectl delete pod prod-kaas-0");
+    assert_eq!((outcome.exit_code, step_ran), (0, true));
+}
+
+#[test]
+fn the_guard_ends_at_the_second_snapshot_that_cannot_reach_a_returned_broker() {
+    let mut guard = Guard::new(Ignore::default(), 600_000);
+    let copies = copies("trials/unreachable.tar.gz");
+    let last = copies.iter().find(|(name, bytes)| {
+        let (contents, extras) = read_copy(bytes);
+        let now_ms = extras.time.unwrap().unix_ms() as u64;
+        if name.contains("after") {
+            guard.step_ended(true, now_ms);
+        }
+        matches!(guard.add(contents, extras, now_ms).unwrap(), Action::End)
+    });
+    assert_eq!(last.unwrap().0, "0005-after.tar.gz");
+    let outcome = guard.outcome(&[], None).unwrap();
+    assert_eq!(outcome.answer.harms[0].kinds, ["settings-unread"]);
+}
+
+#[test]
 fn the_guard_waits_for_a_slow_broker_although_no_settings_are_read_meanwhile() {
     let copies = copies("trials/harmless.tar.gz");
     let mut guard = Guard::new(Ignore::default(), 600_000);
