@@ -2519,6 +2519,7 @@ export type FindingCode =
   | "assignment-went-back"
   | "below-min-isr"
   | "broker-listed-dead"
+  | "broker-not-answering"
   | "broker-not-ready"
   | "broker-on-old-assignment"
   | "broker-row-twice"
