@@ -37,7 +37,7 @@ const WORDINGS: [(Fault, &str); 4] = [
     ),
     (
         Fault::Setup,
-        "not in the trusted packages|no default type provided|default Serdes|ConfigException|ClassNotFoundException|NoClassDefFoundError",
+        "not in the trusted packages|no default type provided|default Serdes|Size of data received by|ConfigException|ClassNotFoundException|NoClassDefFoundError",
     ),
 ];
 
@@ -45,6 +45,8 @@ impl Fault {
     pub(super) fn shown_in(text: &str) -> Option<Self> {
         static ALL: LazyLock<Option<RegexSet>> =
             LazyLock::new(|| RegexSet::new(WORDINGS.map(|(_, words)| words)).ok());
+        // Jackson quotes the record after this.
+        let text = text.split("[Source:").next()?;
         let first = ALL.as_ref()?.matches(text).into_iter().next();
         let shown = first.and_then(|index| Some(WORDINGS.get(index)?.0));
         shown.or_else(|| setting_in(text).map(|_| Self::Setup))
@@ -52,12 +54,15 @@ impl Fault {
 }
 
 /// Parts of the names of the settings that drop records. Exceptions recommend those too.
-const DISCARDING: [&str; 9] = [
+const DISCARDING: [&str; 12] = [
     "behavior.on",
+    "discard",
     "drop",
     "error",
     "exception",
     "failure",
+    "filter",
+    "ignor",
     "invalid",
     "offset.reset",
     "skip",

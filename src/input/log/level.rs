@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use regex::Regex;
+use regex::{Regex, RegexSet};
 
 use super::dotnet;
 
@@ -157,6 +157,21 @@ pub(super) fn reports_error(text: &str) -> bool {
         .ok()
     });
     WORDS.as_ref().is_some_and(|words| words.is_match(text))
+}
+
+/// Whether a line says that the record at an offset is skipped. A duplicate or an empty record is no loss.
+pub(super) fn reports_skip(text: &str) -> bool {
+    static WORDS: LazyLock<Option<RegexSet>> = LazyLock::new(|| {
+        RegexSet::new([
+            "[^a-z_.](?:skipp|dropp|discard)(?:ing|ed)(?:[^=a-z_]|$)",
+            "record|message|event",
+            r#"offset"?[ =:]+[0-9]|-[0-9]+@[0-9]"#,
+            "duplicate|already|tombstone|null value|empty|(?:not|never|no|0) (?:[a-z]+ )?(?:skipp|dropp|discard)",
+        ])
+        .ok()
+    });
+    let found = (WORDS.as_ref()).map(|words| words.matches(&text.to_ascii_lowercase()));
+    found.is_some_and(|found| found.iter().eq(0..3))
 }
 
 /// Whether the line is a setting, such as `log4j.logger.kafka=WARN, stdout` or `LOGGERS: a=WARN,b=ERROR`.

@@ -96,6 +96,8 @@ pub(super) enum Fallback {
     Unknown,
     Occasional,
     Foreign,
+    /// The application says in its own words that it skips a record.
+    Skipped,
 }
 
 impl Fallback {
@@ -111,6 +113,10 @@ impl Fallback {
             ]
             .map(|(signal, text)| Pattern::new(signal, Program::Other, text))
         });
+        static SKIPPED: LazyLock<Pattern> = LazyLock::new(|| Pattern {
+            kind: Some(Kind::Skipped),
+            ..Pattern::new(Signal::RecordFailed, Program::Other, "*skip*offset*")
+        });
         let [warning, error, exception, unknown, occasional, foreign] = &*PATTERNS;
         match self {
             Self::Warning => warning,
@@ -119,6 +125,7 @@ impl Fallback {
             Self::Unknown => unknown,
             Self::Occasional => occasional,
             Self::Foreign => foreign,
+            Self::Skipped => &SKIPPED,
         }
     }
 }

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use super::fault::setting_in;
-use super::level::{ends_program, reports_error};
+use super::level::{ends_program, reports_error, reports_skip};
 use super::pattern::{Fallback, Position, WriterCheck};
 use super::relevance::{is_brokers_own, is_fatal_rejoin, is_normal, is_quotation, is_relevant};
 use super::search::Candidates;
@@ -12,7 +12,7 @@ use super::trace::{Traces, starts_exception, starts_trace};
 use super::vocabulary::quoted_kind;
 use super::wrapped::begins_record;
 use super::writers::{
-    has_no_message, is_of_kafka, mentions_consuming, mentions_kafka, without_threads,
+    has_no_message, is_of_broker, is_of_kafka, mentions_consuming, mentions_kafka, without_threads,
 };
 use super::{
     Author, ClientLibrary, Event, Fault, Field, Kind, Level, Pattern, Program, Signal, Timestamp,
@@ -216,6 +216,14 @@ impl Reader {
             Some(Level::Warning | Level::Error) if record.quiet.is_some() => {
                 self.traces.settle();
                 return self.counted(record);
+            }
+            Some(Level::Warning | Level::Error) | None
+                if client.is_none()
+                    && source.head.is_none()
+                    && !is_of_broker(source.text)
+                    && reports_skip(source.text) =>
+            {
+                return Some(self.accept(record, &Fallback::Skipped.into()));
             }
             Some(Level::Warning) if client.is_some() => {
                 return Some(self.accept(record, &Fallback::Warning.into()));

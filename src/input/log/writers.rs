@@ -144,11 +144,15 @@ pub(super) fn mentions_consuming(record: &str) -> bool {
         .ok()
     });
     let text = without_threads(record).to_ascii_lowercase();
-    !has_broker_logger(record)
-        && !["kaas_", "kaas::"]
+    !is_of_broker(record) && WORDS.as_ref().is_some_and(|words| words.is_match(&text))
+}
+
+/// Whether a line has a logger of kaas, or of a Kafka broker's other work.
+pub(super) fn is_of_broker(record: &str) -> bool {
+    has_broker_logger(record)
+        || ["kaas_", "kaas::"]
             .iter()
             .any(|logger| record.contains(logger))
-        && WORDS.as_ref().is_some_and(|words| words.is_match(&text))
 }
 
 /// Whether a line has the logger of a part of a broker other than the group coordinator.
