@@ -208,18 +208,21 @@ pub fn diff(snapshots: &[Snapshot], options: &DiffOptions) -> Result<Diff, Error
     if last > 1 && (options.redact || options.interval_ms.is_some() || options.restore.is_some()) {
         return Err(Error::of("")(Message::new(keys::DIFF_NEEDS_PAIR)));
     }
-    let whole = Rc::new(compare(snapshots, [0, last], options)?);
+    let whole = Rc::new(compare(snapshots, None, [0, last], options)?);
     let (mut pair, mut compared) = ([0, last], whole.clone());
     let (mut steps, mut losses) = (Vec::new(), Vec::new());
     for index in 1..=last {
         let own = match last {
             1 => whole.clone(),
-            _ => {
-                let mut own = compare(snapshots, [index - 1, index], options)?;
-                if index < last {
-                    own.without_ended(&whole);
-                }
+            _ if index < last => {
+                let mut own = compare(snapshots, None, [index - 1, index], options)?;
+                own.without_ended(&whole);
                 Rc::new(own)
+            }
+            // The snapshot before the last two shows the usual pace, unless it lacks times or a log was truncated since.
+            _ => {
+                let with = |previous| compare(snapshots, previous, [index - 1, index], options);
+                Rc::new(with(Some(index - 2)).or_else(|_| with(None))?)
             }
         };
         steps.push(Step::of(&own, index, snapshots.get(index)));
@@ -252,6 +255,7 @@ pub fn diff(snapshots: &[Snapshot], options: &DiffOptions) -> Result<Diff, Error
 
 fn compare(
     snapshots: &[Snapshot],
+    previous: Option<usize>,
     [old, new]: [usize; 2],
     options: &DiffOptions,
 ) -> Result<Compared, Error> {
@@ -269,7 +273,8 @@ fn compare(
     {
         return Err(Error::of("")(Message::new(keys::DIFF_FAIL_ON_VOLUME)));
     }
-    let earlier = options.earlier.as_ref().filter(|_| old == 0);
+    let given = options.earlier.as_ref().filter(|_| old == 0);
+    let earlier = previous.map_or(given, |index| snapshots.get(index));
     let evidence = Evidence {
         earlier: earlier.map(Snapshot::evidence),
         interval_ms: options.interval_ms,
@@ -282,7 +287,7 @@ fn compare(
     };
     let paths = [old, new]
         .into_iter()
-        .chain(earlier.map(|_| snapshots.len()));
+        .chain(earlier.map(|_| previous.unwrap_or(snapshots.len())));
     let paths = paths
         .filter_map(|index| options.paths.get(index).cloned())
         .collect();
