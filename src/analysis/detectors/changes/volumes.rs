@@ -93,10 +93,15 @@ impl Regressions {
 
         worse.check_rollout(inputs.extras, ignore);
         let [old_extras, new_extras] = inputs.extras;
-        worse.unseen.extend(match Unchecked::healthz(new_extras) {
-            Some(check) => Some(check.message()),
-            None => (new_extras.healthz.is_empty()).then(|| keys::UNSEEN_HEALTHZ.into()),
-        });
+        match Unchecked::healthz(new_extras) {
+            // No `NetworkPolicy` blocked the port before.
+            Some(check) if old_extras.healthz.len() > 1 => {
+                worse.coverage.missing.push(check.message())
+            }
+            Some(check) => worse.unseen.push(check.message()),
+            None if new_extras.healthz.is_empty() => worse.unseen.push(keys::UNSEEN_HEALTHZ.into()),
+            None => {}
+        }
         let detect = |snapshot| detectors::of_snapshot(snapshot, &mut Ignore::default());
         // `brokers.rs` compares the brokers that are not back.
         let is_of_broker =
