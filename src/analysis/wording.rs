@@ -75,3 +75,9 @@ pub(crate) fn listed_groups(ids: impl IntoIterator<Item = impl AsRef<str>>) -> O
     let list = listed(ids.into_iter().map(|id| quoted(id.as_ref())));
     (!list.is_empty()).then_some(list)
 }
+
+pub(crate) fn unreachable_broker((id, address): (&u32, &String)) -> Message {
+    Message::new(crate::keys::WORSE_UNREACHABLE)
+        .with("broker", id.to_string())
+        .with("address", &**address)
+}

@@ -39,6 +39,8 @@ pub(super) fn assess(
     };
     let mut summary = overview(tables, totals.groups, lag);
     summary.extend(trend.into_iter().flatten());
+    let unreachable = extras.unreachable.iter();
+    summary.extend(unreachable.map(|(id, address)| Line::Unreachable(*id, address.clone())));
     let problem = worst_problem(findings, &[]).map(Headline::Problem);
     // A stalled group is worse than any warning.
     let is_stalled = matches!(lagging, Some(Headline::Stalled { .. }));

@@ -299,8 +299,10 @@ fn part_of(
     let status = assessment.status;
     match (line, finding) {
         (Line::Outage { .. } | Line::NoCommits(_) | Line::Trend { .. }, None) => Part::Reason,
-        (Line::UnfinishedRollout, None) => Part::Reason,
-        (Line::UnfinishedRollout | Line::NoCommits(_), Some(_)) => Part::Limit,
+        (Line::UnfinishedRollout | Line::Unreachable(..), None) => Part::Reason,
+        (Line::UnfinishedRollout | Line::NoCommits(_) | Line::Unreachable(..), Some(_)) => {
+            Part::Limit
+        }
         (Line::RemovedBrokers(_), _) if assessment.headline == Headline::UnlistedBroker => {
             Part::Reason
         }

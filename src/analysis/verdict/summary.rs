@@ -10,6 +10,7 @@ use crate::evidence::version;
 use crate::keys;
 use crate::problem::Precondition;
 use crate::tables::Lag;
+use crate::wording::unreachable_broker;
 
 /// One line of a summary. The variants for a volume come first, then those for admin tables.
 pub(crate) enum Line {
@@ -79,6 +80,8 @@ pub(crate) enum Line {
     CheckConsumers,
     /// These groups have no committed offset in partitions with records.
     NoCommits(GroupNames),
+    /// Kafka's tools cannot reach this broker at this address.
+    Unreachable(u32, String),
 }
 
 /// The state of a broker that is not alive.
@@ -165,6 +168,7 @@ impl Line {
                 .with("before", *before)
                 .with("after", *after),
             Self::CheckConsumers => keys::TABLES_STALLED_ADVICE.into(),
+            Self::Unreachable(id, address) => unreachable_broker((id, address)),
             Self::NoCommits(groups) => {
                 Message::new(keys::TABLES_NO_COMMITS).with("items", groups.listed.as_str())
             }

@@ -11,7 +11,11 @@ use crate::problem::{Problem, Skew};
 use crate::wording::listed;
 use crate::{keys, registry};
 
-pub fn of_coordinators(Input { judged, .. }: Input<'_>, _: &mut Ignore) -> Vec<Problem> {
+pub fn of_coordinators(Input { judged, extras, .. }: Input<'_>, _: &mut Ignore) -> Vec<Problem> {
+    // The advised election would give partitions to a broker that clients cannot reach.
+    if !extras.unreachable.is_empty() {
+        return Vec::new();
+    }
     Vec::from_iter(skewed_leaders(judged).or_else(|| skewed_groups(judged)))
 }
 
