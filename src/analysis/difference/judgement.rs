@@ -30,7 +30,7 @@ impl Judgement {
     /// Whether something has happened that no later snapshot undoes.
     pub fn has_past_problem(&self) -> bool {
         let mut problems = self.worse.iter().flat_map(|worse| &worse.problems);
-        problems.any(|problem| !problem.kind.can_end())
+        problems.any(|problem| !problem.can_end())
     }
 
     /// Takes the `regressions` if `worse` is a condition, or if the others hold although one of them needs action now.

@@ -138,7 +138,7 @@ impl Compared {
                 .flat_map(Problem::subjects),
         );
         self.retain(|one| {
-            !one.kind.can_end()
+            !one.can_end()
                 || one
                     .subjects()
                     .iter()

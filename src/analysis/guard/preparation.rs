@@ -143,7 +143,7 @@ impl Preparation {
 ///
 /// | Problem | It waits |
 /// |---|---|
-/// | A voter with a new disk, or a group with members that has committed nothing for 75 s | Not at all |
+/// | A voter with a new disk, a shorter retention, or a group with members that has committed nothing for 75 s | Not at all |
 /// | Partitions that stand still | 30 s |
 /// | A damaged file | For one commit, which can rewrite it |
 /// | A kaas broker that is not back, or has no heartbeats | Until that has lasted 75 s. A pod starts within seconds |
@@ -157,7 +157,7 @@ fn patience(copy: &ClusterCopy, blocking: &Regressions) -> Vec<(Subject, u64)> {
             _ if problem.is_finding && problem.needs_repair() => {
                 copy.volume().map_or(0, |_| COMMIT_MS)
             }
-            (Detail::Halted, _) => 0,
+            (Detail::Halted | Detail::CutReplicas, _) => 0,
             (_, Some(id)) if problem.kind == registry::BROKER_WITHOUT_HEARTBEATS => {
                 let age_ms = copy
                     .extras

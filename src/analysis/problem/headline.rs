@@ -25,7 +25,12 @@ impl Problem {
 
     /// Whether no broker may be restarted while it lasts. Every command asks this.
     pub fn holds_restart(&self) -> bool {
-        self.harm().holds_restart() || self.detail == Detail::Halted
+        self.harm().holds_restart() || matches!(self.detail, Detail::Halted | Detail::CutReplicas)
+    }
+
+    /// Whether a later snapshot can show that it is over. Replicas stay cut when their setting is put back.
+    pub(crate) fn can_end(&self) -> bool {
+        self.kind.can_end() && self.detail != Detail::CutReplicas
     }
 
     /// Whether the restart of exactly these kaas brokers ends it. A restart of any other would cut that one off too.

@@ -50,6 +50,8 @@ pub(crate) enum Detail {
     },
     /// A running group has committed nothing for longer than any usual commit interval.
     Halted,
+    /// A broker's replicas lack records that the others have.
+    CutReplicas,
     /// The partitions of a topic have lost records or their end offsets.
     Log,
     /// Its message names a step of a plan, which its headline does not.

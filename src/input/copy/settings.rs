@@ -50,18 +50,29 @@ pub fn broker_settings(output: &str, has_finished: bool) -> BrokerSettings {
 
 /// Kafka does not mark a URL as sensitive, although it can have a password before its host or in its query.
 pub(super) fn without_passwords(value: &str) -> String {
-    static SECRET: LazyLock<Option<Regex>> = LazyLock::new(|| {
-        let user = r"(://[^\s/:@]*:)(?:[^\s/]*|[^\s/]*[^\s/:\d][^\s/:]*/[^\s:]*)(@)";
-        let query = r"([?&;][\w.-]*(?i:pass|pwd|secret|token|key|sig)[\w.-]*=)[^\s&;]*";
-        Regex::new(&format!("{user}|{query}")).ok()
+    static QUERY: LazyLock<Option<Regex>> = LazyLock::new(|| {
+        Regex::new(r"([?&;][\w.-]*(?i:pass|pwd|secret|token|key|sig|cred|auth)[\w.-]*=)[^\s&;]*")
+            .ok()
     });
-    if !value.contains("://") {
+    let Some((scheme, urls)) = value.split_once("://") else {
         return value.to_owned();
+    };
+    let urls = (QUERY.as_ref()).map(|query| query.replace_all(urls, "$1[hidden]"));
+    let urls = urls.unwrap_or_default();
+    let each = (urls.split("://")).map(|url| without_login(url).unwrap_or_else(|| url.to_owned()));
+    format!("{scheme}://{}", Vec::from_iter(each).join("://"))
+}
+
+/// What follows a URL's scheme, without its password, or without a token that stands alone. `None` if it has neither.
+fn without_login(text: &str) -> Option<String> {
+    let (login, _) = text.rsplit_once('@')?;
+    let user = login.split_inclusive(':').next()?;
+    // A path can have an `@` too.
+    if user.contains('/') || login.ends_with('/') {
+        return None;
     }
-    let masked = SECRET
-        .as_ref()
-        .map(|secret| secret.replace_all(value, "$1$3[hidden]$2"));
-    masked.unwrap_or_default().into_owned()
+    let kept = if user.ends_with(':') { user } else { "" };
+    Some(format!("{kept}[hidden]{}", text.strip_prefix(login)?))
 }
 
 /// Whether a value can have no host, path or other name in it.
@@ -70,11 +81,13 @@ pub(crate) fn is_anonymous(value: &str) -> bool {
     value.parse::<f64>().is_ok() || value.split(',').map(str::trim).all(is_word)
 }
 
-/// The value without the IP addresses of listeners, which a pod gets anew on each node. A local address is no such one.
+/// The value of a setting without the IP addresses of listeners, which a pod gets anew on each node. A local address is no such one.
 #[must_use]
-pub fn without_node_addresses(value: &str) -> String {
+pub fn without_node_addresses(setting: &str, value: &str) -> String {
     let listener = |text: &str| {
-        let (name, address) = text.split_once("://")?;
+        let (name, address) = text
+            .split_once("://")
+            .filter(|_| setting.ends_with("listeners"))?;
         let address: SocketAddr = address.trim().parse().ok()?;
         let is_local = address.ip().is_loopback() || address.ip().is_unspecified();
         (!is_local).then(|| format!("{name}://*:{}", address.port()))
@@ -122,6 +135,16 @@ All configs for broker 2 are:
                 "https://me:s3c/ret@host/token",
                 "https://me:[hidden]@host/token",
             ),
+            (
+                "https://me@corp.test:s3cret@host",
+                "https://me@corp.test:[hidden]@host",
+            ),
+            ("https://me:2024/s3:7@host", "https://me:[hidden]@host"),
+            ("https://t0ken@host", "https://[hidden]@host"),
+            (
+                "https://h/t?credential=a@b",
+                "https://h/t?credential=[hidden]",
+            ),
             ("a://h:1,b://:s3cret@i:2", "a://h:1,b://:[hidden]@i:2"),
             (
                 "https://h/t?id=7&client_secret=s3&x=1",
@@ -135,6 +158,7 @@ All configs for broker 2 are:
             "A://h:1,B://[::1]:2",
             "1@h:9093,2@i:9093",
             "https://h:8443/@me",
+            "https://h/users/me@corp.test",
         ] {
             assert_eq!(without_passwords(plain), plain);
         }

@@ -56,9 +56,9 @@ impl Redaction {
             .broker_settings
             .iter_mut()
             .flatten()
-            .flat_map(|(_, own)| own.values_mut());
-        for value in settings.filter(|value| !is_anonymous(value)) {
-            *value = self.of("value", &without_node_addresses(value));
+            .flat_map(|(_, own)| own);
+        for (name, value) in settings.filter(|(_, value)| !is_anonymous(value)) {
+            *value = self.of("value", &without_node_addresses(name, value));
         }
         for address in extras.unreachable.values_mut() {
             *address = self.of("value", address);

@@ -27,11 +27,11 @@ test("a changed setting of a broker stops the gate until it is accepted by name"
   const before = kafka('sed "s/ssl.key.password=null/ssl.key.password=s3cret/" "$CONFIGS"');
   assert.equal(before.manifest.brokerSettings[1]["log.retention.hours"], "168");
   assert.doesNotMatch(before.text, /s3cret|ssl\.key\.password/);
-  const after = kafka('sed "s/127.0.0.1:39111/secret-host:1/; s/ num.io.threads=/ num.new.threads=/" "$CONFIGS"');
+  const after = kafka('sed "s/127.0.0.1:39111/secret-host:1/; s/^  num\\./  new./" "$CONFIGS"');
   const diff = (exit, ...flags) => cli(exit, ["diff", before.path, after.path, "--all", ...flags]).stdout;
   assert.match(diff(1), /advertised\.listeners went from .* to CLIENT:\/\/secret-host:1/);
   assert.doesNotMatch(diff(1, "--redact", "--format=json"), /secret-host|39111/);
-  assert.match(diff(0, "--ignore", "setting=*listeners"), /come with the version.*num\.io\.threads/);
+  assert.match(diff(0, "--ignore", "setting=*listeners"), /come with the version.*new\.io\.threads/);
 });
 
 test("a snapshot has no password of a URL", () => {

@@ -6,7 +6,6 @@ use orrery_input::copy::{Extras, without_node_addresses};
 use orrery_input::volume::Volume;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
-use orrery_model::base::messages::Message;
 
 use super::change;
 use super::repairs::{awaits_election, of_brokers};
@@ -15,8 +14,8 @@ use crate::answer::{Remedy, Step, System, steps_of, then};
 use crate::evidence::replicas::Replicas;
 use crate::evidence::settings::{Settings, cuts_replicas};
 use crate::ignore::Field;
-use crate::problem::{Problem, Standing};
-use crate::wording::{listed, listed_groups};
+use crate::problem::{Detail, Problem, Standing};
+use crate::wording::{listed, listed_groups, unreachable_broker};
 use crate::{keys, registry};
 
 /// Their defaults are the version of the broker.
@@ -24,6 +23,9 @@ const OF_VERSION: [&str; 2] = [
     "inter.broker.protocol.version",
     "log.message.format.version",
 ];
+
+/// A release of Kafka adds or removes at least this many settings, and a person seldom does.
+const UPGRADE_SETTINGS_MIN: usize = 5;
 
 /// How Kafka prints a setting without a value.
 const UNSET: &str = "null";
@@ -62,8 +64,10 @@ pub fn of_kafka(old: &FormerSettings<'_>, extras: &Extras, replicas: &Replicas) 
     let changed = grouped(changed)
         .into_iter()
         .map(|((name, [was, value], cuts), brokers)| {
-            let is_harmless = without_node_addresses(was) == without_node_addresses(value);
-            let standing = if is_harmless {
+            let [old_ports, ports] = [was, value].map(|text| without_node_addresses(name, text));
+            let is_taken = is_taken(name, [was, value], extras);
+            let has_moved = old_ports != was && ports != value && !is_taken;
+            let standing = if has_moved && old_ports == ports {
                 Standing::Changed
             } else {
                 Standing::Worse
@@ -80,6 +84,12 @@ pub fn of_kafka(old: &FormerSettings<'_>, extras: &Extras, replicas: &Replicas) 
             .with("items", listed(&brokers))
             .headed(keys::WORSE_BROKER_SETTING)
             .followed_by(cuts.then(|| keys::WORSE_REPLICAS_CUT.into()))
+            .followed_by((has_moved && old_ports != ports).then(|| keys::WORSE_KEEP_ADDRESS.into()))
+            .detailed(if cuts {
+                Detail::CutReplicas
+            } else {
+                Detail::None
+            })
             .named(name)
             .about_each(Field::Setting, [&**name])
             .repaired_by(reset(brokers, cuts, replicas))
@@ -92,6 +102,21 @@ pub fn of_kafka(old: &FormerSettings<'_>, extras: &Extras, replicas: &Replicas) 
             Some(listed(others)),
         ))
         .collect()
+}
+
+/// Whether two brokers now have a listener's address that is new for one of them.
+fn is_taken(name: &str, [was, value]: [&str; 2], extras: &Extras) -> bool {
+    let brokers = extras.broker_settings.iter().flatten();
+    let all = Vec::from_iter(brokers.filter_map(|(_, own)| own.get(name)));
+    let mut new = value
+        .split(',')
+        .filter(|item| !was.split(',').any(|old| old == *item));
+    new.any(|item| {
+        all.iter()
+            .filter(|own| own.split(',').any(|other| other == item))
+            .count()
+            > 1
+    })
 }
 
 /// The steps that put a setting back on these brokers.
@@ -128,11 +153,7 @@ fn unanswered(mut ids: Vec<u32>, extras: &Extras, replicas: &Replicas) -> Option
         Problem::of(kind, Standing::Unknown, keys::WORSE_SETTINGS_UNASKED)
             .repaired_by([Remedy::CompareAgain(System::Kafka).step()])
     } else {
-        let addresses = unreachable.map(|(id, address)| {
-            Message::new(keys::WORSE_UNREACHABLE)
-                .with("broker", id.to_string())
-                .with("address", &**address)
-        });
+        let addresses = unreachable.map(unreachable_broker);
         let steps = of_brokers(kind.steps, &silent, false, replicas);
         ids = silent;
         let mut problem = Problem::of(kind, Standing::Unknown, keys::WORSE_SETTINGS_UNREAD_REASON)
@@ -148,7 +169,7 @@ fn unanswered(mut ids: Vec<u32>, extras: &Extras, replicas: &Replicas) -> Option
 
 /// Those of the changed settings that an upgrade explains.
 ///
-/// A broker lists every setting of its version. Nothing else shows that version, so an upgrade is assumed only if several come or go.
+/// A broker lists every setting of its version. Kafka 4 shows that version in nothing else, so many that come or go count as an upgrade.
 fn of_version<'n>(changed: &BTreeSet<&'n String>, sides: [&Settings; 2]) -> BTreeSet<&'n String> {
     let is_version = |name: &str| OF_VERSION.contains(&name);
     // These are listed only while someone has set them.
@@ -156,10 +177,11 @@ fn of_version<'n>(changed: &BTreeSet<&'n String>, sides: [&Settings; 2]) -> BTre
         |name: &str| name.starts_with("listener.name.") || name.ends_with(".throttled.rate");
     let mut names = changed.clone();
     names.retain(|name| {
-        is_version(name) || !is_optional(name) && !sides.iter().all(|side| side.contains_key(*name))
+        let comes_or_goes = !sides.iter().all(|side| side.contains_key(*name));
+        is_version(name) || comes_or_goes && !is_optional(name) && !cuts_replicas(name, sides)
     });
-    if names.len() == 1 {
-        names.retain(|name| is_version(name));
+    if names.len() < UPGRADE_SETTINGS_MIN && !names.iter().any(|name| is_version(name)) {
+        names.clear();
     }
     names
 }

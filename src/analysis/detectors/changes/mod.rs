@@ -15,7 +15,7 @@ mod interruptions;
 mod layout;
 mod logs;
 
-mod repairs;
+pub(super) mod repairs;
 mod replicas;
 mod rollout;
 

@@ -31,6 +31,7 @@ const DETECTORS: &[fn(Input<'_>, &mut Ignore) -> Vec<Problem>] = &[
     checks::of_groups,
     replication::of_topics,
     controllers::findings,
+    settings::of_shorter_retention,
     settings::findings,
     lag::states,
 ];

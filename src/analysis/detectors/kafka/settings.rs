@@ -8,10 +8,12 @@ use orrery_model::base::collect::grouped;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 use super::Input;
+use crate::answer::shared::RESET_AND_REBUILD;
 use crate::answer::then;
-use crate::evidence::settings::{danger, default_of};
+use crate::detectors::changes::repairs::of_brokers;
+use crate::evidence::settings::{danger, default_of, is_dangerous};
 use crate::ignore::{Field, Ignore, Subject};
-use crate::problem::Problem;
+use crate::problem::{Detail, Problem};
 use crate::wording::{counted, listed};
 use crate::{keys, registry};
 
@@ -110,6 +112,39 @@ pub fn findings(
                 .with("rest", vec![origin.into_iter().fold(danger(field), then)]);
             Some(finding.in_parts(topics.iter().map(|name| subject(name))))
         });
+    findings.collect()
+}
+
+/// The brokers that keep records for a shorter time than most others. Any restart can make their replicas the leaders.
+pub fn of_shorter_retention(input: Input<'_>, ignore: &mut Ignore) -> Vec<Problem> {
+    let brokers = input.extras.broker_settings.iter().flatten();
+    let all = Vec::from_iter(brokers.filter_map(|(id, own)| {
+        let (name, value) = default_of("retention.ms", own)?;
+        Some((*id, name, own.get(name)?, value))
+    }));
+    let short = all.iter().filter(|(.., own)| {
+        let is_longer =
+            |other: &String| is_dangerous("retention.ms", &[other, own].map(|ms| Some(ms.clone())));
+        2 * all.iter().filter(|(.., other)| is_longer(other)).count() > all.len()
+    });
+    let mut short = grouped(short.map(|(id, name, text, _)| ((*name, *text), *id)));
+    // The entry that accepts the change also accepts this state.
+    short.retain(|((name, _), _)| {
+        !ignore.exempt(&Subject::of(Field::Setting, *name).of_kind(registry::SETTING_CHANGED))
+    });
+    let findings = short.into_iter().filter_map(|((name, text), ids)| {
+        let at = &input.whole.offsets_topic.as_ref()?.at;
+        let finding = Problem::in_tables(registry::DANGEROUS_SETTING, at)
+            .with("field", name)
+            .with("number", &**text)
+            .with("count", u32_of(ids.len()))
+            .with("items", listed(&ids))
+            .worded(keys::TABLES_SHORTER_RETENTION)
+            .followed_by(Some(keys::WORSE_REPLICAS_CUT.into()))
+            .about_each(Field::Setting, [name])
+            .detailed(Detail::CutReplicas);
+        Some(finding.repaired_by(of_brokers(RESET_AND_REBUILD, &ids, true, input.replicas)))
+    });
     findings.collect()
 }
 

@@ -419,9 +419,9 @@ finding-broker-listed-dead = The pod of { $broker } is Ready, but assignment.jso
 finding-broker-listed-dead-advice = { step-unless-just-ready } { step-stop-exposed } { step-replace-ready-pod } { plan-do-start-consumers } { step-check-result }
 finding-broker-on-old-assignment = { $broker } still acts on the old assignment { $stamp }, although assignment.json has had controller epoch/version { $assignment } for over a minute.
 finding-broker-on-old-assignment-advice = { step-stop-exposed } { step-replace-ready-pod } { plan-do-start-consumers } { step-check-result }
-finding-broker-without-heartbeats = { $broker } has had no heartbeat from the controller { $coordinator } { $state ->
-    [never] since it started
-   *[stale] for over 10 s
+finding-broker-without-heartbeats = { $state ->
+    [never] Since its start, { $broker } has had no heartbeat from the controller { $coordinator }
+   *[stale] { $broker } has had no heartbeat from the controller { $coordinator } for over 10 s
 }, so its partitions take no writes.
 finding-broker-without-heartbeats-advice = { step-unless-failover } { step-stop-for-controller } { step-restart-silent-controller } { plan-do-start-consumers } { step-check-result }
 finding-broker-without-recent-commits = No group on { $broker } stored a commit during the last { $duration } of commits on other brokers. Last active: { $items }.

@@ -104,6 +104,10 @@ finding-dangerous-setting = { $field } is { $number } for { $count ->
     [one] topic
    *[other] topics
 } { $items }. { $rest }
+tables-shorter-retention = { $field } is { $number } on { $count ->
+    [one] broker
+   *[other] brokers
+} { $items }, and most brokers keep records for longer.
 tables-broker-default = The value is the default of { $count ->
     [one] broker
    *[other] brokers
@@ -170,7 +174,7 @@ step-sync-brokers =
     .action = Start or repair the brokers that are out of sync.
     .note = The command only lists the partitions.
 step-sync-replicas =
-    .warning = Stop no broker.
+    .warning = Stop no further broker.
     .action = Start every broker that is down.
     .note = If a running broker stays out of sync, look for fetch errors in its log. This command only checks: wait until it prints no partition.
 step-remove-throttle =
@@ -990,7 +994,8 @@ worse-broker-setting-reason = On { $count ->
     [one] broker
    *[other] brokers
 } { $items }, { $field } went from { $before } to { $after }.
-worse-replicas-cut = A shorter retention also cuts the broker's other replicas. Their records are lost when it becomes their leader, even after the setting is repaired.
+worse-replicas-cut = A shorter retention also cuts a broker's follower replicas. Their records are lost when that broker becomes the leader, even after the setting is repaired.
+worse-keep-address = If the broker has moved to another node, keep its new IP address.
 worse-deleted-by = Broker { $broker } has just become the leader, so its default retention may be shorter.
 worse-other-settings = Settings that come with the version have changed: { $items }.
 worse-image = The image of { $items } went from { $before } to { $after }.
@@ -1022,8 +1027,8 @@ worse-do-reset-stopped =
 worse-do-set-aside =
     .warning = Broker { $broker } must fetch all its replicas again, and needs the disk space for that.
     .action = { $cause ->
-    [cut] On its host, move its replicas away, so that it rebuilds them.
-   *[unknown] If the setting has shortened its retention, move its replicas away on its host, so that it rebuilds them.
+    [cut] On its host, move the directories of its replicas aside, so that it rebuilds them.
+   *[unknown] If the setting has shortened its retention, move the directories of its replicas aside on its host, so that it rebuilds them.
 }
     .note = Run this for each of its data directories. It moves only partitions that another broker leads, and prints each. Do not go on if it prints none, or an error.
 worse-do-reach-broker = Give broker { $broker } an address in advertised.listeners that clients can reach.

@@ -66,6 +66,7 @@ finding-reassignment-running-advice =
     .action = 等到不再列出任何重分配，再停止 broker。
     .note = 新副本在同步之前无法接管。
 finding-dangerous-setting = 主题 { $items } 的 { $field } 为 { $number }。{ $rest }
+tables-shorter-retention = broker { $items } 的 { $field } 为 { $number }，而大多数 broker 保留消息的时间更长。
 tables-broker-default = 该值是 broker { $items } 的默认值。
 finding-dangerous-setting-advice =
     .condition = 如果该值是有意设置的，请跳过。
@@ -114,7 +115,7 @@ step-sync-brokers =
     .action = 启动或修复不同步的 broker。
     .note = 此命令只列出这些分区。
 step-sync-replicas =
-    .warning = 不要停止任何 broker。
+    .warning = 不要再停止其他 broker。
     .action = 启动所有已停止的 broker。
     .note = 如果运行中的 broker 一直不同步，请在其日志中查找拉取错误。此命令只用于检查：请等到它不再输出任何分区。
 step-remove-throttle =
@@ -787,7 +788,8 @@ worse-do-check-producers =
     .note = 新的配额（如 producer_byte_rate）可用 kafka-configs --describe 加 --entity-type clients 或 users 查看。
 worse-broker-setting = broker { $items } 的 { $field } 已更改
 worse-broker-setting-reason = 在 broker { $items } 上，{ $field } 从 { $before } 变为 { $after }。
-worse-replicas-cut = 更短的保留时间也会截断该 broker 的其他副本。即使设置已修复，当它成为这些分区的 leader 时，消息仍会丢失。
+worse-replicas-cut = 更短的保留时间也会截断该 broker 的 follower 副本。即使设置已修复，当它成为这些分区的 leader 时，消息仍会丢失。
+worse-keep-address = 如果该 broker 已迁移到另一个节点，请保留它的新 IP 地址。
 worse-deleted-by = broker { $broker } 刚成为 leader，它的默认保留时间可能更短。
 worse-other-settings = 随版本而定的设置有变化：{ $items }。
 worse-image = { $items } 的镜像从 { $before } 变为 { $after }。
@@ -813,8 +815,8 @@ worse-do-reset-stopped =
 worse-do-set-aside =
     .warning = broker { $broker } 必须重新拉取它的全部副本，并需要相应的磁盘空间。
     .action = { $cause ->
-    [cut] 在它的主机上移走它的副本，让它重建。
-   *[unknown] 如果该设置缩短了它的保留时间，请在它的主机上移走它的副本，让它重建。
+    [cut] 在它的主机上移走它的副本目录，让它重建。
+   *[unknown] 如果该设置缩短了它的保留时间，请在它的主机上移走它的副本目录，让它重建。
 }
     .note = 请对它的每个数据目录运行此命令。命令只移动由其他 broker 担任 leader 的分区，并逐个输出。如果没有输出或出现错误，请不要继续。
 worse-do-reach-broker = 在 advertised.listeners 中为 broker { $broker } 设置客户端能够连接的地址。
