@@ -40,6 +40,25 @@ test("on a slow machine, a group is never drawn at its destination before it has
   }
 });
 
+test("a group still travels if the page stalls for longer than its glide takes", async (t) => {
+  const page = await openPage(t, MOVING);
+  const progress = page.evaluate(async () => {
+    const seen = [0];
+    while (seen.at(-1) < 1) {
+      await new Promise(requestAnimationFrame);
+      const chip = document.querySelector('[data-broker="kaas-2"] [data-group="billing"]');
+      const timing = chip?.getAnimations()[0]?.effect.getComputedTiming();
+      if (!timing?.localTime && seen.length === 1) continue;
+      seen.push(timing ? timing.localTime / timing.endTime : 1);
+      for (const end = performance.now() + 1500; seen.length === 2 && performance.now() < end;);
+    }
+    return seen;
+  });
+  await button(page, "Kill kaas-1").click();
+  const seen = await progress;
+  assert.ok(Math.max(...seen.slice(1).map((share, index) => share - seen[index])) < 0.5, `${seen}`);
+});
+
 test("an edit plays without captions; Play has them, and marks the conclusion as the result", async (t) => {
   const page = await openPage(t, MOVING);
   const seen = page.evaluate(async () => {

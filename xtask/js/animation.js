@@ -96,9 +96,10 @@ async function press(control) {
  */
 async function capture(page, ms) {
   await page.clock.runFor(FRAME_MS);
-  // The virtual clock does not drive Web Animations.
+  // The virtual clock drives the groups' glides, but not the animations of the style sheets.
   await page.evaluate((step) => {
     for (const animation of document.getAnimations()) {
+      if (animation.constructor === Animation) continue;
       const elapsed = animation.playState === "paused" ? Number(animation.currentTime) : 0;
       animation.pause();
       animation.currentTime = elapsed + step;

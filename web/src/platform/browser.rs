@@ -15,6 +15,9 @@ use crate::app::notice;
 /// a zero-delay timer, and the browser tests wait for those.
 pub const YIELD_MS: u32 = 1;
 
+/// The most wall time that one frame counts, so that a hidden or stalled page skips nothing.
+pub const FRAME_MAX_MS: f64 = 250.0;
+
 /// Lets the browser handle input and paint.
 pub async fn yield_now() {
     sleep(YIELD_MS).await;
@@ -25,6 +28,15 @@ pub async fn sleep(ms: u32) {
         let _ = window().set_timeout_with_callback_and_timeout_and_arguments_0(&resolve, ms as i32);
     });
     let _ = JsFuture::from(timer).await;
+}
+
+/// Waits for the next frame, and returns its time.
+pub async fn next_frame() -> f64 {
+    let frame = Promise::new(&mut |resolve, _| {
+        let _ = window().request_animation_frame(&resolve);
+    });
+    let time = JsFuture::from(frame).await.ok();
+    time.and_then(|time| time.as_f64()).unwrap_or_default()
 }
 
 /// Calls `run` after the next frame is on the screen.

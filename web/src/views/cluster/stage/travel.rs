@@ -12,7 +12,8 @@ use orrery_figure::{Area, Frame};
 use orrery_session::Scene;
 use serde_json::json;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Element, HtmlElement};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::{Animation, Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::platform::{browser, dom};
@@ -81,12 +82,10 @@ pub fn use_travel(spot: Spot, scene: &Arc<Scene>, index: usize, places: Option<P
         let [duration_ms, delay_ms] =
             percents.map(|share| spot.motion_ms.min(MOTION_MS) * share / 100);
         if !browser::prefers("(prefers-reduced-motion: reduce)") {
-            let _ = animate(
-                &element,
-                (from.x - to.x, from.y - to.y),
-                duration_ms,
-                delay_ms,
-            );
+            let offset = (from.x - to.x, from.y - to.y);
+            if let Ok(animation) = paused_glide(&element, offset, duration_ms, delay_ms) {
+                spawn_local(play(animation, (delay_ms + duration_ms) as f64));
+            }
         }
     });
     node
@@ -117,19 +116,30 @@ pub fn use_focus_on_group(scene: SameArc<Scene>) -> NodeRef {
     cards
 }
 
+/// Advances an animation as the player advances. On the browser's own clock, it could end during one slow render.
+async fn play(animation: Animation, end_ms: f64) {
+    let (mut played_ms, mut previous_ms) = (0.0, browser::next_frame().await);
+    while played_ms < end_ms {
+        let now_ms = browser::next_frame().await;
+        played_ms += (now_ms - previous_ms).min(browser::FRAME_MAX_MS);
+        previous_ms = now_ms;
+        animation.set_current_time(Some(played_ms));
+    }
+    animation.cancel();
+}
+
 /// Calls `Element.animate`, which `web-sys` offers only as an unstable API.
-fn animate(
+fn paused_glide(
     element: &HtmlElement,
     (x, y): (i32, i32),
     duration_ms: u64,
     delay_ms: u64,
-) -> Result<JsValue, JsValue> {
+) -> Result<Animation, JsValue> {
     let frames = json!({ "translate": [format!("{x}px {y}px"), "0 0"] });
     let options = json!({ "duration": duration_ms, "delay": delay_ms, "fill": "backwards", "composite": "add", "easing": "ease-in-out" });
     let animate: Function = dom::property(element, "animate").dyn_into()?;
-    animate.call2(
-        element,
-        &JSON::parse(&frames.to_string())?,
-        &JSON::parse(&options.to_string())?,
-    )
+    let [frames, options] = [frames, options].map(|json| JSON::parse(&json.to_string()));
+    let animation: Animation = animate.call2(element, &frames?, &options?)?.into();
+    animation.pause()?;
+    Ok(animation)
 }

@@ -7,10 +7,7 @@ use gloo::render::{AnimationFrame, request_animation_frame};
 use yew::prelude::*;
 
 use crate::app::document::{Document, DocumentAction};
-use crate::platform::browser;
-
-/// The most wall time that one frame counts, so that a hidden or stalled page skips nothing.
-const FRAME_MAX_MS: f64 = 250.0;
+use crate::platform::browser::{self, FRAME_MAX_MS};
 
 /// Runs the playback loop, and returns the callback that plays or pauses.
 ///
